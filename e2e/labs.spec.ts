@@ -23,7 +23,7 @@ for (const id of labs) {
     await goTo(page, 30);
     const first = page
       .locator('.react-flow__node')
-      .filter({ hasText: /answered|given up/ })
+      .filter({ hasText: /answered|failed/ })
       .first();
     await expect(first).not.toContainText('–');
 

@@ -97,9 +97,12 @@ export interface Requests {
     ask: { specs: readonly ChartSpec[] } & ChartStretch;
     answer: ChartData[];
   };
-  /** The fate of the requests of all clients, by the time they were asked, and the lines of some charts below them. */
+  /**
+   * The fate of the requests of some clients, by the time they were asked, and the lines of some charts below them.
+   * `clients` is null for all.
+   */
   story: {
-    ask: { columnUs: number; lanes: readonly ChartSpec[] } & ChartStretch;
+    ask: { columnUs: number; lanes: readonly ChartSpec[]; clients: readonly string[] | null } & ChartStretch;
     answer: { columns: AskedColumns; lanes: ChartData[] };
   };
   inspect: { ask: { node: string }; answer: NodeDetails };

@@ -10,7 +10,12 @@ describe('requests in columns', () => {
   it('a crash shows in the columns in which its victims were asked', async () => {
     const { lab } = await openLab('load-balancing');
     const { sim, playheadUs } = runFor(lab, 12, { inputs: ['6s crash s2'] });
-    const columns = askedColumns(sim.world.metrics, 5 * US_PER_S, 24 * US_PER_S, 200_000, playheadUs);
+    const columns = askedColumns(
+      sim.world.metrics,
+      { fromUs: 5 * US_PER_S, toUs: 24 * US_PER_S },
+      200_000,
+      playheadUs,
+    );
     expect([columns.fromUs, columns.columnUs]).toEqual([5 * US_PER_S, 200_000]);
     // The column of this very moment has begun.
     expect(columns.asked).toHaveLength(36);
@@ -22,13 +27,18 @@ describe('requests in columns', () => {
     const { lab } = await openLab('load-balancing');
     const { sim, playheadUs } = runFor(lab, 100);
     const { metrics } = sim.world;
-    const recent = askedColumns(metrics, 76 * US_PER_S, 100 * US_PER_S, 300_000, playheadUs);
+    const recent = askedColumns(
+      metrics,
+      { fromUs: 76 * US_PER_S, toUs: 100 * US_PER_S },
+      300_000,
+      playheadUs,
+    );
     expect(recent.columnUs).toBe(300_000);
-    const early = askedColumns(metrics, 0, 24 * US_PER_S, 300_000, playheadUs);
+    const early = askedColumns(metrics, { fromUs: 0, toUs: 24 * US_PER_S }, 300_000, playheadUs);
     expect(early.columnUs).toBe(1_000_000);
     expect(early.asked).toHaveLength(24);
     expect(Math.min(...early.asked)).toBeGreaterThan(20);
-    const whole = askedColumns(metrics, 0, playheadUs + 1, 10 * US_PER_S, playheadUs);
+    const whole = askedColumns(metrics, { fromUs: 0, toUs: playheadUs + 1 }, 10 * US_PER_S, playheadUs);
     expect(sum(whole.asked)).toBe(sim.world.requests);
   });
 });

@@ -14,17 +14,18 @@ export interface AskedColumns {
 }
 
 /**
- * The requests of all clients that were asked between two times. Columns begin at multiples of their width, so that the
+ * The requests of clients that were asked between two times. Columns begin at multiples of their width, so that the
  * same request always stands in the same column.
  * @param wantedUs width of a column. It gets wider where the run keeps only longer windows.
  * @param nowUs how far the run has come
+ * @param clients indices of the nodes at which the requests began; all when left out
  */
 export function askedColumns(
   metrics: Metrics,
-  fromUs: number,
-  toUs: number,
+  { fromUs, toUs }: { fromUs: number; toUs: number },
   wantedUs: number,
   nowUs: number,
+  clients?: readonly number[],
 ): AskedColumns {
   const columnUs = columnWidth(metrics, fromUs, toUs, wantedUs);
   const first = Math.floor(Math.max(0, fromUs) / columnUs);
@@ -36,10 +37,11 @@ export function askedColumns(
     givenUp: [],
   };
   for (let i = first; i * columnUs < toUs && i * columnUs <= nowUs; i++) {
-    const { asked, answered, givenUp } = askedBetween(metrics, i * columnUs, (i + 1) * columnUs);
-    columns.asked.push(asked);
-    columns.answered.push(answered);
-    columns.givenUp.push(givenUp);
+    const sums = (clients ?? [undefined]).map((node) =>
+      askedBetween(metrics, i * columnUs, (i + 1) * columnUs, node),
+    );
+    for (const part of ['asked', 'answered', 'givenUp'] as const)
+      columns[part].push(sums.reduce((sum, one) => sum + one[part], 0));
   }
   return columns;
 }

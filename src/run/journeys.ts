@@ -68,13 +68,13 @@ export function showJourneys({ recorder, playheadUs, model }: Session, ask: Jour
   return { atUs, recent, journey: wanted === undefined ? null : journeyOf(recorder, wanted, playheadUs) };
 }
 
-/** The last request of clients that was asked between two times and ended without a good answer; 0 for none. */
-export function lostRequest({ recorder, sim, model }: Traced, fromUs: number, toUs: number): number {
-  if (recorder === null) return 0;
+/** The requests of clients that were asked between two times and ended without a good answer, oldest first. */
+export function lostRequests({ recorder, sim, model }: Traced, fromUs: number, toUs: number): number[] {
+  if (recorder === null) return [];
   const lost = [...requestsIn(recorder, clientsOf(model), sim.world.nowUs).values()].filter(
     ({ startedUs, endedUs, good }) => !good && endedUs >= 0 && startedUs >= fromUs && startedUs < toUs,
   );
-  return lost.at(-1)?.request ?? 0;
+  return lost.map(({ request }) => request);
 }
 
 function clientsOf({ nodes }: Traced['model']): ReadonlySet<string> {

@@ -48,7 +48,7 @@ describe('why', () => {
     expect(steps.at(-1)?.root).toBe('arrival');
   });
 
-  it('of lost requests is how the last of them ended, and it leads to the crash', () => {
+  it('of lost requests is how one of them ended that leads to the crash', () => {
     const { steps } = why(session, { about: 'lost', fromUs: 500_000, toUs: Infinity });
     expect(steps[0].text).toMatch(/^clients /);
     expect(rootsOf({ steps, cut: null })).toContain('input: you: back crash');

@@ -8,7 +8,7 @@ import type { Message, Named } from '../kernel/message';
 import { forEachInFlight } from '../kernel/network';
 import { CAUSE, STRIDE } from '../kernel/queue';
 import type { TraceEntry } from '../kernel/trace';
-import { lostRequest } from './journeys';
+import { lostRequests } from './journeys';
 import { PastTrace, type Traced } from './past';
 import { reasonsOf } from './reasons';
 import { rowOf, type EntryRow } from './rows';
@@ -27,7 +27,7 @@ export type WhyAsk =
   | { about: 'message'; link: number; number: number }
   /** The end of a logical request, or its state so far. */
   | { about: 'request'; request: number }
-  /** The last request without a good answer among those that clients asked between two times. */
+  /** A request without a good answer among those that clients asked between two times. */
   | { about: 'lost'; fromUs: number; toUs: number }
   /** The last change of a node's mode or life. */
   | { about: 'node'; node: string };
@@ -63,9 +63,25 @@ const TOO_LONG = 'What came before is left out: the chain is very long.';
 /** The chain of causes of the subject of a question; null when that subject does not exist. */
 export function explainWhy(traced: Traced, ask: WhyAsk): Why | null {
   const past = new PastTrace(traced);
+  if (ask.about === 'lost') return explainLoss(past, ask);
   const entry = findAsked(past, ask);
   if (entry === null) return null;
   return new Explanation(past).of(entry);
+}
+
+/** So many of the lost requests are looked at until one leads back to an input. */
+const MOST_LOST = 12;
+
+/** One of the lost requests, if possible one whose chain leads to something that the user did. */
+function explainLoss(past: PastTrace, { fromUs, toUs }: WhyAsk & { about: 'lost' }): Why | null {
+  let first: Why | null = null;
+  for (const request of lostRequests(past.traced, fromUs, toUs).slice(0, MOST_LOST)) {
+    const entry = findEndOfRequest(past, request);
+    const why = entry && new Explanation(past).of(entry);
+    if (why?.steps.some(({ root }) => root === 'input')) return why;
+    first ??= why;
+  }
+  return first;
 }
 
 /** A step while the chain is made. */
@@ -179,7 +195,7 @@ function messageIn(subject: unknown): Message {
 
 // Finds the trace entry that the question is about.
 
-function findAsked(past: PastTrace, ask: WhyAsk): TraceEntry | null {
+function findAsked(past: PastTrace, ask: Exclude<WhyAsk, { about: 'lost' }>): TraceEntry | null {
   switch (ask.about) {
     case 'event':
       return findInEvent(past, ask);
@@ -187,8 +203,6 @@ function findAsked(past: PastTrace, ask: WhyAsk): TraceEntry | null {
       return findMessage(past, ask.link, ask.number);
     case 'request':
       return findEndOfRequest(past, ask.request);
-    case 'lost':
-      return findEndOfRequest(past, lostRequest(past.traced, ask.fromUs, ask.toUs));
     case 'node':
       return findLastChange(past, ask.node);
   }

@@ -16,12 +16,12 @@ export function chartsOf(
 
 export function storyOf(
   session: Session,
-  { lanes, columnUs, ...stretch }: RequestMessage & { type: 'story' },
+  { lanes, columnUs, clients, ...stretch }: RequestMessage & { type: 'story' },
 ): Answer<'story'> {
-  const { sim, playheadUs } = session;
-  const { fromUs, toUs } = stretch;
+  const { sim, playheadUs, model } = session;
+  const of = clients?.flatMap((id) => model.nodeIndex.get(id) ?? []);
   return {
-    columns: askedColumns(sim.world.metrics, fromUs, toUs, columnUs, playheadUs),
+    columns: askedColumns(sim.world.metrics, stretch, columnUs, playheadUs, of),
     lanes: chartsOf(session, { ...stretch, type: 'charts', specs: lanes }),
   };
 }

@@ -283,7 +283,12 @@ describe('asking', () => {
     const series = [{ label: 'sent', metric: 'requests.completed', stat: 'rate' as const }];
     const lanes = [{ id: 'c', title: 'c', unit: '', help: '', series }];
     const stretch = { fromUs: 0, toUs: 10 * SECOND_US, stepUs: 500_000 };
-    const { columns, lanes: lines } = await rig.ask('story', { ...stretch, columnUs: 200_000, lanes });
+    const { columns, lanes: lines } = await rig.ask('story', {
+      ...stretch,
+      columnUs: 200_000,
+      lanes,
+      clients: null,
+    });
     // The sixth column has just begun.
     expect([columns.fromUs, columns.columnUs, columns.asked.length]).toEqual([0, 200_000, 6]);
     expect(Math.max(...columns.answered)).toBeGreaterThan(0);

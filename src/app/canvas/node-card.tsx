@@ -105,7 +105,7 @@ function Body({ face, hasTally }: { face: ShownFace; hasTally: boolean }) {
       <div className={styles.row}>
         <p className={classes(styles.headline, isBad && styles.bad)}>
           {formatNumber(isBad ? tally.givenUp : tally.answered)}
-          <small> {isBad ? 'given up' : 'answered'}</small>
+          <small> {isBad ? 'failed' : 'answered'}</small>
         </p>
       </div>
     );

@@ -1,7 +1,7 @@
 import { formatNumber } from '../format';
 import styles from './tally.module.css';
 
-/** The recent requests of clients, answered and given up. The numbers are large, so that a disaster looks like one. */
+/** The recent requests of clients, answered and failed. The numbers are large, so that a disaster looks like one. */
 export function Tally({ answered, givenUp }: { answered: number; givenUp: number }) {
   return (
     <>
@@ -12,7 +12,7 @@ export function Tally({ answered, givenUp }: { answered: number; givenUp: number
         </div>
         <div className={givenUp > 0 ? styles.bad : styles.none}>
           <dd>{formatNumber(givenUp)}</dd>
-          <dt>given up</dt>
+          <dt>failed</dt>
         </div>
       </dl>
       <div className={styles.shares} aria-hidden="true">

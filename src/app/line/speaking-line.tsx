@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react';
 import { useEffect } from 'react';
-import type { Told, ToldPart } from '../../protocol/messages';
+import type { Told, ToldLink, ToldPart, WhyAsk } from '../../protocol/messages';
 import { labEntries } from '../../labs/index';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
@@ -88,23 +88,29 @@ function whyOf({ parts, tone }: Told): (() => void) | null {
   const event = links.find((link) => 'event' in link);
   if (event) return () => void askWhy({ about: 'event', event: event.event });
   const requests = links.find((link) => 'asked' in link);
-  if (requests && tone !== 'good') {
-    const [fromUs, toUs] = requests.asked;
-    return () => void askWhy({ about: 'lost', fromUs, toUs });
-  }
+  if (requests && tone !== 'good') return () => void askWhy(lossesIn(requests));
   const node = links.find((link) => 'node' in link);
   return node ? () => void askWhy({ about: 'node', node: node.node }) : null;
 }
 
+function lossesIn({ asked: [fromUs, toUs] }: Extract<ToldLink, { asked: unknown }>): WhyAsk {
+  return { about: 'lost', fromUs, toUs };
+}
+
 function Part({ part: { text, link }, isBad }: { part: ToldPart; isBad: boolean }) {
   if (!link) return text;
-  if ('asked' in link) return <b className={classes(isBad && styles.bad)}>{text}</b>;
+  const isLoss = 'asked' in link;
   const go = (): void => {
     if ('node' in link) select({ kind: 'node', id: link.node });
-    else void askWhy({ about: 'event', event: link.event });
+    else void askWhy(isLoss ? lossesIn(link) : { about: 'event', event: link.event });
   };
   return (
-    <button type="button" className={styles.ref} onClick={go} {...pointing(link)}>
+    <button
+      type="button"
+      className={classes(styles.ref, isLoss && isBad && styles.bad)}
+      onClick={go}
+      {...pointing(link)}
+    >
       {text}
     </button>
   );

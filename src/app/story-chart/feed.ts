@@ -4,6 +4,7 @@ import { askFor } from '../charts/ranges';
 import { whereAbouts } from '../charts/view';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
+import { useShownCards } from '../views/open-views';
 import { axisFor, type Axis } from './axis';
 import { askedPerSec } from './columns';
 import { nextShot, useStoryChart } from './shot';
@@ -25,7 +26,9 @@ export function feedStory(lanes: readonly ChartSpec[]): () => void {
     asked = situation();
     const { opened, log } = useLab.getState();
     const axis = wantedAxis();
-    const story = await controller.look('story', { ...askFor(axis), columnUs: axis.columnUs, lanes });
+    const { columnUs } = axis;
+    const clients = shownClients();
+    const story = await controller.look('story', { ...askFor(axis), columnUs, lanes, clients });
     asking = false;
     if (ended) return;
     if (story && opened === useLab.getState().opened)
@@ -49,6 +52,7 @@ export function feedStory(lanes: readonly ChartSpec[]): () => void {
       plan();
     }),
     useStoryChart.subscribe(plan),
+    useShownCards.subscribe(plan),
   ];
   document.addEventListener('visibilitychange', plan);
   plan();
@@ -67,7 +71,17 @@ function situation(): readonly unknown[] {
   const { branch, us, events } = latest?.position ?? position;
   // The right width of columns is known only when the requests of the first ones are known.
   const { columnUs } = wantedAxis();
-  return [opened, log, branch, us, events, speed, useStoryChart.getState().width, columnUs];
+  const { cards } = useShownCards.getState();
+  return [opened, log, branch, us, events, speed, useStoryChart.getState().width, columnUs, cards];
+}
+
+/** The clients in the picture, when it is limited to some: chart and cards count the same. */
+function shownClients(): string[] | null {
+  const { cards } = useShownCards.getState();
+  const clients = (useLab.getState().opened?.nodes ?? []).filter(
+    ({ id, group, isSource }) => isSource && (cards?.includes(id) || cards?.includes(group)),
+  );
+  return clients.length > 0 ? clients.map(({ id }) => id) : null;
 }
 
 function wantedAxis(): Axis {

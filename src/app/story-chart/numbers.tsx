@@ -30,7 +30,7 @@ export function Numbers({ picture, shot, figure, atUs, pointed }: NumbersProps) 
         <span>answered</span>
       </div>
       <div className={styles.givenUp} style={{ top: stack.axis + 3 }} data-some={some}>
-        {givenUp > 0 ? `${String(givenUp)} given up` : 'given up'}
+        {givenUp > 0 ? `${String(givenUp)} failed` : 'failed'}
       </div>
       {times && <TimeNumbers lane={times.now} atUs={atUs} foot={heights.lanes[0]} faults={faults} />}
       {own && figure && <FigureNumber lane={own.now} spec={figure} atUs={atUs} foot={heights.lanes[1]} />}

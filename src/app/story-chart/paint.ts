@@ -70,7 +70,7 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
 function paintColumns(
   to: CanvasRenderingContext2D,
   columns: readonly Column[],
-  { stack, pitch, axis: range, width }: Picture,
+  { stack, pitch, axis: range, width, showsLosses }: Picture,
   ink: Ink,
   alpha: number,
 ): void {
@@ -94,7 +94,7 @@ function paintColumns(
       open.rect(x + 0.5, axis - (i + 1) * unit + 0.5, wide - 1, tall - 1);
     for (let i = 0; i < givenUp; i++) bad.rect(x, axis + 3 + i * unit, wide, tall);
   }
-  to.globalAlpha = alpha * ANSWERED_ALPHA;
+  to.globalAlpha = alpha * (showsLosses ? FAINT : ANSWERED_ALPHA);
   to.fillStyle = to.strokeStyle = ink.acc;
   to.lineWidth = 1;
   to.fill(good);

@@ -23,9 +23,14 @@ export interface Picture {
   marks: readonly Mark[];
   /** The newest deed and the first answer of the system, in words. */
   told: Told | null;
+  /** Somebody points at the lost requests in the line: all others are pale. */
+  showsLosses: boolean;
 }
 
-interface Around extends Pick<Picture, 'width' | 'heights' | 'clips' | 'headUs' | 'marks' | 'told'> {
+interface Around extends Pick<
+  Picture,
+  'width' | 'heights' | 'clips' | 'headUs' | 'marks' | 'told' | 'showsLosses'
+> {
   shot: StoryShot;
   /** The chart of the lab's own figure. */
   figure: ChartSpec | null;

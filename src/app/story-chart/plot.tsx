@@ -91,7 +91,7 @@ function Cursor({ picture }: { picture: Picture }) {
   const parts = column
     ? [
         `${String(column.answered)} answered`,
-        ...(column.givenUp > 0 ? [`${String(column.givenUp)} given up`] : []),
+        ...(column.givenUp > 0 ? [`${String(column.givenUp)} failed`] : []),
         ...(column.undecided > 0 ? [`${String(column.undecided)} waiting`] : []),
       ]
     : [];

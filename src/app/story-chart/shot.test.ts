@@ -16,7 +16,16 @@ const storyOf = (seconds: number) => ({
   lanes: [],
 });
 const log = { branches: [], current: 'b0' } as never;
-const around = { width: 960, heights: TALL, clips: [], headUs: 0, marks: [], told: null, figure: null };
+const around = {
+  width: 960,
+  heights: TALL,
+  clips: [],
+  headUs: 0,
+  marks: [],
+  told: null,
+  showsLosses: false,
+  figure: null,
+};
 
 it('who goes back still sees what came after, until another input makes another future', () => {
   const far = nextShot(axis, storyOf(12), log, null);

@@ -6,6 +6,7 @@ import { feedStory } from './feed';
 import { figureOf, RESPONSE_TIME } from './lanes';
 import { LOW, TALL } from './layout';
 import { Numbers } from './numbers';
+import { usePointed } from '../line/pointed';
 import { pictureOf } from './picture';
 import { Plot } from './plot';
 import { useStoryChart } from './shot';
@@ -36,6 +37,7 @@ export function StoryChart({ children }: StoryChartProps) {
   const marks = useLab((state) => state.marks);
   const headUs = useLab((state) => state.headUs);
   const told = useLab((state) => state.told);
+  const showsLosses = usePointed(({ at }) => at !== null && 'asked' in at);
   const shownUs = useLab((state) => state.position.us);
   const figure = useMemo(() => (lab ? figureOf(lab) : null), [lab]);
   const heights = isLow ? LOW : TALL;
@@ -55,9 +57,10 @@ export function StoryChart({ children }: StoryChartProps) {
             marks,
             headUs,
             told,
+            showsLosses,
           })
         : null,
-    [shot, figure, width, heights, clips, marks, headUs, told],
+    [shot, figure, width, heights, clips, marks, headUs, told, showsLosses],
   );
   return (
     <div className={styles.story}>

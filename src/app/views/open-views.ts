@@ -12,6 +12,9 @@ export const useOpenViews = create<{ labId: string; open: readonly string[] }>((
   open: [],
 }));
 
+/** Ids of the nodes and groups that the canvas is limited to; null for all. */
+export const useShownCards = create<{ cards: readonly string[] | null }>(() => ({ cards: null }));
+
 /** The views that the user has chosen for a lab; empty when there is no choice. */
 export function openViews(labId: string): readonly string[] {
   const chosen = useOpenViews.getState();

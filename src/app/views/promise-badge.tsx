@@ -2,7 +2,7 @@ import { CircleAlert } from 'lucide-react';
 import { formatSince } from '../format';
 import { MenuButton } from '../loading/menus';
 import { controller } from '../run/controller';
-import { NONE, useLab } from '../run/store';
+import { NONE, notify, useLab } from '../run/store';
 import { askWhy } from '../why/why-store';
 import styles from './view-area.module.css';
 
@@ -13,6 +13,11 @@ interface Moment {
 
 /** Goes to the moment at which a promise broke, and lights all that took part. */
 async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
+  const { us } = useLab.getState().position;
+  notify('This is the moment at which the promise broke.', 'calm', {
+    title: `Back to ${formatSince(us)}`,
+    run: () => void controller.seek(us),
+  });
   await controller.seek(brokenAtUs, brokenAtEvent);
   await askWhy({ about: 'event', event: brokenAtEvent });
 }
@@ -33,7 +38,7 @@ export function PromiseBadge() {
         title={`${titleOf(first.id)}: ${first.says} Click to see how it broke.`}
         onClick={() => void showBreak(first)}
       >
-        {mark} A promise is broken
+        {mark} A promise broke at {formatSince(first.brokenAtUs)}
       </button>
     );
   }
@@ -41,7 +46,7 @@ export function PromiseBadge() {
     <MenuButton
       button={
         <button type="button" className={styles.badge}>
-          {mark} {broken.length} promises are broken
+          {mark} {broken.length} promises broke
         </button>
       }
       side="top"

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { classes } from '../../ui/classes';
 import { Group, Panel, Separator } from '../../ui/panels';
 import { ActionMenu } from '../canvas/action-menu';
@@ -15,6 +15,7 @@ import { useLab } from '../run/store';
 import { useSize, type Size } from '../charts/use-size';
 import { WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
+import { useShownCards } from './open-views';
 import { TOPOLOGY, useShownViews } from './use-shown-views';
 import { VIEWS, viewTitle } from './views';
 import { PromiseBadge } from './promise-badge';
@@ -97,7 +98,11 @@ function useOpeningCards(opening: Opening | null): readonly string[] | null {
     const node = opened?.nodes.find(({ id }) => id === selection.id);
     return node !== undefined && !cards.includes(node.id) && !cards.includes(node.group);
   });
-  return isOutside ? null : cards;
+  const shown = isOutside ? null : cards;
+  useEffect(() => {
+    useShownCards.setState({ cards: shown });
+  }, [shown]);
+  return shown;
 }
 
 /** The part of the width that a view has in the first picture. */

@@ -8,7 +8,7 @@ import { EntryMark } from '../panels/entry-mark';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import styles from './why.module.css';
-import { leaveWhy } from './why-store';
+import { leaveWhy, useWhy } from './why-store';
 
 const ROOTS = {
   input: 'You did this.',
@@ -19,6 +19,7 @@ const ROOTS = {
 /** The highlighted chain of causes in words. */
 export function WhyChain({ chain }: { chain: Why }) {
   const heading = useRef<HTMLHeadingElement>(null);
+  const waits = useWhy((state) => state.waits);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
   }, [chain]);
@@ -37,7 +38,10 @@ export function WhyChain({ chain }: { chain: Why }) {
           onClick={leaveWhy}
         />
       </header>
-      <p className={styles.note}>The run is paused. A click on a step goes to its moment.</p>
+      <p className={styles.note}>
+        {waits ? 'The run goes on when you close this.' : 'The run is paused.'} A click on a step goes to its
+        moment.
+      </p>
       <ol className={styles.steps}>
         {chain.steps.map((step, i) => (
           <Step

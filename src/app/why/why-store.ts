@@ -10,19 +10,23 @@ import { litBy, type Lit } from './lit';
 interface WhyState {
   chain: Why | null;
   lit: Lit | null;
+  /** The run goes on when the chain is closed: the question has paused it. */
+  waits: boolean;
 }
 
-export const useWhy = create<WhyState>(() => ({ chain: null, lit: null }));
+export const useWhy = create<WhyState>(() => ({ chain: null, lit: null, waits: false }));
 
 /** Loads the causes. The run pauses, so that the highlighted elements do not change. */
 export async function askWhy(ask: WhyAsk): Promise<void> {
+  const waits = useLab.getState().life === 'running' || useWhy.getState().waits;
   if (useLab.getState().life === 'running') controller.pause();
   const chain = await controller.ask('why', ask);
   if (chain === null || chain.steps.length === 0) {
     notify('The cause of this event is unknown.');
+    if (waits) controller.play();
     return;
   }
-  useWhy.setState({ chain, lit: litBy(chain, useLab.getState().opened?.links ?? []) });
+  useWhy.setState({ chain, lit: litBy(chain, useLab.getState().opened?.links ?? []), waits });
   showPanel(panelForIt());
 }
 
@@ -34,19 +38,25 @@ function panelForIt(): SheetId {
 }
 
 /**
- * Closes the chain.
+ * Closes the chain. A run that it has paused goes on.
  * @returns whether there was one
  */
 export function leaveWhy(): boolean {
-  if (useWhy.getState().chain === null) return false;
-  useWhy.setState({ chain: null, lit: null });
+  const { chain, waits } = useWhy.getState();
+  if (chain === null) return false;
+  useWhy.setState({ chain: null, lit: null, waits: false });
+  if (waits && useLab.getState().life === 'paused') controller.play();
   return true;
 }
 
 // An answer about another run or another branch does not apply to this one.
 useLab.subscribe((state, before) => {
+  // Whoever looks at another moment stays there.
+  if (state.life === 'seeking') useWhy.setState({ waits: false });
   const isOther = state.opened !== before.opened || state.position.branch !== before.position.branch;
   // While the run goes on, all that is not part of the chain would stay pale.
   const goesOn = state.life === 'running' && before.life !== 'running';
-  if (isOther || goesOn) leaveWhy();
+  // Whoever does something while the chain is open wants to see what follows.
+  const acts = state.log !== before.log && useWhy.getState().waits;
+  if (isOther || goesOn || acts) leaveWhy();
 });

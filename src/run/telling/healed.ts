@@ -26,7 +26,7 @@ export function afterwards(facts: Facts): Said | null {
       ...still,
       addition: stillInForce(facts) ?? cost,
       parts:
-        share > 0.93
+        share > 0.93 && fate.silent
           ? say`but still nobody gets an answer`
           : say`but ${shareWords(share)} still gets no answer`,
     };

@@ -9,6 +9,7 @@ import { harmOf } from './harm';
 import type { Look } from './look';
 import { link, node, nodes, say } from './parts';
 import { countWords, lastedWords, numberWord, shareWords, timeWords } from './quantities';
+import { refuser } from './refuser';
 import { fateOfRequests, lostByDeed, sourcesOf, type Fate } from './requests';
 import type { ToldPart, ToldRule, ToldTone } from './told';
 
@@ -77,7 +78,8 @@ export const RULES: readonly Rule[] = [
 ];
 
 /** A promise that broke since the deed, and not long ago. */
-export function brokenPromise({ look }: Facts): Said | null {
+export function brokenPromise(facts: Facts): Said | null {
+  const { look, fate } = facts;
   const { model } = look.session;
   const broken = look.world.invariants
     .map((state, index) => ({ ...state, promise: model.invariants[index] }))
@@ -86,14 +88,11 @@ export function brokenPromise({ look }: Facts): Said | null {
     .at(0);
   if (!broken) return null;
   const { promise, memo, brokenAtEvent } = broken;
-  const title = /^.[A-Z]/.test(promise.title) ? promise.title : lower(promise.title);
   const [first] = promise.says(memo).split(/(?<=\.) (?=[A-Z])/);
-  const parts = say`${link('A promise is broken', { event: brokenAtEvent })} (${title}): ${first.replace(/\.$/, '')}`;
-  return { rule: 'promise', tone: 'bad', parts };
-}
-
-function lower(text: string): string {
-  return text.charAt(0).toLowerCase() + text.slice(1);
+  const parts = say`${first.replace(/\.$/, '')} (${link('a promise is broken', { event: brokenAtEvent })})`;
+  const { givenUp } = fate.since;
+  const addition = givenUp > 0 ? say`${lossWords(facts, givenUp)} so far` : null;
+  return { rule: 'promise', tone: 'bad', parts, addition };
 }
 
 function crashedSource({ look }: Facts): Said | null {
@@ -142,7 +141,8 @@ export function lossWords({ look, fate }: Facts, count: number): ToldPart[] {
   }));
   const most = ends.reduce((a, b) => (b.count > a.count ? b : a));
   const words = ENDS[most.count > 0 ? most.how : 'timedOut'][count === 1 ? 0 : 1];
-  return say`${requests(since, count)}${whose(from)} ${words}`;
+  const by = most.how === 'rejected' && most.count > 0 ? refuser(look) : null;
+  return say`${requests(since, count)}${whose(from)} ${words}${by ? say` by ${node(by.id)}` : ''}`;
 }
 
 function requests({ fromUs }: Fate['since'], count: number): ToldPart {
@@ -167,6 +167,7 @@ function outage(facts: Facts): Said | null {
     addition = say`though only ${shareWords(through)} went through ${node(id)}`;
   else if (!addition && through !== null && through > 0.95)
     addition = say`every request goes through ${node(id)}`;
+  addition ??= harmOf(look, false);
   return { rule: 'outage', tone: 'bad', parts, addition };
 }
 
@@ -213,8 +214,9 @@ function loses(facts: Facts): Said | null {
   if (share === null || share < 0.05 || since.without < 5)
     return { ...said, parts: lost, addition: cause(facts) ?? harmOf(look) ?? slowness(look) };
   const id = look.deed.input.target;
-  if (through !== null && Math.abs(share - through) < 0.17)
-    return { ...said, parts: say`${lost}: ${shareWords(through)}, those that go through ${node(id)}` };
+  const isRefusedElsewhere = lost.some(({ link: at }) => at && 'node' in at && at.node !== id);
+  if (through !== null && Math.abs(share - through) < 0.17 && !isRefusedElsewhere)
+    return { ...said, parts: say`${lost}, now ${shareWords(through)}: those that go through ${node(id)}` };
   if (through !== null && share > through + 0.3)
     return {
       ...said,

@@ -307,7 +307,12 @@ export const kind = defineNodeKind({
   face,
   inspect: (state: SourceState) => ({ inFlight: state.inFlight, users: state.users, ratePerSec: state.rate }),
   noteMeaning: () => 'refusal',
-  tells: { harm: [{ metric: 'staleReads', one: 'read was out of date', many: 'reads were out of date' }] },
+  tells: {
+    harm: [
+      { metric: 'staleReads', one: 'read was out of date', many: 'reads were out of date' },
+      { metric: 'retries', one: 'request was sent again', many: 'requests were sent again' },
+    ],
+  },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival', 'think'],
 });
