@@ -114,7 +114,15 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
 
 /** Opens a view beside the picture, or in its place. @returns its region */
 export async function openView(page: Page, name: string): Promise<Locator> {
-  await page.getByRole('group', { name: 'Views' }).getByRole('button', { name, exact: true }).click();
+  const views = page.getByRole('group', { name: 'Views' });
+  const button = views.getByRole('button', { name, exact: true });
+  const menu = views.getByRole('button', { name: 'Other views' });
+  await button.or(menu).first().waitFor();
+  if (await button.isVisible()) await button.click();
+  else {
+    await menu.click();
+    await page.getByRole('menuitemcheckbox', { name, exact: true }).click();
+  }
   return page.getByRole('region', { name, exact: true });
 }
 

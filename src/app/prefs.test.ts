@@ -48,6 +48,7 @@ const DEFAULTS = {
   singleKeys: true,
   timeTools: false,
   hiddenLines: [],
+  views: {},
 };
 
 beforeEach(() => {
@@ -72,6 +73,7 @@ describe('preferences', () => {
       tools: ['log'],
       singleKeys: false,
       hiddenLines: ['latency p50'],
+      views: { raft: ['ring', 'log-grid'] },
     };
     first.usePrefs.setState(mine as never);
     expect(await prefsAgain(kept)).toEqual(mine);

@@ -17,6 +17,8 @@ interface Prefs {
   timeTools: boolean;
   /** Percentile lines that are switched off, by chart and label. */
   hiddenLines: readonly string[];
+  /** The views that were left open, by lab. Other labs open with their first picture. */
+  views: Readonly<Partial<Record<string, readonly string[]>>>;
 }
 
 const DEFAULTS: Prefs = {
@@ -26,6 +28,7 @@ const DEFAULTS: Prefs = {
   singleKeys: true,
   timeTools: false,
   hiddenLines: [],
+  views: {},
 };
 
 const NAME = 'faultline.prefs';
@@ -42,10 +45,13 @@ function storedPrefs(): Prefs {
     ...toolsFrom(from),
     singleKeys: flag('singleKeys'),
     timeTools: flag('timeTools'),
-    hiddenLines: Array.isArray(from.hiddenLines)
-      ? from.hiddenLines.filter((line): line is string => typeof line === 'string').slice(0, 200)
-      : [],
+    hiddenLines: textsOf(from.hiddenLines).slice(0, 200),
+    views: Object.fromEntries(Object.entries(fieldsOf(from.views)).map(([lab, ids]) => [lab, textsOf(ids)])),
   };
+}
+
+function textsOf(list: unknown): string[] {
+  return Array.isArray(list) ? list.filter((text): text is string => typeof text === 'string') : [];
 }
 
 export const usePrefs = create<Prefs>(storedPrefs);

@@ -163,13 +163,13 @@ export interface Invitation {
 export interface Opening {
   /** Ids of nodes or groups. All nodes when left out. The topology, one click away, always has all of them. */
   cards?: readonly string[];
-  /** A view beside the cards, in windows that are wide enough. */
+  /** A view beside the cards. In a narrow window it is below them, and as high as its content. */
   view?: {
     /** Name of a folder under `app/views/`. */
     id: string;
-    /** Its part of the width, from 0 to 1. */
+    /** Its part of the width, from 0 to 1. With 1 the view is alone, without cards. */
     share: number;
-    /** The view is left of the cards. */
+    /** The view is left of the cards, or above them. */
     isLeft?: boolean;
   };
 }

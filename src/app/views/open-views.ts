@@ -1,12 +1,14 @@
 /** The open views of each lab. They are chosen by the user, or come from a moment. */
 import { create } from 'zustand';
-import { useLab } from '../run/store';
+import { usePrefs } from '../prefs';
+import { NONE, useLab } from '../run/store';
 import { showCanvas } from '../shell/sheet';
+import { COMPARING, TOPOLOGY } from './choice';
 
 /** From this width on, two views fit side by side. */
 export const ROOMY = '(min-width: 1180px)';
 
-/** The views that the user has chosen for a lab. Other labs show their own default views. */
+/** The views that were last set in this visit. For other labs the preferences count. */
 export const useOpenViews = create<{ labId: string; open: readonly string[] }>(() => ({
   labId: '',
   open: [],
@@ -18,16 +20,23 @@ export const useShownCards = create<{ cards: readonly string[] | null }>(() => (
 /** The views that the user has chosen for a lab; empty when there is no choice. */
 export function openViews(labId: string): readonly string[] {
   const chosen = useOpenViews.getState();
-  return chosen.labId === labId ? chosen.open : [];
+  return chosen.labId === labId ? chosen.open : (usePrefs.getState().views[labId] ?? NONE);
 }
 
-/** Sets the views of a lab. An empty list restores the lab's default views. */
+/** Sets the views of a lab. An empty list restores the lab's first picture. */
 export function setOpenViews(labId: string, open: readonly string[]): void {
-  useOpenViews.setState({ labId: open.length > 0 ? labId : '', open });
+  useOpenViews.setState({ labId, open });
+}
+
+/** Sets the views of a lab, also for the next visit. A comparison ends with the visit, so its views are not stored. */
+export function chooseViews(labId: string, open: readonly string[]): void {
+  setOpenViews(labId, open);
+  if (open.some((id) => COMPARING.includes(id))) return;
+  usePrefs.setState(({ views }) => ({ views: { ...views, [labId]: open } }));
 }
 
 /** Opens a view beside the topology. If there is space for only one, it replaces the topology. */
 export function showBeside(id: string): void {
-  setOpenViews(useLab.getState().labId, matchMedia(ROOMY).matches ? ['topology', id] : [id]);
+  chooseViews(useLab.getState().labId, matchMedia(ROOMY).matches ? [TOPOLOGY, id] : [id]);
   showCanvas();
 }

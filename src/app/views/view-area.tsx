@@ -16,8 +16,10 @@ import { useSize, type Size } from '../charts/use-size';
 import { WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
 import { useShownCards } from './open-views';
-import { TOPOLOGY, useShownViews } from './use-shown-views';
-import { VIEWS, viewTitle } from './views';
+import { TOPOLOGY } from './choice';
+import { ViewButtons } from './view-buttons';
+import { useShownViews } from './use-shown-views';
+import { VIEWS } from './views';
 import { PromiseBadge } from './promise-badge';
 import styles from './view-area.module.css';
 
@@ -28,7 +30,8 @@ export function ViewArea() {
   const bar = useRef<HTMLDivElement>(null);
   const barSize = useSize(bar);
   const [height, setHeight] = useState(0);
-  const { all, open, opening, toggle } = useShownViews();
+  const views = useShownViews();
+  const { open, opening } = views;
   const cards = useOpeningCards(opening);
   if (missing) {
     return (
@@ -41,7 +44,12 @@ export function ViewArea() {
   const isOver = wide && open.length === 1 && open[0] === TOPOLOGY;
   return (
     <main
-      className={classes(styles.area, isOver && styles.over, open.length > 1 && styles.pair)}
+      className={classes(
+        styles.area,
+        isOver && styles.over,
+        open.some((id) => id !== TOPOLOGY) && styles.column,
+        opening?.view && styles.first,
+      )}
       style={{ ['--picture' as string]: `${String(Math.ceil(height))}px` }}
     >
       <Group orientation="horizontal" className={styles.group}>
@@ -49,7 +57,7 @@ export function ViewArea() {
           <ViewPanel
             key={id}
             id={id}
-            first={index === 0}
+            isDivided={index > 0 && !opening}
             share={shareOf(id, opening)}
             cards={cards}
             captioned={open.includes('twin')}
@@ -61,26 +69,10 @@ export function ViewArea() {
       <div ref={bar} className={styles.bar}>
         <QuietButtons />
         <PromiseBadge />
-        <div className={styles.views} role="group" aria-label="Views">
-          {all
-            .filter((id) => open.length > 1 || !open.includes(id) || (id === TOPOLOGY && cards))
-            .map((id) => (
-              <button
-                key={id}
-                type="button"
-                aria-pressed={open.includes(id) && !(id === TOPOLOGY && cards)}
-                className={styles.view}
-                onClick={() => {
-                  toggle(id);
-                }}
-              >
-                {viewTitle(id)}
-              </button>
-            ))}
-        </div>
+        <Upcoming />
+        <ViewButtons {...views} />
         <ExportMenu />
         <Legend />
-        <Upcoming />
       </div>
       <ActionMenu />
     </main>
@@ -113,7 +105,8 @@ function shareOf(id: string, opening: Opening | null): number | undefined {
 
 interface ViewPanelProps {
   id: string;
-  first: boolean;
+  /** A separator stands before it. The parts of a first picture have none. */
+  isDivided: boolean;
   share: number | undefined;
   /** Ids of the nodes and groups that the canvas is limited to. */
   cards: readonly string[] | null;
@@ -124,11 +117,11 @@ interface ViewPanelProps {
   onHeight: (height: number) => void;
 }
 
-function ViewPanel({ id, first, share, cards, captioned, corner, onHeight }: ViewPanelProps) {
+function ViewPanel({ id, isDivided, share, cards, captioned, corner, onHeight }: ViewPanelProps) {
   const Component = VIEWS[id];
   return (
     <>
-      {!first && <Separator aria-label="Resize the views" />}
+      {isDivided && <Separator aria-label="Resize the views" />}
       <Panel id={id} minSize="200px" share={share}>
         {id === TOPOLOGY && (
           <Guard what="The topology">

@@ -6,9 +6,6 @@ const modules = import.meta.glob<ComponentType<object>>('./*/index.tsx', { impor
 
 const TITLES: Readonly<Record<string, string>> = { topology: 'Topology', 'space-time': 'Space-time' };
 
-/** The views that compare runs. Every lab has them as soon as the user needs them. */
-export const COMPARING: readonly string[] = ['twin', 'comparison', 'sweep'];
-
 /** The title of a view, made from the name of its folder. */
 export function viewTitle(id: string): string {
   const words = id.replaceAll('-', ' ');

@@ -1,0 +1,53 @@
+import { ArrowLeft, ChevronDown } from 'lucide-react';
+import type { MenuItem } from '../../ui/menu';
+import { MenuButton } from '../loading/menus';
+import { COMPARING } from './choice';
+import type { ShownViews } from './use-shown-views';
+import { viewTitle } from './views';
+import styles from './view-area.module.css';
+
+/** More views than these are folded into a menu. */
+const MOST_NAMES = 2;
+
+/** The other views of the lab, and the way back to its first picture. */
+export function ViewButtons({ all, others, open, opening, toggle, showFirst }: ShownViews) {
+  const isOwn = (id: string): boolean => !COMPARING.includes(id);
+  const offered = opening ? others : all;
+  const folded = others.filter(isOwn).length > MOST_NAMES ? offered.filter(isOwn) : [];
+  const itemOf = (id: string): MenuItem => ({
+    id,
+    title: viewTitle(id),
+    chosen: { of: 'any', is: !opening && open.includes(id) },
+    run: () => {
+      toggle(id);
+    },
+  });
+  return (
+    <div className={styles.views} role="group" aria-label="Views">
+      {!opening && (
+        <button type="button" className={styles.view} onClick={showFirst}>
+          <ArrowLeft size={14} aria-hidden="true" /> First picture
+        </button>
+      )}
+      {offered
+        .filter((id) => !folded.includes(id))
+        .map(itemOf)
+        .map(({ id, title, chosen, run }) => (
+          <button key={id} type="button" aria-pressed={chosen?.is} className={styles.view} onClick={run}>
+            {title}
+          </button>
+        ))}
+      {folded.length > 0 && (
+        <MenuButton
+          button={
+            <button type="button" className={styles.view}>
+              Other views <ChevronDown size={14} aria-hidden="true" />
+            </button>
+          }
+          align="end"
+          groups={() => [{ title: '', items: folded.map(itemOf) }]}
+        />
+      )}
+    </div>
+  );
+}
