@@ -4,7 +4,8 @@
  * in.
  */
 import type { PolicyName } from './kinds';
-import type { Answers, MachineView, ModeChange } from './contract';
+import type { MachineView, ModeChange } from './contract';
+import type { Answers } from './tells';
 import type { NodeId, Status } from './message';
 import type { ParamSpecs, ParamsOf } from './params';
 import type { Plain } from './plain';

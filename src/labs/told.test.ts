@@ -1,4 +1,5 @@
 /** The line that speaks, over first breaks and faults in every lab: what it says must be so. */
+import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { askedBetween } from '../kernel/asked';
 import { US_PER_S } from '../kernel/time';
@@ -56,24 +57,24 @@ function faultsOf({ scenario }: Lab): string[] {
   const links = scenario.links.filter(({ between }) => between.every((id) => ids.includes(id)));
   const cuts = links.map(({ between }) => `cut ${between.join('<->')}`);
   if (!LONG) return [`crash ${ids[Math.floor(ids.length / 2)]}`, cuts[cuts.length - 1]];
-  return [...ids.flatMap((id) => [`crash ${id}`, `slow ${id} 5`, `isolate ${id}`]), ...cuts];
+  return [...ids.flatMap((id) => [`crash ${id}`, `pause ${id}`, `slow ${id} 5`, `isolate ${id}`]), ...cuts];
 }
 
-/** Nodes that a line names although nothing has happened to them since the deed. */
-function untouched({ sim, marks, branch, playheadUs }: Session, { parts, aboutInput }: Told): string[] {
-  const input = branch.inputs.find(({ id }) => id === aboutInput);
-  const known = marks.filter(({ atUs }) => atUs >= AT_SEC * US_PER_S && atUs <= playheadUs);
-  const busy = (id: string): boolean => {
-    const index = sim.model.nodeIndex.get(id) ?? -1;
-    return index >= 0 && sim.world.links.some(({ from, to, sent }) => sent > 0 && [from, to].includes(index));
-  };
-  const named = parts.flatMap(({ link }) => (link && 'node' in link ? [link.node] : []));
-  return named.filter(
-    (id) =>
-      !input?.target.includes(id) &&
-      !known.some(({ node, about, text }) => node === id || about === id || text.includes(id)) &&
-      !busy(id),
+/** The state of each node, and the number of messages on its links. */
+function statesOf({ sim: { world } }: Session): Map<string, unknown> {
+  const sentBy = (index: number): number[] =>
+    world.links.filter(({ from, to }) => [from, to].includes(index)).map(({ sent }) => sent);
+  return new Map(world.nodes.map(({ id, state, index }) => [id, [structuredClone(state), sentBy(index)]]));
+}
+
+/** Nodes that a line names although they stand exactly as in the run without the deed. */
+function untouched(session: Session, { parts, aboutInput }: Told, calm: Map<string, unknown>): string[] {
+  const hit = session.branch.inputs.find(({ id }) => id === aboutInput)?.target.split(/<?->/) ?? [];
+  const named = parts.flatMap(({ link }) =>
+    link && 'node' in link && !hit.includes(link.node) ? [link.node] : [],
   );
+  const states = statesOf(session);
+  return named.filter((id) => isDeepStrictEqual(states.get(id), calm.get(id)));
 }
 
 /** Numbers of requests in a line that the counters contradict. */
@@ -81,9 +82,8 @@ function wrongCounts({ sim }: Session, { parts, rule }: Told): string[] {
   const sources = sim.model.nodes.flatMap(({ id, kind }, index) =>
     kind.isSource === true ? [{ id, index }] : [],
   );
-  const named = sources.filter(({ id }) =>
-    parts.some(({ link }) => link && 'node' in link && link.node === id),
-  );
+  const whose = /requests? from ((?:[\w-]+(?:, | and )?)+)/.exec(textOf(parts))?.[1].split(/, | and /) ?? [];
+  const named = sources.filter(({ id }) => whose.includes(id));
   return parts.flatMap(({ text, link }: ToldPart) => {
     if (!link || !('asked' in link)) return [];
     const count = Number(text.replace(/\D/g, ''));
@@ -92,7 +92,7 @@ function wrongCounts({ sim }: Session, { parts, rule }: Told): string[] {
     );
     const givenUp = sums.reduce((sum, one) => sum + one.givenUp, 0);
     const without = sums.reduce((sum, one) => sum + one.asked - one.answered, 0);
-    const isRight = rule === 'well' ? count === givenUp : count >= givenUp && count <= without;
+    const isRight = rule === 'waits' ? count > 0 && count <= without : count === givenUp;
     return isRight
       ? []
       : [`${text}: ${String(givenUp)} were given up, ${String(without)} have no good answer`];
@@ -126,12 +126,18 @@ describe.each(labEntries.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
 
   it('says what is so, the same after going back and forth', async () => {
     const { lab, session } = await livedIn(id);
+    const times = [0.5, 3, 6, 12];
+    const calm = times.map((sec) => {
+      session.advance((AT_SEC + sec) * US_PER_S);
+      return statesOf(session);
+    });
+    session.seek(AT_SEC * US_PER_S - 1);
     for (const fault of faultsOf(lab)) {
       breakIt(session, fault, `..${String(AT_SEC + 8)}s`);
-      const lines = [0.5, 3, 6, 12].map((sec) => {
+      const lines = times.map((sec, i) => {
         const told = lineAt(session, sec);
         const text = `${fault}, ${String(sec)} s later: ${textOf(told.parts)}`;
-        expect(untouched(session, told), text).toEqual([]);
+        expect(untouched(session, told, calm[i]), text).toEqual([]);
         expect(wrongCounts(session, told), text).toEqual([]);
         expect(deniesLoss(session, told), text).toBe(false);
         expect(text).not.toMatch(/NaN|undefined|Infinity| {2}|\.\.$/);

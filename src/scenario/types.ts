@@ -192,10 +192,10 @@ export interface Lab {
   presets?: readonly LabPreset[];
   charts: readonly ChartSpec[];
   /**
-   * Id of the chart whose first series is the lab's own figure, below the requests. Else it is the first chart that is
-   * neither of times nor of rates.
+   * The lab's own figure, below the requests: the first series of the chart with this id, or a series by its label with
+   * a title of its own. Else it is the first chart that is neither of times nor of rates.
    */
-  figure?: string;
+  figure?: string | { chart: string; series?: string; title: string };
   /** Names of folders under `app/views/`. */
   views: readonly string[];
   /** The picture as the lab opens. All cards and no other view when left out. */

@@ -13,6 +13,7 @@ import { select, useLab } from '../run/store';
 import { useShare } from '../share/state';
 import { askWhy } from '../why/why-store';
 import { BreakButton } from './break-button';
+import { CureButton } from './cure-button';
 import { followLine, useHeldLine } from './held-line';
 import { pointing } from './pointed';
 import styles from './speaking-line.module.css';
@@ -76,7 +77,7 @@ function Telling({ told }: { told: Told }) {
           </Button>
         )}
         {why && <Button onClick={why}>Why?</Button>}
-        {isHealed && <BreakButton />}
+        {isHealed ? <BreakButton /> : <CureButton />}
       </div>
     </>
   );

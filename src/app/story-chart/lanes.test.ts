@@ -39,12 +39,12 @@ describe('the lab’s own figure', () => {
     });
     const most = figureLane(spec('highest'), { id: '', lines });
     expect(most.line).toEqual([
-      { sec: 1, value: 6, who: 's2' },
-      { sec: 2, value: 3, who: 's2' },
-      { sec: 3, value: 2, who: '' },
+      { sec: 1, value: 6 },
+      { sec: 2, value: 3 },
+      { sec: 3, value: 2 },
     ]);
     expect([most.top, most.steps]).toEqual([6, true]);
-    expect(figureLane(spec('lowest'), { id: '', lines }).line[0]).toEqual({ sec: 1, value: 4, who: 's1' });
+    expect(figureLane(spec('lowest'), { id: '', lines }).line[0]).toEqual({ sec: 1, value: 4 });
   });
 });
 
@@ -58,11 +58,11 @@ describe('the lane of the response time', () => {
 
   it('says nothing where nothing was measured', () => {
     expect(laneAt([], 3)).toBeNull();
-    expect(laneAt([{ sec: 1, value: NaN, who: '' }], 3)).toBeNull();
+    expect(laneAt([{ sec: 1, value: NaN }], 3)).toBeNull();
   });
 
   it('hurts when it has grown since the last fault', () => {
-    const points = [100, 110, 90, 130, 400, 120].map((value, i) => ({ sec: i + 1, value, who: '' }));
+    const points = [100, 110, 90, 130, 400, 120].map((value, i) => ({ sec: i + 1, value }));
     expect([4, 5, 6].map((sec) => hurts(points, sec, [3]))).toEqual([false, true, false]);
     expect(hurts(points, 5, [])).toBe(false);
     expect(hurts(points, 5, [6])).toBe(false);

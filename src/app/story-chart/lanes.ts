@@ -16,22 +16,24 @@ export const RESPONSE_TIME: ChartSpec = {
 };
 
 /**
- * The lab's own figure, as a chart with one series: the first of the chart that the lab names, or of its first chart that
+ * The lab's own figure, as a chart with one series: the one that the lab names, or the first of its first chart that
  * is neither of times nor of rates, or at least not of times.
  */
 export function figureOf({ charts, figure }: Pick<Lab, 'charts' | 'figure'>): ChartSpec | null {
+  const own = typeof figure === 'object' ? figure : null;
   const chart =
-    charts.find(({ id }) => id === figure) ??
+    charts.find(({ id }) => id === (own?.chart ?? figure)) ??
     charts.find(({ unit }) => unit !== 'ms' && unit !== '/s') ??
     charts.find(({ unit }) => unit !== 'ms');
-  return chart ? { ...chart, series: chart.series.slice(0, 1) } : null;
+  if (!chart) return null;
+  const series = chart.series.filter(({ label }) => label === (own?.series ?? label)).slice(0, 1);
+  return { ...chart, title: own?.title ?? chart.title, series };
 }
 
-/** A value of a lane at a time, and the node it is of, or what it is called. */
+/** A value of a lane at a time. */
 export interface LanePoint {
   sec: number;
   value: number;
-  who: string;
 }
 
 /** A lane that is ready to be drawn. */
@@ -66,15 +68,13 @@ export function figureLane(spec: ChartSpec, { lines }: ChartData): Lane {
 
 function pointsOf(lines: ChartData['lines'], least = false): LanePoint[] {
   const points: LanePoint[] = [];
-  for (const { label, points: numbers } of lines) {
+  for (const { points: numbers } of lines) {
     for (let i = 0; i < numbers.length; i += 2) {
       const sec = numbers[i] ?? 0;
       const value = numbers[i + 1] ?? NaN;
       const known = points[i / 2];
       const wins = !known || Number.isNaN(known.value) || (least ? value < known.value : value > known.value);
-      if (wins) points[i / 2] = { sec, value, who: label };
-      // When several have it, none of them stands out.
-      else if (value === known.value) points[i / 2] = { ...known, who: '' };
+      if (wins) points[i / 2] = { sec, value };
     }
   }
   return points;

@@ -87,12 +87,9 @@ function TimeNumbers({ lane, atUs, foot, faults }: LaneProps & { faults: readonl
 
 function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec }) {
   const point = laneAt(lane.line, atUs / 1e6);
-  // Of several nodes the one is named that has this value.
-  const who = spec.series[0]?.of === undefined ? '' : (point?.who ?? '');
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>
-      {who !== '' && <span className={styles.who}>most: {who}</span>}
       {point ? (
         <>
           <b>{short(point.value)}</b>
@@ -101,7 +98,7 @@ function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec 
           </span>
         </>
       ) : (
-        <span>nothing yet</span>
+        <span>no data</span>
       )}
     </div>
   );

@@ -2,7 +2,6 @@
 import { readPalette, type Palette } from '../canvas/palette';
 import { layoutBands } from '../charts/bands';
 import { formatTimeTick, timeTicks } from '../charts/ticks';
-import { thinMarks } from '../timeline/range';
 import { pixelOf } from './axis';
 import { bandsFor } from './faults';
 import type { Column } from './columns';
@@ -39,7 +38,7 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
     paintLane(to, { ...lane, top }, foot, picture, ink, 1);
     if (later) paintLane(to, { ...later, top }, foot, picture, ink, FAINT);
   }
-  paintMarks(to, picture, ink);
+  paintWaiting(to, picture, ink);
   paintTimes(to, picture, ink);
 }
 
@@ -191,19 +190,20 @@ function linePath(
   return path;
 }
 
-/** Changes of modes, ends of nodes and broken promises, at the foot of the lanes. */
-function paintMarks(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
-  const { axis, width, marks, heights } = picture;
-  const seen = marks.filter(({ atUs }) => atUs >= axis.fromUs && atUs <= axis.toUs);
-  for (const { atUs, kind } of thinMarks(seen, axis.toUs - axis.fromUs)) {
-    const x = pixelOf(axis, width, atUs);
-    to.fillStyle = kind === 'broken' ? ink.bad : kind === 'mode' ? ink.warn : ink.ink2;
-    to.beginPath();
-    to.moveTo(x, heights.foot - 3);
-    to.lineTo(x + 3, heights.foot + 2);
-    to.lineTo(x - 3, heights.foot + 2);
-    to.fill();
-  }
+/** The word for the outlines, beside the newest columns. */
+function paintWaiting(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+  const { axis, width, now, ahead, stack, pitch } = picture;
+  const last = now.at(-1);
+  if (!last || ahead.length > 0) return;
+  const text = 'under way';
+  const x = Math.round(pixelOf(axis, width, last.atUs) + pitch) + 10;
+  if (x + 12 + text.length * LETTER > width) return;
+  to.strokeStyle = ink.acc;
+  to.lineWidth = 1;
+  to.strokeRect(x + 0.5, stack.axis - 12.5, 6, 6);
+  to.font = `450 12px ${ink.sans}`;
+  to.fillStyle = ink.ink3;
+  to.fillText(text, x + 12, stack.axis - 5);
 }
 
 function paintTimes(to: CanvasRenderingContext2D, { axis, width, heights }: Picture, ink: Ink): void {

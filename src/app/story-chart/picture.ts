@@ -1,5 +1,5 @@
 /** Everything that is drawn, with its place. */
-import type { Clip, Mark, Told } from '../../protocol/messages';
+import type { Clip, Told } from '../../protocol/messages';
 import type { ChartSpec } from '../../scenario/types';
 import type { Axis } from './axis';
 import { columnsOf, type Column } from './columns';
@@ -20,17 +20,13 @@ export interface Picture {
   lanes: readonly { now: Lane; ahead: Lane | null }[];
   clips: readonly Clip[];
   headUs: number;
-  marks: readonly Mark[];
   /** The newest deed and the first answer of the system, in words. */
   told: Told | null;
   /** Somebody points at the lost requests in the line: all others are pale. */
   showsLosses: boolean;
 }
 
-interface Around extends Pick<
-  Picture,
-  'width' | 'heights' | 'clips' | 'headUs' | 'marks' | 'told' | 'showsLosses'
-> {
+interface Around extends Pick<Picture, 'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses'> {
   shot: StoryShot;
   /** The chart of the lab's own figure. */
   figure: ChartSpec | null;

@@ -21,7 +21,6 @@ const around = {
   heights: TALL,
   clips: [],
   headUs: 0,
-  marks: [],
   told: null,
   showsLosses: false,
   figure: null,

@@ -34,7 +34,6 @@ export function StoryChart({ children }: StoryChartProps) {
   const shot = useStoryChart((state) => state.shot);
   const cursorUs = useStoryChart((state) => state.cursorUs);
   const clips = useLab((state) => state.clips);
-  const marks = useLab((state) => state.marks);
   const headUs = useLab((state) => state.headUs);
   const told = useLab((state) => state.told);
   const showsLosses = usePointed(({ at }) => at !== null && 'asked' in at);
@@ -54,13 +53,12 @@ export function StoryChart({ children }: StoryChartProps) {
             width,
             heights,
             clips,
-            marks,
             headUs,
             told,
             showsLosses,
           })
         : null,
-    [shot, figure, width, heights, clips, marks, headUs, told, showsLosses],
+    [shot, figure, width, heights, clips, headUs, told, showsLosses],
   );
   return (
     <div className={styles.story}>

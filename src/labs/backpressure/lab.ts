@@ -5,8 +5,8 @@ const steady = { serviceShape: 'constant', itemKb: 100 };
 
 export const lab: Lab = {
   invitation: {
-    is: 'reader, parser and writer pass fourteen items a second from one to the next.',
-    try: 'Make the last one slow and see where the items wait.',
+    is: 'Clients hand fourteen items a second to reader, which answers at once and passes them on.',
+    try: 'Make writer slow and see where the items wait.',
   },
   firstBreak: 'slow writer 5',
   scenario: {
@@ -157,6 +157,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'age', series: 'p50', title: 'Time to the end' },
+  mainKnobs: ['reader.policy', 'inner.policy', 'clients.ratePerSec', 'clients.arrivals'],
   views: ['space-time'],
   invariants: ['bounded-buffer', 'no-more-than-requested'],
   outcomes: [

@@ -44,7 +44,7 @@ const charts: ChartSpec[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'This cache has room for eight entries; db has all fifty.',
+    is: 'db has fifty keys. The cache has room for eight, and evicts the one that was unused longest.',
     try: 'Crash db and see which reads are still answered.',
   },
   firstBreak: 'crash db',
@@ -134,6 +134,9 @@ export const lab: Lab = {
     },
   ],
   charts,
+  opening: { cards: ['readers', 'cache', 'db'] },
+  figure: 'hit-ratio',
+  mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
   views: ['race', 'space-time'],
   invariants: ['cache-within-capacity', 'hits-were-stored', 'optimum-unbeaten'],
   outcomes: [

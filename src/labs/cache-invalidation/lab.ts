@@ -6,7 +6,7 @@ const apps = [1, 2, 3];
 export const lab: Lab = {
   invitation: {
     is: 'Three servers keep copies of what is in db, and bus tells them what has changed.',
-    try: 'Crash bus and see how many reads are out of date.',
+    try: 'Crash bus and see how many reads are stale: out of date.',
   },
   firstBreak: 'crash bus',
   scenario: {
@@ -126,6 +126,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: 'stale',
+  mainKnobs: ['apps.onNews', 'apps.versioned', 'apps.ttlMs'],
   views: ['space-time'],
   invariants: ['no-stale-read', 'no-copy-too-old'],
   outcomes: [

@@ -168,6 +168,8 @@ export const lab: Lab = {
       series: [{ label: 'unflushed', metric: 'cache.dirtyWrites', stat: 'highest', colour: 'warn' }],
     },
   ],
+  figure: 'hit-ratio',
+  mainKnobs: ['app.strategy', 'clients.writeRatio', 'clients.keys', 'clients.keySkew'],
   views: ['space-time'],
   invariants: ['acknowledged-writes-survive', 'no-stale-read', 'cache-holds-what-database-held'],
   outcomes: [

@@ -158,6 +158,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'waiting', title: 'Queue of db' },
+  mainKnobs: ['apps.loading', 'cache.ttlMs', 'apps.warmKeys', 'clients.keys'],
   views: ['space-time'],
   invariants: ['one-load-at-a-time', 'no-copy-beyond-grace', 'missing-is-remembered'],
   outcomes: [

@@ -5,7 +5,7 @@ const steady = { serviceShape: 'erlang4' };
 
 export const lab: Lab = {
   invitation: {
-    is: 'Readers need reviews and buyers need none, but both go through shop.',
+    is: 'Readers need reviews and buyers need stock, but both share the threads of shop.',
     try: 'Make reviews slow and see what buyers get.',
   },
   scenario: {
@@ -216,6 +216,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'threads', series: 'shop', title: 'Busy threads of shop' },
+  mainKnobs: ['shop.bulkhead', 'shop.downstreamTimeoutMs', 'gateway.workers', 'buyers.ratePerSec'],
   views: ['space-time'],
   invariants: ['bulkhead-permits', 'pools-conserved', 'least-important-first'],
   outcomes: [

@@ -38,8 +38,8 @@ const anomaly = (label: string, metric: string, colour: ChartSeries['colour']): 
 
 export const lab: Lab = {
   invitation: {
-    is: 'One client moves between three replicas that copy each other.',
-    try: 'Cut a link and see which reads get no answer.',
+    is: 'Clients move between three replicas, and must never read older data than they have seen.',
+    try: 'Cut the link between two replicas and see what that costs.',
   },
   scenario: {
     version: 1,
@@ -127,6 +127,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  mainKnobs: ['c.model', 'c.means', 'c.writeRatio', 'c.keys'],
+  figure: { chart: 'sessions', series: 'back', title: 'Reads gone back' },
   views: ['anomalies', 'operation-timeline', 'space-time'],
   invariants: ['sessions-get-their-model', 'copies-become-equal'],
   outcomes: [

@@ -33,7 +33,7 @@ const links = clients.flatMap(({ id }): ScenarioLink[] => [
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three clients share one storage, and l1 gives the lock to one at a time.',
+    is: 'Three clients update one number in storage. The lock server l1 lets one write at a time.',
     try: 'Crash l1 and see who can still write.',
   },
   firstBreak: 'crash l1',
@@ -137,6 +137,9 @@ export const lab: Lab = {
       ],
     },
   ],
+  opening: { cards: ['locks', 'clients', 'storage'] },
+  figure: { chart: 'holders', title: 'Clients with the lock' },
+  mainKnobs: ['clients.ttlMs', 'clients.renews', 'clients.workMs', 'clients.stallRatio'],
   views: ['role-timeline', 'space-time', 'statechart'],
   invariants: ['no-update-undone', 'one-lease-holder', 'locks-come-free'],
   outcomes: [

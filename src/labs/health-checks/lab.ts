@@ -17,8 +17,8 @@ const LOSSY = servers.map(({ id }) => `5s loss ops<->${id} 5%`);
 
 export const lab: Lab = {
   invitation: {
-    is: 'ops watches four servers and restarts those that are dead.',
-    try: 'Crash one and see how long that takes.',
+    is: 'ops probes four servers and restarts dead ones. They need db, and can do without recs.',
+    try: 'Crash a server and see how long the restart takes.',
   },
   scenario: {
     version: 1,
@@ -154,6 +154,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'servers', title: 'Ready' },
+  mainKnobs: ['ops.readinessFailures', 'ops.readinessSuccesses', 'servers.allCritical', 'ops.keepsUnready'],
   views: ['statechart', 'space-time'],
   invariants: [
     'no-request-to-unready',

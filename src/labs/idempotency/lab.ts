@@ -12,7 +12,7 @@ function overTheInternet(service: string): ScenarioLink {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Twenty clients pay, and ask again when no answer comes.',
+    is: 'Twenty clients pay. When no answer comes they retry, with the same key for the same order.',
     try: 'Lose the answers and see whether anybody pays twice.',
   },
   firstBreak: 'cut pay1->clients',
@@ -157,6 +157,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'charges', series: 'again', title: 'Charged twice' },
+  mainKnobs: ['payments.keys', 'payments.locks', 'payments.doubt', 'payments.compares'],
   views: ['statechart', 'space-time'],
   invariants: ['charged-once', 'receipts-booked', 'repeats-answered-alike'],
   outcomes: [

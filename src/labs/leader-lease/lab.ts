@@ -13,8 +13,8 @@ const nodes = Array.from({ length: 5 }, (_, index): ScenarioNode => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three nodes share one job, and only the one with the lease does it.',
-    try: 'Crash the one that does it and see how long nobody does.',
+    is: 'Of three nodes, only the one with the lease from store writes to storage. web only reads.',
+    try: 'Crash the leader and see how long nobody writes.',
   },
   scenario: {
     version: 1,
@@ -99,6 +99,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'jobs', title: 'Writes of the leader' },
+  mainKnobs: ['nodes.ttlMs', 'nodes.trustMs', 'nodes.renewMs', 'nodes.ignoresClock'],
   views: ['role-timeline', 'space-time', 'statechart'],
   invariants: ['one-lease-holder', 'no-update-undone'],
   outcomes: [

@@ -172,7 +172,7 @@ export const lab: Lab = {
       series: [{ label: '', metric: ['busyWorkers', 'queueLength'], of: 'servers', stat: 'mean' }],
     },
   ],
-  figure: 'in-flight',
+  figure: { chart: 'in-flight', title: 'Busiest server' },
   views: ['statechart', 'space-time'],
   invariants: ['no-request-to-removed', 'sticky-clients', 'spares-the-busiest'],
   outcomes: [

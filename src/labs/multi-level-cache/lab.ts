@@ -162,6 +162,8 @@ export const lab: Lab = {
       series: [{ label: 'stale', metric: 'staleReads', stat: 'ratio', over: 'reads', colour: 'bad' }],
     },
   ],
+  figure: { chart: 'disk', series: 'disk reads', title: 'Reads from disk' },
+  mainKnobs: ['browser.on', 'cdn.on', 'proxy.on', 'buffer.on'],
   views: ['space-time'],
   invariants: ['no-copy-too-old', 'no-stale-read'],
   outcomes: [

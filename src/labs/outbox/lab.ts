@@ -3,7 +3,7 @@ import { experiments } from './experiments';
 
 export const lab: Lab = {
   invitation: {
-    is: 'orders stores each order with an event, and relay publishes the events.',
+    is: 'orders stores each order with an event in database. relay sends the events on to shipping.',
     try: 'Crash relay and see where the events wait.',
   },
   firstBreak: 'crash relay',
@@ -158,6 +158,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'waiting', title: 'Events in the outbox' },
+  mainKnobs: ['orders.events', 'database.rollbackRatio', 'relay.reads', 'relay.ticksOffFirst'],
   views: ['space-time'],
   invariants: [
     'no-event-lost',

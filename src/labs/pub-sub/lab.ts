@@ -18,8 +18,8 @@ const subscribers = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'broker sends twelve messages a second to each of four subscribers.',
-    try: 'Crash one and see what becomes of its messages.',
+    is: 'shops publish twelve messages a second, and broker copies them to those who have subscribed.',
+    try: 'Crash screen and see what becomes of its messages.',
   },
   scenario: {
     version: 1,
@@ -146,6 +146,8 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'broker.waiting', stat: 'mean', colour: 'warn' }],
     },
   ],
+  figure: { chart: 'copies', series: 'lost', title: 'Messages lost' },
+  mainKnobs: ['screen.subscription', 'broker.overflow', 'broker.buffer', 'broker.window'],
   views: ['space-time'],
   invariants: ['durable-misses-nothing', 'nobody-waits-for-others', 'copies-conserved'],
   outcomes: [

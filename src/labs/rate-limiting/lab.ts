@@ -19,7 +19,7 @@ const gateways: ScenarioNode[] = [1, 2, 3, 4].map((i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three gateways let each client send five requests a second.',
+    is: 'Three gateways let each client send five requests a second. store counts for all three.',
     try: 'Let the bot send thirty times as many and see who notices.',
   },
   firstBreak: 'spike bot 30x',
@@ -184,6 +184,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'clients', series: 'answered', title: 'Answers to clients' },
+  mainKnobs: ['gateways.limiter', 'gateways.limiterAlgorithm', 'gateways.limiterBurst', 'gateways.storeDown'],
   views: ['space-time'],
   invariants: ['limit-holds', 'no-needless-refusal', 'no-crowded-window'],
   experiments,

@@ -89,7 +89,7 @@ const knobs: readonly LabKnob[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'db1 takes all writes, and two others copy them.',
+    is: 'db1 takes all writes, and two replicas copy them a little later. witness picks the primary.',
     try: 'Crash db1 and see which writes are lost.',
   },
   scenario: {
@@ -182,6 +182,8 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'waitsForReplicasMs', of: 'dbs', stat: 'mean' }],
     },
   ],
+  figure: { chart: 'answers', series: 'writes', title: 'Writes answered' },
+  mainKnobs: ['dbs.waitsFor', 'dbs.shipEveryMs', 'witness.leaseMs'],
   views: ['log-grid', 'role-timeline', 'statechart', 'space-time'],
   invariants: ['one-primary-acknowledges', 'primary-has-acknowledged-writes'],
   outcomes: [

@@ -3,8 +3,8 @@ import { experiments } from './experiments';
 
 export const lab: Lab = {
   invitation: {
-    is: 'api gets thirty requests a second and could answer fifty.',
-    try: 'Stall it for some seconds and see how long clients suffer.',
+    is: 'Clients send api thirty requests a second. They retry what fails, within a retry budget.',
+    try: 'Stall api and see how many retries come on top.',
   },
   opening: { cards: ['clients', 'api'] },
   scenario: {
@@ -209,6 +209,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'load', series: 'calls', title: 'Calls with retries' },
+  mainKnobs: ['clients.retryAttempts', 'clients.retryBackoff', 'clients.retryBudget', 'api.queueCapacity'],
   views: ['space-time'],
   invariants: ['deadline-holds', 'no-lost-update'],
   outcomes: [

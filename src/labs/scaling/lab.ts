@@ -16,8 +16,8 @@ const servers: ScenarioNode[] = Array.from({ length: 8 }, (_, i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'One big server gets the same requests as four small ones.',
-    try: 'Crash the big one and see who is left without an answer.',
+    is: 'Each request is sent twice, to compare: to one big server, and to four small ones behind lb.',
+    try: 'Crash the big one, later a small one, and compare the losses.',
   },
   opening: { cards: ['clients', 'big', 'lb', 'servers'] },
   scenario: {
@@ -237,6 +237,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'answers', series: 'big', title: 'Answered by big' },
+  mainKnobs: ['clients.ratePerSec', 'lb.strategy', 'servers.inMemory', 'autoscaler.on'],
   views: ['space-time'],
   invariants: ['sessions-kept', 'parts-in-order'],
   outcomes: [

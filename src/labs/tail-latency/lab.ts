@@ -40,7 +40,7 @@ function ofAll(metric: string): string[] {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each answer needs four parts, and is as slow as the slowest part.',
+    is: 'Each answer needs the parts a, b, c and d. For each part, root asks one of two servers.',
     try: 'Make one server slow and see how many answers come late.',
   },
   scenario: {
@@ -170,6 +170,8 @@ export const lab: Lab = {
       ],
     },
   ],
+  figure: { chart: 'whole', series: 'part p99', title: 'Time of a part, p99' },
+  mainKnobs: ['root.hedge', 'root.hedgeDelayMs', 'leaves.slowRatio', 'leaves.serviceTimeMs'],
   views: ['waterfall', 'space-time'],
   invariants: ['answers-have-their-parts', 'no-work-for-nobody'],
   outcomes: [

@@ -13,8 +13,8 @@ const consumers: ScenarioNode[] = [1, 2, 3, 4, 5, 6].map((i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'queue hands twenty jobs a second to three consumers, and ledger records what is done.',
-    try: 'Crash ledger and see where the jobs go.',
+    is: 'queue hands twenty messages a second to three consumers, which book them in ledger.',
+    try: 'Crash ledger and see where the messages go.',
   },
   firstBreak: 'crash ledger',
   scenario: {
@@ -173,6 +173,8 @@ export const lab: Lab = {
       series: [{ label: 'present', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' }],
     },
   ],
+  figure: { chart: 'where', title: 'Messages waiting' },
+  mainKnobs: ['producers.ratePerSec', 'queue.maxAttempts', 'consumers.failureRatio', 'autoscaler.on'],
   views: ['space-time'],
   invariants: ['messages-conserved', 'one-holder', 'effects-once', 'groups-in-order'],
   outcomes: [

@@ -4,6 +4,7 @@
  */
 import type { Context, Face, MetricSpec, Tone } from '../../kernel/contract';
 import type { Message, Status } from '../../kernel/message';
+import type { Harm } from '../../kernel/tells';
 
 /** A request inside a station. */
 export type Job<M extends Message = Message> = {
@@ -207,3 +208,10 @@ export function queueSlots(
     hidden: Math.max(0, waiting - drawn),
   };
 }
+
+/** The harm of a station that cannot keep up. */
+export const QUEUED: Harm = {
+  metric: 'queueLength',
+  one: 'request waits in the queue',
+  many: 'requests wait in the queue',
+};

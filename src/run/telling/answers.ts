@@ -1,5 +1,5 @@
 /** The answers of the system to a deed: declared changes of mode, and news in the log that there was none of before. */
-import type { Tells } from '../../kernel/contract';
+import type { Tells } from '../../kernel/tells';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import type { Mark } from '../marks';
@@ -46,7 +46,7 @@ function isUsual({ marks, usualFromUs, atUs }: Look, note: Mark): boolean {
 function noteWords({ session }: Look, { node: id, text }: Mark): ToldPart[] {
   const [first, ...rest] = text.split(' ');
   if (first === id) return say`${node(id)} ${rest.join(' ')}`;
-  if (session.model.nodeIndex.has(first)) return say`${node(id)}: ${node(first)} ${rest.join(' ')}`;
+  if (session.model.nodeIndex.has(first)) return say`${node(id)} sees that ${node(first)} ${rest.join(' ')}`;
   return /^[a-z]/.test(text) ? say`${node(id)} ${text}` : say`${node(id)}: ${text}`;
 }
 

@@ -82,9 +82,7 @@ function linkWords({ action, target, args }: Input): ToldPart[] {
 }
 
 function ofMessages(share: number): string {
-  return share > 0.93 || (share > 0.42 && share <= 0.58)
-    ? `${share > 0.93 ? 'nearly all' : 'half of the'} messages`
-    : `${shareWords(share)} messages`;
+  return `${shareWords(share)} messages`;
 }
 
 const MESSAGE_WORDS: Readonly<Record<string, string>> = {
@@ -127,21 +125,21 @@ function actionWords(model: Model, { target, args }: Input): ToldPart[] {
 /** That another fault is still there: what follows may be its work too. */
 export function alsoWords({ action, target }: Input): ToldPart[] {
   const ends = parseLinkTarget(target);
-  if (ends) return say`the link between ${node(ends.from)} and ${node(ends.to)} is disturbed as well`;
+  if (ends) return say`the link between ${node(ends.from)} and ${node(ends.to)} is still disturbed`;
   switch (action) {
     case 'crash':
     case 'pause':
-      return say`${node(target)} does not run either`;
+      return say`${node(target)} is still down`;
     case 'slow':
-      return say`the work of ${node(target)} is slow as well`;
+      return say`${node(target)} is still slow`;
     case 'isolate':
-      return say`all links of ${node(target)} are cut as well`;
+      return say`all links of ${node(target)} are still cut`;
     case 'partition':
-      return say`the network is split as well`;
+      return say`the network is still split`;
     case 'spike':
-      return say`the traffic from ${node(target)} is unusual as well`;
+      return say`the traffic from ${node(target)} is still unusual`;
     default:
-      return say`${node(target)} is disturbed as well`;
+      return say`${node(target)} is still disturbed`;
   }
 }
 

@@ -29,14 +29,20 @@ export function newestDeed({ branch, marks, playheadUs }: Session): Deed | null 
   if (!begun) return null;
   const over = clips.filter(({ lasts, endsAtUs }) => lasts && endsAtUs !== null && endsAtUs <= nowUs);
   const healedUs = Math.max(-1, ...over.map(({ endsAtUs }) => endsAtUs ?? -1));
-  const alsoOpen = clips
-    .filter((clip) => clip !== begun && clip.lasts && clip.input.action !== 'set' && !over.includes(clip))
+  const open = clips
+    .filter((clip) => clip.lasts && clip.input.action !== 'set' && !over.includes(clip))
     .map(({ input }) => input)
     .reverse();
-  if (healedUs < begun.input.atUs) return { input: begun.input, healedUs: null, alsoHealed: [], alsoOpen };
+  if (healedUs < begun.input.atUs)
+    return {
+      input: begun.input,
+      healedUs: null,
+      alsoHealed: [],
+      alsoOpen: open.filter((one) => one !== begun.input),
+    };
   const healed = over.filter(({ endsAtUs }) => endsAtUs === healedUs).map(({ input }) => input);
   const input = healed[healed.length - 1];
-  return { input, healedUs, alsoHealed: healed.slice(0, -1), alsoOpen };
+  return { input, healedUs, alsoHealed: healed.slice(0, -1), alsoOpen: open };
 }
 
 function isCure({ input }: Clip): boolean {

@@ -1,17 +1,22 @@
 /** Harm that requests do not show: what piles up, and what is lost, in the words of its kind. */
-import type { Harm } from '../../kernel/contract';
+import type { Harm } from '../../kernel/tells';
+import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import type { Look } from './look';
 import { node, say } from './parts';
 import { countWords } from './quantities';
 import type { ToldPart } from './told';
 
-/** So many things may wait anywhere at any time. */
+/** So many things may wait anywhere at any time. A gauge that is always 0 otherwise needs to stay above 0 only. */
 const SMALL_PRINT = 5;
+/** Harm goes on when there was some in this last stretch. */
+const LATELY_US = 2 * US_PER_S;
+/** Right after a healing, nodes count the old harm that they find. */
+const SETTLED_US = 0.7 * US_PER_S;
 
 interface Found {
-  /** It can go away again: something waits. */
-  waits: boolean;
+  /** Something still waits, or more goes wrong. */
+  goesOn: boolean;
   /** The excess over the usual value. */
   score: number;
   parts: ToldPart[];
@@ -19,18 +24,17 @@ interface Found {
 
 /**
  * The worst harm since the deed that its kind has declared; null when there is none.
- * @param waits true for what waits only, false for what is done and over only
+ * @param goesOn true for harm that goes on only, false for harm that is over only
  */
-export function harmOf(look: Look, waits?: boolean): ToldPart[] | null {
+export function harmOf(look: Look, goesOn?: boolean): ToldPart[] | null {
   let worst: Found | null = null;
-  const seen = new Set<string>();
   for (const one of look.world.nodes) {
-    // A node that is down or cut off does not know.
-    if (!one.up || (one === look.victim && look.deed.input.action === 'isolate' && !look.deed.healedUs))
+    // A node that is cut off does not know.
+    if (!one.present || (one === look.victim && look.deed.input.action === 'isolate' && !look.deed.healedUs))
       continue;
     for (const harm of look.kindOf(one).tells?.harm ?? []) {
-      const found = measure(look, one, harm, seen);
-      if (!found || (waits !== undefined && found.waits !== waits)) continue;
+      const found = measure(look, one, harm);
+      if (!found || (goesOn !== undefined && found.goesOn !== goesOn)) continue;
       if (found.score > (worst?.score ?? 0)) worst = found;
       // The first declaration of a kind is the worst one.
       break;
@@ -39,18 +43,50 @@ export function harmOf(look: Look, waits?: boolean): ToldPart[] | null {
   return worst?.parts ?? null;
 }
 
-/** @param seen metrics that all nodes of a kind share, and that have been looked at */
-function measure(look: Look, { id }: SimNode, harm: Harm, seen: Set<string>): Found | null {
+function measure(look: Look, one: SimNode, harm: Harm): Found | null {
   const { places } = look.session.model.catalog;
-  const own = places.get(`${id}.${harm.metric}`);
+  const own = places.get(`${one.id}.${harm.metric}`);
   const place = own ?? places.get(harm.metric);
-  if (place === undefined || (own === undefined && seen.has(harm.metric))) return null;
-  seen.add(harm.metric);
+  // Of a node that is down only its disk is known.
+  if (!place || (!one.up && !look.kindOf(one).metrics?.[harm.metric]?.durable)) return null;
   const isGauge = place.type === 'gauge';
-  const usual = isGauge ? look.usualGauge(place.index) : look.usualCount(place.name, look.nowUs - look.atUs);
-  const now = Math.round(isGauge ? look.metrics.gauges[place.index] : look.count(place.name, look.atUs));
-  if (now < (isGauge ? SMALL_PRINT : 1) || now < 2 * usual + (usual > 0 ? 2 : 0)) return null;
+  const excess = isGauge ? piledUp(look, place.index, harm) : countedUp(look, place.name);
+  if (!excess) return null;
+  const { now, usual, goesOn } = excess;
   const words = countWords(now, harm.one, harm.many);
-  const parts = own && isGauge ? say`${words} at ${node(id)}` : say`${words}`;
-  return { waits: isGauge, score: (now - usual) / Math.sqrt(usual + 1), parts };
+  const parts = own && isGauge ? say`${words} at ${node(one.id)}` : say`${words}`;
+  return { goesOn, score: (now - usual) / Math.sqrt(usual + 1), parts };
+}
+
+interface Excess {
+  now: number;
+  usual: number;
+  goesOn: boolean;
+}
+
+function isUnusual(now: number, usual: number): boolean {
+  return now >= (usual > 0 ? 2 * usual + 2 : 1);
+}
+
+function piledUp(look: Look, index: number, { stays }: Harm): Excess | null {
+  const now = Math.round(look.metrics.gauges[index]);
+  const usual = look.gauge(index, look.usualFromUs, look.atUs);
+  // A short peak is no harm.
+  const steady = Math.min(now, look.gauge(index, Math.max(look.atUs, look.nowUs - LATELY_US)) + 0.01);
+  if (!isUnusual(steady, usual) || (usual > 0 && now < SMALL_PRINT)) return null;
+  return { now, usual, goesOn: !stays };
+}
+
+function countedUp(look: Look, metric: string): Excess | null {
+  const { atUs, nowUs, deed } = look;
+  // Where some are counted at any time, those after the healing are not the work of the deed.
+  const untilUs = look.usualCount(metric, 1) > 0 ? (deed.healedUs ?? nowUs) : nowUs;
+  const now = Math.round(look.count(metric, atUs, untilUs));
+  const usual = look.usualCount(metric, untilUs - atUs);
+  if (!isUnusual(now, usual)) return null;
+  const lately = look.count(
+    metric,
+    Math.min(nowUs, Math.max((deed.healedUs ?? atUs) + SETTLED_US, nowUs - LATELY_US)),
+  );
+  return { now, usual, goesOn: isUnusual(lately, look.usualCount(metric, LATELY_US)) };
 }

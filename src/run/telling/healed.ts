@@ -1,10 +1,14 @@
 /** The rules of the line after a deed has been undone. */
 import { US_PER_S } from '../../kernel/time';
 import { answersOf } from './answers';
+import { alsoWords } from './deed-words';
+import type { Facts, Said } from './facts';
 import { harmOf } from './harm';
+import { lossWords } from './losses';
 import { say } from './parts';
 import { shareWords } from './quantities';
-import { brokenPromise, lossWords, slowness, type Facts, type Said } from './rules';
+import { brokenPromise } from './rules';
+import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
 /** What the system did about the fault and has not taken back: the reason why the harm goes on. */
@@ -18,21 +22,29 @@ export function afterwards(facts: Facts): Said | null {
   const { since, share } = fate;
   const broken = brokenPromise(facts);
   if (broken) return broken;
-  const cost = since.givenUp > 0 ? say`${lossWords(facts, since.givenUp)} meanwhile` : null;
-  const still = { rule: 'still', tone: 'warn', addition: cost } as const;
   if (look.sinceUs < Math.max(US_PER_S, look.patienceUs)) return null;
-  if (share !== null && share > 0.08 && !fate.coming)
+  const done = harmOf(look, false);
+  const lost = since.givenUp > 0 ? lossWords(facts) : null;
+  const both = lost && done ? say`${lost}, and ${done}` : (lost ?? done);
+  const other = look.deed.alsoOpen.at(0);
+  const open = other && alsoWords(other);
+  const still = { rule: 'still', tone: 'warn', addition: open } as const;
+  if (share !== null && share > 0.08 && (!fate.coming || open))
     return {
       ...still,
-      addition: stillInForce(facts) ?? cost,
+      addition: open ?? stillInForce(facts) ?? harmOf(look, true),
       parts:
         share > 0.93 && fate.silent
-          ? say`but still nobody gets an answer`
-          : say`but ${shareWords(share)} still gets no answer`,
+          ? say`but still nobody is served`
+          : say`but ${shareWords(share)} requests still fail`,
     };
-  const rest = slowness(look) ?? harmOf(look, true);
-  if (rest) return { ...still, parts: say`but ${rest}` };
-  const well = { rule: 'well', tone: 'good' } as const;
-  if (cost) return { ...well, parts: say`all is answered again`, addition: cost };
-  return { ...well, parts: harmOf(look, false) ?? say`all is as before` };
+  const rest = harmOf(look, true) ?? slowness(look);
+  if (rest) return { ...still, parts: say`it is not over yet: ${rest}` };
+  if (open) return { ...still, parts: open, addition: null };
+  return {
+    rule: 'well',
+    tone: 'good',
+    parts: say`all is well again`,
+    addition: both && say`before that, ${both}`,
+  };
 }

@@ -5,10 +5,12 @@
 import type { Session } from '../session';
 import { newestDeed } from './deed';
 import { deedWords, done } from './deed-words';
+import { factsOf, type Facts, type Said } from './facts';
 import { afterwards } from './healed';
 import { Look } from './look';
-import { capital, say } from './parts';
-import { factsOf, RULES, type Facts, type Said } from './rules';
+import { capital, say, textOf } from './parts';
+import { lastedWords } from './quantities';
+import { RULES } from './rules';
 import type { Told, ToldPart } from './told';
 import { Without } from './without';
 
@@ -22,8 +24,7 @@ export function tell(session: Session, without = new Without()): Told | null {
   const deed = newestDeed(session);
   if (!deed) return null;
   const facts = factsOf(new Look(session, deed), () => without.at(session, deed));
-  const words = deedWords(session.model, deed);
-  const head = capital(words);
+  const head = capital(healedBySystem(facts) ?? deedWords(session.model, deed));
   const first = facts.answers.at(0);
   const about = {
     aboutInput: deed.input.id,
@@ -33,12 +34,17 @@ export function tell(session: Session, without = new Without()): Told | null {
   const said = deed.healedUs === null ? firstOf(facts) : afterwards(facts);
   if (!said) return { parts: say`${head}.`, rule: 'healing', tone: 'calm', ...about };
   const { rule, tone, parts, addition } = said;
-  const more = addition ? say`${/^though /.test(addition[0].text) ? ',' : ';'} ${addition}` : [];
+  const more = addition ? say`. ${capital(addition)}` : [];
   return { parts: say`${head}. ${capital(parts)}${more}.`, rule, tone, ...about };
 }
 
-function textOf(parts: readonly ToldPart[]): string {
-  return parts.map(({ text }) => text).join('');
+/** The deed and its end, when a node has ended it and not the user. */
+function healedBySystem({ look: { deed, session, atUs }, answers }: Facts): ToldPart[] | null {
+  const { healedUs, input } = deed;
+  const by = answers.find((answer) => answer.atUs === healedUs);
+  if (!by || input.untilUs === healedUs || session.branch.inputs.some((one) => one.atUs === healedUs))
+    return null;
+  return say`${done(session.model, input)}, and ${by.parts} after ${lastedWords(by.atUs - atUs)}`;
 }
 
 function firstOf(facts: Facts): Said | null {

@@ -11,6 +11,8 @@ import type { Deed } from './deed';
 
 /** The values in this time before a deed are the usual ones. */
 const USUAL_US = 8 * US_PER_S;
+/** Answers may be slower after a deed. A request is overdue after this time all the same. */
+const SLOWEST_US = 2.5 * US_PER_S;
 const LEAST_PATIENCE_US = 200 * US_PER_MS;
 
 export class Look {
@@ -24,6 +26,8 @@ export class Look {
   readonly usualFromUs: number;
   /** The usual time limit of an answer: before that, silence means nothing. */
   readonly patienceUs: number;
+  /** Requests that were asked before this time should be answered by now, as slow as answers are of late. */
+  readonly dueUs: number;
   /** The marks until now. A run that went back knows more. */
   readonly marks: readonly Mark[];
 
@@ -39,6 +43,9 @@ export class Look {
     this.marks = session.marks.filter(({ event }) => event <= sim.world.events);
     const usual = quantile(this.responseTimes(this.usualFromUs, this.atUs), 0.99);
     this.patienceUs = Math.max(LEAST_PATIENCE_US, Number.isNaN(usual) ? 0 : 1.2 * US_PER_MS * usual);
+    const lately = quantile(this.responseTimes(Math.max(this.atUs, playheadUs - SLOWEST_US), playheadUs), 1);
+    const slowUs = Number.isNaN(lately) ? 0 : Math.min(SLOWEST_US, 1.2 * US_PER_MS * lately);
+    this.dueUs = playheadUs - Math.max(this.patienceUs, slowUs);
   }
 
   /** The node that the deed was done to, unless it was done to something else. */
@@ -47,7 +54,12 @@ export class Look {
     return index === undefined ? undefined : this.world.nodes[index];
   }
 
-  /** Seconds since the deed was done, or undone. */
+  /** The deed keeps its node from answering anybody. */
+  get isVictimGone(): boolean {
+    return ['crash', 'isolate', 'pause'].includes(this.deed.input.action);
+  }
+
+  /** The time since the deed was done, or undone. */
   get sinceUs(): number {
     return this.nowUs - (this.deed.healedUs ?? this.atUs);
   }
@@ -68,9 +80,9 @@ export class Look {
     return usualUs > 0 ? (this.count(metric, this.usualFromUs, this.atUs) * lengthUs) / usualUs : 0;
   }
 
-  /** Mean of a gauge in the usual time. */
-  usualGauge(index: number): number {
-    const mean = gaugeMean(this.metrics, index, this.usualFromUs, this.atUs, this.nowUs);
+  /** Mean of a gauge between two times. */
+  gauge(index: number, fromUs: number, toUs = this.nowUs): number {
+    const mean = gaugeMean(this.metrics, index, fromUs, toUs, this.nowUs);
     return Number.isNaN(mean) ? 0 : mean;
   }
 

@@ -34,6 +34,9 @@ const STUCK_AFTER = 3;
 /** Fewer say nothing of a share. */
 const FEWEST_JUDGED = 3;
 
+/** More clients than these are not called by name. */
+const MOST_NAMED = 3;
+
 /** The state of the requests of clients. */
 export interface Fate {
   /** The clients that it is about; empty when it is about all. */
@@ -68,7 +71,7 @@ function columnsOf({ usualFromUs }: Look, m: Metrics, { index }: SimNode): Colum
 }
 
 function stretch(look: Look, columns: readonly Column[], fromUs: number, toUs: number): Stretch {
-  const dueUs = look.nowUs - look.patienceUs;
+  const { dueUs } = look;
   const sum: Stretch = { fromUs, toUs, asked: 0, due: 0, without: 0, givenUp: 0, lastUs: -1 };
   for (const column of columns) {
     if (column.fromUs < fromUs || column.fromUs >= toUs) continue;
@@ -89,9 +92,8 @@ function startOf(columns: readonly Column[], us: number): number {
 }
 
 function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[]): Fate {
-  const { atUs, nowUs, patienceUs, deed } = look;
+  const { atUs, nowUs, dueUs, patienceUs, deed } = look;
   const columns = sources.flatMap((source) => columnsOf(look, look.metrics, source));
-  const dueUs = nowUs - patienceUs;
   const lately = stretch(look, columns, Math.max(deed.healedUs ?? atUs, dueUs - JUDGED_US), dueUs);
   const usual = stretch(look, columns, look.usualFromUs, atUs - patienceUs);
   const longAgo = stretch(look, columns, atUs - patienceUs, nowUs - STUCK_AFTER * patienceUs);
@@ -134,7 +136,7 @@ export function fateOfRequests(look: Look): Fate {
   const hit = sources.filter((_, i) => fates[i].since.without > 0);
   // Others fare well only when enough of their requests can be judged.
   const isSure = fates.every(({ since }) => since.without > 0 || since.due >= FEWEST_JUDGED);
-  if (!isSure || hit.length === sources.length || hit.length > 2) return whole;
+  if (!isSure || hit.length === sources.length || hit.length > MOST_NAMED) return whole;
   return fateOf(look, hit, hit);
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { loadLab } from '../../labs/index';
 import { lab as balancing } from '../../labs/load-balancing/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { inputsOf, runFor } from '../../labs/testing/runs';
@@ -31,27 +32,45 @@ describe('the line', () => {
       { text: 'lb', link: { node: 'lb' } },
       { text: ' stopped asking ' },
       { text: 's2', link: { node: 's2' } },
-      { text: '.' },
+      { text: '. Since then all are answered.' },
     ]);
   });
 
   it('says how many requests were lost by the deed, where others are lost anyway', () => {
     const line = lineOf(balancing, 23, '5s slow s1 5', '20s crash s2');
     expect(line).toBe(
-      's2 crashed. 34 requests got no answer so far, 14 of them because of this; the work of s1 is slow as well.',
+      's2 crashed. 34 requests got no answer so far, 14 of them because of this. s1 is still slow.',
     );
   });
 
   it('says who leads after the leader, and why another may go', () => {
-    expect(lineOf(raft, 15, '10s crash s5')).toBe('s5 crashed. s2 leads after 0.4 s; no request was lost.');
+    expect(lineOf(raft, 15, '10s crash s5')).toBe('s5 crashed. s2 leads after 0.4 s. No request was lost.');
     expect(lineOf(raft, 15, '10s crash s1')).toBe(
       's1 crashed. Clients notice nothing: a majority of the servers is enough.',
     );
   });
 
+  it.each([
+    ['cascading-failure', 16, '10s slow reviews 200', /shop has no free thread .* wait for reviews\.$/],
+    ['cache-patterns', 16, '10s crash cache', /app reads only through cache/],
+    ['pub-sub', 16, '10s crash screen', /\d+ messages were lost\. Nothing is kept for screen/],
+    ['pub-sub', 16, '10s crash mail', /\d+ messages wait at broker\. Messages are kept for mail/],
+    ['health-checks', 18, '10s crash s2', /^s2 crashed, and ops restarted s2 after \d\.\d s\. All is well/],
+    ['outbox', 22, '10s..20s crash relay', /It is not over yet: \d+ messages wait at broker/],
+  ])('gives the reason in %s at %d s after %s', async (id, seconds, input, says) => {
+    const lab = await loadLab(id);
+    expect(lab && lineOf(lab, seconds, input)).toMatch(says);
+  });
+
+  it('does not say that all is well while another fault is open', () => {
+    expect(lineOf(balancing, 25, '10s..20s crash s2', '12s crash s3')).toBe(
+      's2 restarted. s3 is still down.',
+    );
+  });
+
   it('says what it has cost when all is healed', () => {
     expect(lineOf(balancing, 25, '10s..20s crash s2')).toBe(
-      's2 restarted. All is answered again; 15 requests got no answer meanwhile.',
+      's2 restarted. All is well again. Before that, 15 requests got no answer.',
     );
     expect(lineOf(balancing, 20.1, '10s crash s2', '12s cut lb->s1', '20s heal')).toBe(
       'All faults are healed.',

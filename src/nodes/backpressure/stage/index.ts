@@ -77,7 +77,14 @@ function onParams(ctx: StageContext, state: StageState): void {
 }
 
 const PLACES_DRAWN = 12;
-const POLICY_WORDS = Object.fromEntries(stageParams.policy.options.map(({ value, title }) => [value, title]));
+const POLICY_WORDS = {
+  block: 'blocks when full',
+  dropNewest: 'drops the newest',
+  dropOldest: 'drops the oldest',
+  shed: 'refuses when full',
+  credits: 'takes what fits',
+  unbounded: 'has no limit',
+};
 
 function face(state: StageState, params: StageContext['params']): Face {
   const waiting = buffered(state.buffer);
@@ -86,7 +93,7 @@ function face(state: StageState, params: StageContext['params']): Face {
   const tone = !isBounded ? 'warn' : waiting >= params.bound ? 'bad' : 'calm';
   const done = params.downstream === '' ? 'finished' : 'worked';
   return {
-    headline: { value: { metric: done, stat: 'rate' }, unit: '/s', help: 'items processed per second' },
+    headline: { value: { metric: done, stat: 'rate' }, unit: 'items/s', help: 'items processed per second' },
     chip: { text: POLICY_WORDS[params.policy], tone: isBounded ? 'muted' : 'warn' },
     meters: [
       {
@@ -202,6 +209,10 @@ export const kind = defineNodeKind({
           },
   }),
   noteMeaning: ({ type }: Message) => (type === 'demand' ? 'news' : 'beat'),
-  tells: { harm: [{ metric: 'buffered', one: 'item waits', many: 'items wait' }] },
+  tells: {
+    explains: ({ count }) =>
+      count('requests.rejected') > 0 ? 'the buffers have filled up, back to {me}' : null,
+    harm: [{ metric: 'buffered', one: 'item waits', many: 'items wait' }],
+  },
   unaffectedBy: { skew: 'compares no clocks' },
 });

@@ -59,7 +59,8 @@ function loadingMeters(
 function face(state: ApplicationState, params: ApplicationContext['params']): Face {
   const { strategy, loading } = params;
   const aside = strategy === 'cacheAside';
-  const { title } = aside && loading !== 'everyone' ? LOADING[loading] : STRATEGIES[strategy];
+  const title =
+    aside && loading !== 'everyone' ? `loads with ${LOADING[loading].title}` : STRATEGIES[strategy].title;
   return {
     headline: {
       value: { metric: 'readTimeMs', stat: 'mean' },
@@ -106,6 +107,15 @@ export const kind = defineNodeKind({
     inProgress: state.tasks.size,
     steps: [...state.tasks.values()].map(({ op, step }) => `${op}: ${step}`),
   }),
+  tells: {
+    explains: ({ params: { cache, database, strategy }, it, isGone }) => {
+      if (!isGone || it !== cache) return null;
+      if (strategy === 'cacheAside') return `without {it}, every read goes to ${database}`;
+      return strategy === 'readThrough'
+        ? `{me} reads only through {it}, never from ${database} itself`
+        : null;
+    },
+  },
   unaffectedBy: ({ loading }) => ({
     slow: 'waits for other nodes and does no processing of its own',
     skew: 'compares no clocks',

@@ -148,5 +148,9 @@ export const kind = defineNodeKind({
       .map(([key, { value, bornAtUs }]) => ({ key, value, ageMs: (clockUs - bornAtUs) / US_PER_MS })),
   }),
   noteMeaning: () => 'news',
+  tells: {
+    explains: ({ params, it, isGone }) =>
+      isGone && it === params.next ? 'caches answer only the keys that they hold, until those expire' : null,
+  },
   unaffectedBy: { skew: 'compares no clocks' },
 });

@@ -24,7 +24,7 @@ export function face(state: CacheNodeState, params: CacheParams): Face {
       unit: '% hits',
       help: 'share of lookups that found their key',
     },
-    chip: { text: params.policy, tone: 'muted' },
+    chip: { text: `evicts by ${params.policy.toUpperCase()}`, tone: 'muted' },
     meters: [
       { label: 'entries', text: filling(state, params), ratio: sizeOf(state.cache) / params.capacity },
       purposeMeter(state, params),

@@ -148,5 +148,9 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  tells: {
+    explains: ({ params, it, isGone }) =>
+      isGone && it === params.database ? '{me} can answer only the keys that it still holds' : null,
+  },
   unaffectedBy: { skew: 'measures the age of entries, not the time of day' },
 });

@@ -97,7 +97,7 @@ function face({ race }: ShadowState): Face {
   return {
     headline: {
       value: race === null ? '–' : titleOf(ranked[0].policy),
-      unit: 'leads',
+      unit: 'is best',
       help: 'the eviction policy with the most hits so far',
     },
     chip: { text: `${String(race?.reads ?? 0)} reads`, tone: 'muted' },

@@ -161,7 +161,11 @@ function face({ durable, held, waiting }: PeerReplicaState): Face {
   const { latest } = durable.copy;
   const holds = [...held.values()].reduce((sum, writes) => sum + writes.length, 0);
   return {
-    headline: { value: { metric: 'served', stat: 'rate' }, unit: '/s', help: 'reads and writes served' },
+    headline: {
+      value: { metric: 'served', stat: 'rate' },
+      unit: 'answers/s',
+      help: 'reads and writes served',
+    },
     chip:
       waiting.length > 0
         ? { text: `${String(waiting.length)} waiting`, tone: 'warn' }
@@ -232,5 +236,11 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  tells: {
+    explains: ({ count, isGone, it, me }) =>
+      count('waited') > 0 && (isGone ? it !== me : it === '')
+        ? 'a replica does not answer until it has the writes that the client needs'
+        : null,
+  },
   unaffectedBy: { slow: 'answers from memory, which takes no time here' },
 });

@@ -11,7 +11,7 @@ export function face(state: CheckedServiceState, params: CheckedContext['params'
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: '/s',
+      unit: 'answers/s',
       help: 'successful answers per second',
     },
     chip: chipOf(state),
@@ -24,7 +24,7 @@ function chipOf({ process, report }: CheckedServiceState): Face['chip'] {
   if (process === 'starting') return { text: 'starting', tone: 'warn' };
   if (process === 'stuck') return { text: 'stuck', tone: 'bad' };
   if (report === null) return undefined;
-  return { text: `${String(report.code)} ${report.status}`, tone: TONES[report.status] };
+  return { text: report.status, tone: TONES[report.status] };
 }
 
 function checkMeter({ name, critical, outcome, tookUs }: CheckResult): Face['meters'][number] {

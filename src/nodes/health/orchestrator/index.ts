@@ -267,7 +267,7 @@ export const kind = defineNodeKind({
       ]),
     ),
   tells: {
-    answers: { unready: '{me} took {it} out', doomed: '{me} restarts {it}', ready: '{me} lets {it} serve' },
+    answers: { unready: '{me} took {it} out', doomed: '{me} restarted {it}', ready: '{me} lets {it} serve' },
     neededOnly: 'when a server fails',
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'compares no clocks' },

@@ -130,7 +130,7 @@ function face({ station, note, durable }: FencedStorageState, params: StorageCon
   return {
     headline:
       objects.length === 1
-        ? { value: objects[0].value, unit: 'value', help: 'the stored number' }
+        ? { value: objects[0].value, unit: 'is stored', help: 'the stored number' }
         : { value: objects.length, unit: 'objects', help: 'stored objects' },
     chip: params.ignoresTokens
       ? { text: 'no fencing', tone: 'warn' }

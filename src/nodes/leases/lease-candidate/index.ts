@@ -221,7 +221,12 @@ export const kind = defineNodeKind({
     jobsDone: done,
     lease: inspectLease(leasing, clockUs),
   }),
-  tells: { spare: 'only the one that leads is needed', leads: { mode: 'holding', says: 'leads' } },
+  tells: {
+    explains: ({ me, it, isGone }) =>
+      isGone && it === me ? 'a new leader has to wait for the end of the old lease' : null,
+    spare: 'only the one that leads is needed',
+    leads: { mode: 'holding', says: 'leads' },
+  },
   unaffectedBy: { slow: 'does no processing of its own' },
   roots: ['job'],
 });

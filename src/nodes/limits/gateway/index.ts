@@ -213,7 +213,11 @@ function face({ deciding, held }: GatewayState, params: GatewayContext['params']
   const queues = limiter && limiterAlgorithm === 'leakyBucket';
   const decides = limiter && (scope === 'alone' || readsThenWrites);
   return {
-    headline: { value: { metric: 'letIn', stat: 'rate' }, unit: '/s', help: 'requests accepted per second' },
+    headline: {
+      value: { metric: 'letIn', stat: 'rate' },
+      unit: 'let in/s',
+      help: 'requests accepted per second',
+    },
     chip: { text: limiter ? title : 'no limit', tone: limiter ? 'muted' : 'chosen' },
     meters: [
       { label: 'refused', text: { metric: 'refused', stat: 'rate' }, unit: '/s' },
@@ -257,6 +261,8 @@ export const kind = defineNodeKind({
     latest: inspectDeciding(deciding),
   }),
   tells: {
+    explains: ({ count, isGone }) =>
+      !isGone && count('refused') > 0 ? 'gateways refuse only those who are over their limit' : null,
     harm: [
       {
         metric: 'undecided',

@@ -129,7 +129,7 @@ function face({ hand, note }: PublishingState, { events }: ServiceContext['param
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: '/s',
+      unit: 'orders/s',
       help: 'changes stored per second',
     },
     chip: CHIPS[events],

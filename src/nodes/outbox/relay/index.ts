@@ -100,7 +100,7 @@ function face({ hand }: RelayState, { reads }: RelayContext['params']): Face {
   return {
     headline: {
       value: { metric: 'published', stat: 'rate' },
-      unit: '/s',
+      unit: 'events/s',
       help: 'events published per second',
     },
     chip: { text: reads === 'log' ? 'reads the log' : 'polls the table', tone: 'muted' },
@@ -155,6 +155,10 @@ export const kind = defineNodeKind({
     published: reading.published.size,
     inHand: [...hand.keys()].slice(0, 10),
   }),
+  tells: {
+    explains: ({ me, it, isGone }) =>
+      isGone && it === me ? 'they are safe in the outbox until {me} is back' : null,
+  },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['read'],
 });

@@ -164,7 +164,7 @@ function face({ station, durable }: AccountLedgerState, params: LedgerContext['p
   return {
     headline: {
       value: perOrder.toFixed(2),
-      unit: 'per order',
+      unit: 'charge/order',
       help: 'mean number of charges per charged order',
     },
     chip:

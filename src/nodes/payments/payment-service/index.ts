@@ -232,14 +232,14 @@ const CHIPS: Readonly<Record<ServiceContext['params']['keys'], Face['chip']>> = 
   none: { text: 'no keys', tone: 'bad' },
   memory: { text: 'keys in memory', tone: 'warn' },
   disk: { text: 'keys on disk', tone: 'warn' },
-  ledger: { text: 'keys in ledger', tone: 'calm' },
+  ledger: { text: 'knows retries by key', tone: 'calm' },
 };
 
 function face({ underway, note }: PaymentServiceState, { keys }: ServiceContext['params']): Face {
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: '/s',
+      unit: 'answers/s',
       help: 'payments made per second',
     },
     chip: CHIPS[keys],
@@ -306,5 +306,14 @@ export const kind = defineNodeKind({
     keysOnDisk: durable.keys.records.size,
   }),
   machines: ({ followed }: PaymentServiceState) => (followed.key === '' ? [] : [keyMachine(followed)]),
+  tells: {
+    harm: [
+      {
+        metric: 'repeats',
+        one: 'retry was known by its key and not charged again',
+        many: 'retries were known by their key and not charged again',
+      },
+    ],
+  },
   unaffectedBy: ({ keys }) => WITHOUT_CLOCK[keys],
 });

@@ -206,7 +206,7 @@ function face({ durable }: BrokerState): Face {
   return {
     headline: {
       value: { metric: 'published', stat: 'rate' },
-      unit: '/s',
+      unit: 'messages/s',
       help: 'messages published per second',
     },
     chip: { text: chip, tone: there < all.length ? 'warn' : 'good' },
@@ -254,8 +254,8 @@ export const kind = defineNodeKind({
   }),
   tells: {
     harm: [
-      { metric: 'lost', one: 'copy will reach nobody', many: 'copies will reach nobody' },
-      { metric: 'waiting', one: 'copy waits', many: 'copies wait' },
+      { metric: 'lost', one: 'message was lost', many: 'messages were lost' },
+      { metric: 'waiting', one: 'message waits', many: 'messages wait' },
     ],
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'compares no clocks' },

@@ -174,7 +174,11 @@ function face(
 ): Face {
   const { missed } = durable;
   return {
-    headline: { value: { metric: 'got', stat: 'rate' }, unit: '/s', help: 'messages handled per second' },
+    headline: {
+      value: { metric: 'got', stat: 'rate' },
+      unit: 'messages/s',
+      help: 'messages handled per second',
+    },
     chip: connected ? { text: subscription, tone: 'muted' } : { text: 'not connected', tone: 'bad' },
     meters: [
       { label: 'missed', text: String(missed), tone: missed > 0 ? 'bad' : 'calm' },
@@ -186,6 +190,12 @@ function face(
 }
 
 export const policies = [timeoutPolicy];
+
+const WHILE_AWAY = {
+  ephemeral: 'nothing is kept for {me}: its subscription is ephemeral',
+  durable: 'messages are kept for {me}: its subscription is durable',
+  resuming: '{me} will ask for what it has missed when it is back',
+};
 
 export const kind = defineNodeKind({
   kind: SUBSCRIBER,
@@ -235,5 +245,8 @@ export const kind = defineNodeKind({
     missed: durable.missed,
     seen: Object.fromEntries([...durable.seen].map(([subject, n]) => [`subject ${String(subject)}`, n])),
   }),
+  tells: {
+    explains: ({ me, it, isGone, params }) => (isGone && it === me ? WHILE_AWAY[params.subscription] : null),
+  },
   unaffectedBy: { skew: 'compares no clocks' },
 });

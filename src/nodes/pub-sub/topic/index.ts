@@ -35,12 +35,20 @@ export const kind = defineNodeKind({
     }
   },
   face: () => ({
-    headline: { value: { metric: 'published', stat: 'rate' }, unit: '/s', help: 'messages per second' },
+    headline: {
+      value: { metric: 'published', stat: 'rate' },
+      unit: 'changes/s',
+      help: 'messages per second',
+    },
     chip: { text: 'stores nothing', tone: 'muted' },
     meters: [{ label: 'forwarded', text: { metric: 'passedOn', stat: 'rate' }, unit: '/s' }],
   }),
   inspect: ({ passedOn }: TopicState) => ({ passedOn }),
   noteMeaning: () => 'news',
+  tells: {
+    explains: ({ me, it, isGone }) =>
+      isGone && it === me ? 'without {it}, nobody hears what has changed' : null,
+  },
   unaffectedBy: {
     slow: 'does no processing of its own',
     skew: 'uses no clock',

@@ -237,7 +237,7 @@ function face({ durable, mode, outage, note }: WitnessState): Face {
   return {
     headline: {
       value: durable.primary || 'nobody',
-      unit: '',
+      unit: 'is primary',
       help: 'the replica that has the lease of the primary',
     },
     chip: { text: TITLES[mode], tone: TONES[mode] },

@@ -186,7 +186,7 @@ function face({ lead, note: problem }: ReplicaRouterState): Face {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: '/s',
+      unit: 'requests/s',
       help: 'requests forwarded per second',
     },
     chip: { text: lead.primary === '' ? 'knows no primary' : `writes to ${lead.primary}`, tone: 'muted' },

@@ -186,7 +186,7 @@ export const kind = defineNodeKind({
   tells: {
     spare: 'the primary goes on',
     harm: [
-      { metric: 'lostWrites', one: 'acknowledged write is lost', many: 'acknowledged writes are lost' },
+      { metric: 'lostWrites', one: 'acknowledged write was lost', many: 'acknowledged writes were lost' },
       {
         metric: 'toApply',
         one: 'write cannot be read yet',

@@ -10,6 +10,7 @@ import { timeUs } from '../../serving/distribution-params';
 import type { LoadAnswer, ProbeAnswer } from '../../serving/messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
+  QUEUED,
   assign,
   busyMeter,
   createStation,
@@ -211,7 +212,7 @@ function face({ station, sessions }: SessionServerState, params: ServerContext['
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },
-      unit: '/s',
+      unit: 'answers/s',
       help: 'answers per second',
     },
     chip: params.inMemory
@@ -250,5 +251,6 @@ export const kind = defineNodeKind({
     askingTheStore: asking,
     sessionsInMemory: sessions.size,
   }),
+  tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks' },
 });

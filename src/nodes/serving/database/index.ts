@@ -11,6 +11,7 @@ import { US_PER_MS } from '../../../kernel/time';
 import { timeUs } from '../distribution-params';
 import type { Row as Answer, StoreMessages, Write } from '../messages';
 import {
+  QUEUED,
   admit,
   busyMeter,
   createStation,
@@ -176,7 +177,11 @@ function face(state: DatabaseState, params: DatabaseContext['params']): Face {
   const { station } = state;
   const rows = state.durable.table.size;
   return {
-    headline: { value: { metric: 'responseTimeMs', stat: 'mean' }, unit: 'ms', help: 'mean time per query' },
+    headline: {
+      value: { metric: 'responseTimeMs', stat: 'mean' },
+      unit: 'ms per query',
+      help: 'mean time per query',
+    },
     chip: rows > 0 ? { text: rows === 1 ? '1 row' : `${String(rows)} rows`, tone: 'muted' } : undefined,
     meters: [
       busyMeter(station, params.workers),
@@ -233,5 +238,6 @@ export const kind = defineNodeKind({
     }
     return { rows: table.size, waiting: waitingCount(state.station), writes: log.length, newest };
   },
+  tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

@@ -13,7 +13,7 @@ import { callingPolicies } from '../calling';
 import type { ServerMessages } from '../messages';
 import { policy as breakerPolicy } from '../policies/circuit-breaker/index';
 import { policy as bulkheadPolicy } from '../policies/bulkhead/index';
-import { findWaiting, findWorker, resizeStation, waitingCount } from '../station';
+import { QUEUED, findWaiting, findWorker, resizeStation, waitingCount } from '../station';
 import { SERVICE } from '../kinds';
 import { serviceActions } from './actions';
 import { askDependency, onNoConnection, onOutcome, resizeConnections, usePolicies } from './dependencies';
@@ -114,5 +114,12 @@ export const kind = defineNodeKind({
       .map((job) => ({ request: job.message.request, sinceUs: job.startedAtUs })),
   }),
   noteMeaning: () => 'refusal',
+  tells: {
+    explains: ({ state, params, it }) =>
+      state?.dependencies.includes(it) && state.station.busy >= params.workers
+        ? '{me} has no free thread for anybody: its threads wait for {it}'
+        : null,
+    harm: [QUEUED],
+  },
   unaffectedBy: { skew: 'compares no clocks' },
 });

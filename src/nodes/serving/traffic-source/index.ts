@@ -308,8 +308,12 @@ export const kind = defineNodeKind({
   inspect: (state: SourceState) => ({ inFlight: state.inFlight, users: state.users, ratePerSec: state.rate }),
   noteMeaning: () => 'refusal',
   tells: {
+    explains: ({ params, count }) =>
+      params.retryBudget && count('retries') > 0
+        ? `the retry budget allowed only ${String(count('retries'))} more tries`
+        : null,
     harm: [
-      { metric: 'staleReads', one: 'read was out of date', many: 'reads were out of date' },
+      { metric: 'staleReads', one: 'read was stale', many: 'reads were stale' },
       { metric: 'retries', one: 'request was sent again', many: 'requests were sent again' },
     ],
   },

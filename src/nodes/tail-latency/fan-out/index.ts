@@ -179,7 +179,7 @@ function face({ asked }: FanOutState, params: FanOutContext['params']): Face {
   return {
     headline: {
       value: { metric: 'responseTimeMs', stat: 'p99' },
-      unit: 'ms',
+      unit: 'ms, p99',
       help: '99 % of all answers took at most this time',
     },
     chip: way === '' ? undefined : { text: way, tone: 'calm' },
@@ -234,5 +234,9 @@ export const kind = defineNodeKind({
     })),
   }),
   noteMeaning: () => 'refusal',
+  tells: {
+    explains: ({ me, it, count }) =>
+      it !== '' && it !== me && count('asked') > 0 ? '{me} waits for the slowest part of each answer' : null,
+  },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
 });

@@ -10,6 +10,7 @@ import { US_PER_MS } from '../../../kernel/time';
 import { forgetsCopy, noteBegun, type Begun, type Copy } from '../../../patterns/tail-tolerance/index';
 import { timeUs } from '../../serving/distribution-params';
 import {
+  QUEUED,
   admit,
   busyMeter,
   createStation,
@@ -162,10 +163,10 @@ function face({ station, slow }: LeafState, { workers, queueCapacity }: LeafCont
   return {
     headline: {
       value: { metric: 'responseTimeMs', stat: 'mean' },
-      unit: 'ms',
+      unit: 'ms per part',
       help: 'mean time in this node',
     },
-    chip: slow.size > 0 ? { text: 'hiccup', tone: 'warn' } : undefined,
+    chip: slow.size > 0 ? { text: 'one slow part', tone: 'warn' } : undefined,
     meters: [busyMeter(station, workers)],
     slots: queueCapacity > 0 ? queueSlots(station, queueCapacity) : undefined,
   };
@@ -206,5 +207,6 @@ export const kind = defineNodeKind({
       .map((job) => ({ request: job.message.request, sinceUs: job.startedAtUs })),
   }),
   noteMeaning: () => 'news',
+  tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks' },
 });

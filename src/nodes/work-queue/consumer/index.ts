@@ -197,7 +197,11 @@ function onParams(ctx: ConsumerContext, state: ConsumerState): void {
 
 function face({ station, running }: ConsumerState, params: ConsumerContext['params']): Face {
   return {
-    headline: { value: { metric: 'handled', stat: 'rate' }, unit: '/s', help: 'messages handled per second' },
+    headline: {
+      value: { metric: 'handled', stat: 'rate' },
+      unit: 'done/s',
+      help: 'messages handled per second',
+    },
     chip: running ? undefined : { text: 'starting', tone: 'bad' },
     meters: [
       busyMeter(station, params.workers),

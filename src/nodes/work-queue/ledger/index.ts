@@ -124,7 +124,7 @@ function face({ station, durable }: LedgerState, params: LedgerContext['params']
   const { times, twice } = durable;
   return {
     headline: { value: times.size, unit: 'booked', help: 'entries that have taken effect' },
-    chip: twice > 0 ? { text: `${String(twice)} twice`, tone: 'bad' } : { text: 'each once', tone: 'muted' },
+    chip: twice > 0 ? { text: `${String(twice)} twice`, tone: 'bad' } : { text: 'none twice', tone: 'muted' },
     meters: [
       busyMeter(station, params.workers),
       { label: 'effects', text: { metric: 'effects', stat: 'rate' }, unit: '/s' },
@@ -172,5 +172,9 @@ export const kind = defineNodeKind({
     waiting: waitingCount(station),
     latest: latest === null ? null : { ...latest.entry, times: latest.times },
   }),
+  tells: {
+    explains: ({ me, it, isGone }) =>
+      isGone && it === me ? 'without {it}, consumers can finish no message' : null,
+  },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

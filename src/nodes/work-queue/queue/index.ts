@@ -346,9 +346,14 @@ export const kind = defineNodeKind({
   inspect: (state: QueueState, { order }, clockUs) => inspectQueue(state, order === 'groups', clockUs),
   tells: {
     harm: [
-      { metric: 'dead', one: 'message was given up', many: 'messages were given up' },
-      { metric: 'postponed', one: 'message waits for another try', many: 'messages wait for another try' },
       { metric: 'waiting', one: 'message waits', many: 'messages wait' },
+      { metric: 'postponed', one: 'message waits for another try', many: 'messages wait for another try' },
+      {
+        metric: 'dead',
+        one: 'message failed too often and was set aside',
+        many: 'messages failed too often and were set aside',
+        stays: true,
+      },
     ],
   },
   unaffectedBy: ({ memoryOnly }): Unaffected => (memoryOnly ? { slow: 'does no processing of its own' } : {}),

@@ -1,0 +1,24 @@
+import { HeartPulse } from 'lucide-react';
+import { Button } from '../../ui/button';
+import { healEverything } from '../commands/actions';
+import { openFaults } from '../run/open-clips';
+import { useLab, type LabState } from '../run/store';
+import styles from './speaking-line.module.css';
+
+/** Ends all open faults. Unlike *Undo*, it leaves the past as it was. */
+export function CureButton() {
+  const title = useLab(cureOf);
+  return (
+    <Button className={styles.break} onClick={healEverything().run}>
+      <HeartPulse size={18} aria-hidden="true" /> {title}
+    </Button>
+  );
+}
+
+function cureOf(state: LabState): string {
+  const [first, second] = openFaults(state);
+  if (!first || second) return 'Heal all';
+  const { action, target } = first.input;
+  if (action === 'cut' || action === 'partition') return 'Heal the cut';
+  return Object.hasOwn(state.faces, target) ? `Heal ${target}` : 'Heal the link';
+}

@@ -1,0 +1,48 @@
+/** The words that node kinds and policies give to the line under the picture. Types only. */
+
+/** A metric of harm that the requests of clients do not show, and the words after its number. */
+export interface Harm {
+  /** A gauge of what waits or is behind, or a counter of what went wrong. */
+  metric: string;
+  one: string;
+  many: string;
+  /** The gauge counts what is lost for good, and not what waits. */
+  stays?: true;
+}
+
+/**
+ * Modes that are a system's answer to a fault, as sentences without their full stop. `{me}` is the node, `{it}` the node
+ * that the machine is about: `{me} stopped asking {it}`.
+ */
+export type Answers = Readonly<Record<string, string>>;
+
+/** A node and the newest fault, as its kind sees them when it explains what followed. */
+export interface Trouble<S, P> {
+  me: string;
+  /** Null while the node is down. */
+  state: S | null;
+  params: P;
+  /** The node that the fault has hit, or the other end of a link of this node; else empty. */
+  it: string;
+  /** `it` gives no answer at all. */
+  isGone: boolean;
+  /** A counter of this node, since the fault. */
+  count: (metric: string) => number;
+}
+
+/** Words of the line under the picture about the nodes of a kind. Nothing here is about one fault or one lab. */
+export interface Tells<S = unknown, P = unknown> {
+  /** The worst first: only one of them is said. */
+  harm?: readonly Harm[];
+  /** The mode that one node has for all others, and what follows its name when it has it. */
+  leads?: { mode: string; says: string };
+  answers?: Answers;
+  /** The node's own part in the harm, with `{me}` and `{it}`; null when it has none. It is asked only when there is harm. */
+  explains?(trouble: Trouble<S, P>): string | null;
+  /** Why clients may notice nothing when one of several is gone: what follows a colon. */
+  spare?: string;
+  /** The work that nobody does while the node is down, when no request shows that: a clause of its own. */
+  missed?: string;
+  /** When it is needed at all, if it is not all the time: what follows *it is needed only*. */
+  neededOnly?: string;
+}

@@ -1,0 +1,49 @@
+/** The input and the result of a rule of the line. */
+import type { Metrics } from '../../kernel/metrics';
+import { answersOf, type Answered } from './answers';
+import type { Look } from './look';
+import { fateOfRequests, lostByDeed, type Fate } from './requests';
+import type { ToldPart, ToldRule, ToldTone } from './told';
+
+/** The words of a rule: a clause, and at most one more. */
+export interface Said {
+  rule: ToldRule;
+  tone: ToldTone;
+  parts: ToldPart[];
+  addition?: ToldPart[] | null;
+}
+
+/** The facts that the rules share. They are made once a line. */
+export interface Facts {
+  look: Look;
+  fate: Fate;
+  answers: readonly Answered[];
+  /** The share of requests that went through the node before; null when that says nothing. */
+  through: number | null;
+  /** The number of requests lost by the deed, when others were lost anyway; null while that is not known. */
+  byDeed: number | null;
+}
+
+/** @param without gives the numbers of the same run without the deed; null while they are not known */
+export function factsOf(look: Look, without: () => Metrics | null): Facts {
+  const fate = fateOfRequests(look);
+  const isMixed = fate.since.without > 0 && (!fate.wasCalm || look.deed.alsoOpen.length > 0);
+  const there = isMixed && look.deed.healedUs === null ? without() : null;
+  return {
+    look,
+    fate,
+    byDeed: there && lostByDeed(look, fate, there),
+    answers: answersOf(look, look.deed.healedUs ?? look.atUs),
+    // It explains the losses of all clients, when there were none before.
+    through: fate.from.length === 0 && fate.wasCalm ? throughOf(look) : null,
+  };
+}
+
+/** The share of requests that came through the node before, by its own count. */
+function throughOf(look: Look): number | null {
+  const { victim, usualFromUs, atUs } = look;
+  if (!victim || look.kindOf(victim).isSource === true) return null;
+  const asked = look.count('requests.arrived', usualFromUs, atUs);
+  const through = look.count(`${victim.id}.requests.arrived`, usualFromUs, atUs);
+  return asked < 20 || through / asked < 0.04 ? null : Math.min(1, through / asked);
+}

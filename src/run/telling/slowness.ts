@@ -1,0 +1,31 @@
+/** Answers that come later than before the deed. */
+import { quantile } from '../../kernel/histogram';
+import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import type { Look } from './look';
+import { say } from './parts';
+import { timeWords } from './quantities';
+import type { ToldPart } from './told';
+
+/** Fewer answers give a median by chance. */
+export const FEWEST_ANSWERS = 30;
+
+/** Answers that take much longer than usual, all or the slowest of them; null when there are too few to say so. */
+export function slowness(look: Look): ToldPart[] | null {
+  if (look.sinceUs < US_PER_S) return null;
+  const usual = look.responseTimes(look.usualFromUs, look.atUs);
+  // Where few are asked, it takes longer until there are enough answers.
+  const now = [2, 4]
+    .map((sec) => Math.max(look.deed.healedUs ?? look.atUs, look.nowUs - sec * US_PER_S))
+    .map((fromUs) => look.responseTimes(fromUs, look.nowUs))
+    .find(({ count }) => count >= FEWEST_ANSWERS);
+  if (!now || usual.count < FEWEST_ANSWERS) return null;
+  for (const [share, times, who] of [
+    [0.5, 1.5, 'answers take'],
+    [0.9, 2, 'one answer in ten takes at least'],
+  ] as const) {
+    const [before, after] = [quantile(usual, share), quantile(now, share)];
+    if (after < times * before || after < before + 20) continue;
+    return say`${who} ${timeWords(after * US_PER_MS)} instead of ${timeWords(before * US_PER_MS)}`;
+  }
+  return null;
+}
