@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { askedBetween } from '../kernel/asked';
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/log';
+import { meanOf } from '../run/metrics-of';
 import type { Session } from '../run/session';
 import { tell } from '../run/telling/index';
 import { textOf } from '../run/telling/parts';
@@ -60,11 +61,15 @@ function faultsOf({ scenario }: Lab): string[] {
   return [...ids.flatMap((id) => [`crash ${id}`, `pause ${id}`, `slow ${id} 5`, `isolate ${id}`]), ...cuts];
 }
 
-/** The state of each node, and the number of messages on its links. */
-function statesOf({ sim: { world } }: Session): Map<string, unknown> {
+/** The state of each node, its mean response time, and the number of messages on its links. */
+function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, unknown> {
+  const tookMs = (id: string): number =>
+    meanOf(model, world.metrics, `${id}.responseTimeMs`, 0, playheadUs, playheadUs);
   const sentBy = (index: number): number[] =>
     world.links.filter(({ from, to }) => [from, to].includes(index)).map(({ sent }) => sent);
-  return new Map(world.nodes.map(({ id, state, index }) => [id, [structuredClone(state), sentBy(index)]]));
+  return new Map(
+    world.nodes.map(({ id, state, index }) => [id, [structuredClone(state), tookMs(id), sentBy(index)]]),
+  );
 }
 
 /** Nodes that a line names although they stand exactly as in the run without the deed. */

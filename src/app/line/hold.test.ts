@@ -32,6 +32,10 @@ it('takes back at once that no client has noticed', () => {
   expect(shown([0, early], [250, lost(1)])).toEqual(['Nobody has noticed.', '1 are lost.']);
 });
 
+it('tells the first failed request at once, as the cards do', () => {
+  expect(shown([0, line('waits', '3 wait.')], [250, lost(1)])).toEqual(['3 wait.', '1 are lost.']);
+});
+
 it('changes numbers in place, five times a second at most', () => {
   expect(shown([0, lost(1)], [100, lost(2)], [199, lost(3)], [200, lost(4)], [390, lost(9)])).toEqual([
     '1 are lost.',

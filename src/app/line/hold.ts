@@ -13,6 +13,7 @@ const ALOUD_MS = 1_000;
 /** News that does not wait. */
 const URGENT: readonly Told['rule'][] = ['promise', 'outage', 'healing'];
 const LOSSES: readonly Told['rule'][] = ['loses', 'waits', 'outage'];
+const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', 'promise'];
 
 /** The line on the screen. */
 export interface Held {
@@ -46,6 +47,8 @@ export function hold(held: Held | null, told: Told | null, nowMs: number, atOnce
 function standsFor(old: Told, next: Told): number {
   // That no client has noticed yet is wrong as soon as one has.
   if (old.rule === 'early' && LOSSES.includes(next.rule)) return 0;
+  // The cards count failed requests from the first one on.
+  if (!FAILURES.includes(old.rule) && next.rule === 'loses') return 0;
   return LOSSES.includes(old.rule) && next.rule === 'none' ? CALMED_MS : READ_MS;
 }
 

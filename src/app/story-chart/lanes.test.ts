@@ -11,13 +11,14 @@ const line = (label: string, ...points: number[]) => ({
 });
 
 describe('the lab’s own figure', () => {
-  it('every lab has one, and it is no time', async () => {
+  it('every lab has one, and it is not the response time', async () => {
     for (const { id } of labEntries) {
       const lab = await loadLab(id);
       const figure = lab && figureOf(lab);
       expect(figure?.series, id).toHaveLength(1);
-      expect(figure?.unit, id).not.toBe('ms');
-      if (lab?.figure !== undefined) expect(figure?.id, id).toBe(lab.figure);
+      expect(figure?.series[0]?.metric, id).not.toBe('responseTimeMs');
+      const named = typeof lab?.figure === 'object' ? lab.figure.chart : lab?.figure;
+      if (named !== undefined) expect(figure?.id, id).toBe(named);
     }
   });
 

@@ -34,6 +34,9 @@ export function Numbers({ picture, shot, figure, atUs, pointed }: NumbersProps) 
       </div>
       {times && <TimeNumbers lane={times.now} atUs={atUs} foot={heights.lanes[0]} faults={faults} />}
       {own && figure && <FigureNumber lane={own.now} spec={figure} atUs={atUs} foot={heights.lanes[1]} />}
+      <div className={styles.axis} style={{ top: heights.times - 13 }}>
+        Requests stand where they were sent
+      </div>
     </div>
   );
 }

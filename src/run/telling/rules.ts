@@ -8,8 +8,8 @@ import type { Facts, Said } from './facts';
 import { harmOf } from './harm';
 import type { Look } from './look';
 import { ended, loses, lossWords, outage, waits } from './losses';
-import { link, nodes, say } from './parts';
-import { countWords, lastedWords, numberWord, timeWords } from './quantities';
+import { link, say } from './parts';
+import { countWords, lastedWords, timeWords } from './quantities';
 import { sourcesOf } from './requests';
 import { FEWEST_ANSWERS, slowness } from './slowness';
 import type { ToldPart } from './told';
@@ -62,10 +62,8 @@ function lostSoFar(facts: Facts): ToldPart[] | null {
 function crashedSource({ look }: Facts): Said | null {
   const { victim } = look;
   if (!victim || look.deed.input.action !== 'crash' || look.kindOf(victim).isSource !== true) return null;
-  const others = sourcesOf(look).filter((one) => one.up && one !== victim);
-  const ids = others.map(({ id }) => id);
-  const rest = ids.length > 3 ? say`${numberWord(ids.length)} others` : nodes(ids);
-  const parts = ids.length === 0 ? say`nobody asks any more` : say`requests still come from ${rest}`;
+  const areOthers = sourcesOf(look).some((one) => one.up && one !== victim);
+  const parts = areOthers ? say`only the other clients still ask` : say`nobody asks any more`;
   return { rule: 'source', tone: 'calm', parts };
 }
 

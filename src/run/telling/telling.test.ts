@@ -32,15 +32,13 @@ describe('the line', () => {
       { text: 'lb', link: { node: 'lb' } },
       { text: ' stopped asking ' },
       { text: 's2', link: { node: 's2' } },
-      { text: '. Since then all are answered.' },
+      { text: ', which failed its health checks. Since then all are answered.' },
     ]);
   });
 
   it('says how many requests were lost by the deed, where others are lost anyway', () => {
     const line = lineOf(balancing, 23, '5s slow s1 5', '20s crash s2');
-    expect(line).toBe(
-      's2 crashed. 34 requests got no answer so far, 14 of them because of this. s1 is still slow.',
-    );
+    expect(line).toBe('s2 crashed. 34 requests failed so far, 14 of them because of this. s1 is still slow.');
   });
 
   it('says who leads after the leader, and why another may go', () => {

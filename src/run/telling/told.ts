@@ -49,6 +49,6 @@ export interface Told {
   aboutInput: string;
   /** The deed in a few words: `s2 crashed`. */
   deed: string;
-  /** The first answer of the system; null when it has done nothing. */
+  /** The first answer of the system, without its reason; null when it has done nothing. */
   answer: { atUs: number; text: string } | null;
 }

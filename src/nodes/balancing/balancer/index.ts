@@ -250,6 +250,10 @@ function onMembers(ctx: BalancerContext, state: BalancerNodeState): void {
 
 export const policies = [breakerPolicy, timeoutPolicy];
 
+function isHealthy({ candidates, health }: Fleet, server: string): boolean {
+  return candidates.some(({ id }, i) => id === server && health[i].mode === 'healthy');
+}
+
 export const kind = defineNodeKind({
   kind: BALANCER,
   title: 'Load balancer',
@@ -298,9 +302,13 @@ export const kind = defineNodeKind({
   machines: machinesOf,
   inspect,
   tells: {
+    explains: ({ state, it, isGone }) =>
+      !isGone && state && isHealthy(state.fleet, it)
+        ? '{it} still passes its health checks, so {me} goes on asking it'
+        : null,
     answers: {
-      unhealthy: '{me} stopped asking {it}',
-      ejected: '{me} stopped asking {it}',
+      unhealthy: '{me} stopped asking {it}, which failed its health checks',
+      ejected: '{me} stopped asking {it}, which failed too often',
       healthy: '{me} asks {it} now',
       warming: '{me} asks {it} now, a little at first',
     },

@@ -17,7 +17,7 @@ export function face(state: ServiceState, params: Params, policies: Policies): F
   const shown: Face = {
     headline: {
       value: { metric: 'responseTimeMs', stat: 'mean' },
-      unit: 'ms to answer',
+      unit: 'ms inside',
       help: 'mean time in this node',
     },
     chip: chipOf(state, params),
