@@ -1,7 +1,19 @@
 /** Every lab there is: alive, the same as in Node, accessible, and an experiment that reaches its verdict. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { barriers, command, expect, fact, goTo, isAlive, labs, LABS, openTool, test } from './support';
+import {
+  barriers,
+  command,
+  expect,
+  fact,
+  goTo,
+  isAlive,
+  labs,
+  LABS,
+  openTool,
+  spoiltWords,
+  test,
+} from './support';
 
 /** The trace hash of a lab after half a minute to which nobody does anything, as the unit tests hold Node to it. */
 function goldenHash(id: string): string {
@@ -26,6 +38,7 @@ for (const id of labs) {
       .filter({ hasText: /answered|failed/ })
       .first();
     await expect(first).not.toContainText('–');
+    expect(await spoiltWords(page)).toEqual([]);
 
     await openTool(page, 'Knobs');
     expect(await barriers(page)).toEqual([]);
@@ -50,6 +63,7 @@ for (const id of labs) {
     const overhang = (): Promise<number> =>
       page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     await expect.poll(overhang).toBe(0);
+    await expect.poll(() => spoiltWords(page)).toEqual([]);
     await page.getByRole('button', { name: 'More', exact: true }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Story' }).click();
     await expect(page.getByRole('dialog')).toContainText('The problem');

@@ -3,13 +3,21 @@ import type { ReactNode } from 'react';
 import { Kbd } from './kbd';
 import styles from './tip.module.css';
 
+interface TipProps {
+  text: string;
+  shortcut?: string;
+  /** The tip may lie over other things, so clicks go through it. */
+  isPassive?: boolean;
+  children: ReactNode;
+}
+
 /** A line of help that shows on hover and focus. */
-export function Tip({ text, shortcut, children }: { text: string; shortcut?: string; children: ReactNode }) {
+export function Tip({ text, shortcut, isPassive, children }: TipProps) {
   return (
-    <Tooltip.Root>
+    <Tooltip.Root disableHoverableContent={isPassive}>
       <Tooltip.Trigger asChild>{children}</Tooltip.Trigger>
       <Tooltip.Portal>
-        <Tooltip.Content className={styles.tip} sideOffset={6} collisionPadding={8}>
+        <Tooltip.Content className={styles.tip} data-passive={isPassive} sideOffset={6} collisionPadding={8}>
           {text}
           {shortcut !== undefined && <Kbd>{shortcut}</Kbd>}
         </Tooltip.Content>

@@ -17,6 +17,7 @@ import styles from './canvas.module.css';
 import { useFitRequests } from './fit';
 import type { Picture } from '../picture/types';
 import { ActionBar } from './action-bar';
+import { isLinkBetween } from './aimed';
 import type { Point } from './geometry';
 import { isPointed, nearestMessage, placeOfMenu, thingAt } from './hit';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
@@ -34,8 +35,6 @@ const nodeTypes = { card: NodeCard };
 const edgeTypes = { link: LinkEdgeView };
 /** A click selects a message within this distance, in pixels of the screen. */
 const MESSAGE_REACH = 14;
-/** Cards of clients show two large numbers from this height on. */
-const TALLY_PX = 80;
 
 interface CanvasProps {
   /** The run that the canvas shows. The pinned run can only be looked at. */
@@ -189,11 +188,10 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
     return picture.cards.flatMap(({ id, level, nodes: members, x, y, width, height }): CardNode[] => {
       const node = known.get(members[0] ?? id);
       if (!node) return [];
-      const { glyph, title, isSource } = node;
+      const { glyph, title } = node;
       const selected = selection?.kind === 'node' && members.includes(selection.id);
       const position = dragged?.id === id ? { x: dragged.x, y: dragged.y } : { x, y };
-      const hasTally = isSource && height >= TALLY_PX && level !== 'tile' && level !== 'grid';
-      const data = { glyph, title, level, hasTally, members };
+      const data = { glyph, title, level, members };
       return [{ id, type: 'card', position, width, height, selected, data, ariaLabel: `${title} ${id}` }];
     });
   }, [opened, picture, dragged, selection]);
@@ -216,10 +214,7 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
 
 /** The faults on the link between two nodes, in either direction, in words. */
 function faultsOn(faults: readonly Clip[], a: string, b: string): string[] {
-  return faults.flatMap(({ input, words }) => {
-    const ends = input.target.split(/<?->/);
-    return ends.length === 2 && ends.includes(a) && ends.includes(b) ? [words] : [];
-  });
+  return faults.filter(({ input }) => isLinkBetween(input.target, a, b)).map(({ words }) => words);
 }
 
 /** Shows the picture as it was placed, at its own size, whenever its room changes and when somebody asks for it. */

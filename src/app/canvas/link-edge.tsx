@@ -1,20 +1,28 @@
 import { BaseEdge, type Edge, type EdgeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { classes } from '../../ui/classes';
+import { isLinkBetween, useAimed } from './aimed';
 import styles from './canvas.module.css';
 import { curvePath, type Curve } from './geometry';
 
 export type LinkEdge = Edge<{ curves: readonly Curve[] }, 'link'>;
 
 /** The area of a link that reacts to the pointer. The canvas layer draws the visible link. */
-export const LinkEdgeView = memo(function LinkEdgeView({ id, data, selected }: EdgeProps<LinkEdge>) {
+export const LinkEdgeView = memo(function LinkEdgeView({
+  id,
+  source,
+  target,
+  data,
+  selected,
+}: EdgeProps<LinkEdge>) {
+  const isAimed = useAimed((aimed) => isLinkBetween(aimed.target ?? '', source, target));
   if (!data) return null;
   return (
     <BaseEdge
       id={id}
       path={curvePath(data.curves)}
       interactionWidth={18}
-      className={classes(styles.edge, selected && styles.edgeChosen)}
+      className={classes(styles.edge, isAimed && styles.edgeAimed, selected && styles.edgeChosen)}
     />
   );
 });

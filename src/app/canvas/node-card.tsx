@@ -1,15 +1,27 @@
 import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@xyflow/react';
 import { memo } from 'react';
-import type { Glyph, ShownFace, Tone } from '../../protocol/messages';
+import type { Glyph, ShownFace } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
 import { GlyphMark } from '../../ui/glyph';
 import { Slots } from '../../ui/meter';
-import { formatGlance, formatNumber, formatSince } from '../format';
+import { Tip } from '../../ui/tip';
+import { formatNumber } from '../format';
 import { usePointed } from '../line/pointed';
 import type { Level } from '../picture/types';
 import { openClips } from '../run/open-clips';
 import { useLab, type LabState } from '../run/store';
 import { useWhy } from '../why/why-store';
+import { useAimed } from './aimed';
+import {
+  fitsSlots,
+  fitsState,
+  isLong,
+  manyOverdue,
+  readingOf,
+  stateOf,
+  tipOf,
+  type CardRoom,
+} from './card-words';
 import styles from './node-card.module.css';
 import { NodeInside } from './node-inside';
 import { useFace, useSide } from './side';
@@ -20,8 +32,6 @@ export type CardNode = Node<
     glyph: Glyph;
     title: string;
     level: Level;
-    /** Clients whose card has room for two large numbers. */
-    hasTally: boolean;
     members: readonly string[];
   },
   'card'
@@ -29,46 +39,79 @@ export type CardNode = Node<
 
 /** From this zoom on a card also shows what is inside its node. */
 const NEAR = 1.7;
+/** A card of clients that is higher than this has its numbers below its name, also among cards of one line. */
+const LOW = 80;
+/** A card of clients of this size has room for a third number. */
+const ROOMY = { width: 250, height: 90 };
 
 /** The card of a node, the same component for all kinds: its readings, and the effect of faults on it. */
-export const NodeCard = memo(function NodeCard({ id, data, selected }: NodeProps<CardNode>) {
+export const NodeCard = memo(function NodeCard({
+  id,
+  data,
+  selected,
+  width = 0,
+  height = 0,
+}: NodeProps<CardNode>) {
   const own = useSide() === 'own';
   const face = useFace(data.members[0] ?? id);
-  const next = useLab((state) => own && state.life !== 'running' && state.next?.node === id);
   const fault = useLab((state) => (own ? faultOn(state, id) : ''));
-  const lit = useWhy((state) => state.lit?.nodes.has(id) ?? null);
-  const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
+  const marks = useMarks(id, own);
   const isNear = useStore((store) => store.transform[2] > NEAR);
-  const isDown = face?.life === 'down';
+  const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
+  const room = { id, level, width };
+  const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   return (
-    <div
-      className={classes(
-        styles.card,
-        styles[data.level],
-        data.hasTally && face?.tally && styles.source,
-        isDown && styles.down,
-        face?.paused === true && styles.paused,
-        face?.isolated === true && styles.isolated,
-        (face?.slow ?? 1) > 1 && styles.slow,
-        selected && styles.selected,
-        lit !== null && (lit ? styles.lit : styles.unlit),
-        next && styles.next,
-        isPointed && styles.glow,
-      )}
+    <Tip
+      text={face && level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title}
+      isPassive
     >
-      <Handle type="target" position={Side.Left} className={styles.handle} isConnectable={false} />
-      <Handle type="source" position={Side.Right} className={styles.handle} isConnectable={false} />
-      <header className={styles.head}>
-        <GlyphMark glyph={data.glyph} />
-        <span className={styles.name}>{id}</span>
-        {face && <State face={face} fault={fault} />}
-      </header>
-      {data.level === 'team' && <Team members={data.members} />}
-      {face && data.level !== 'team' && <Body face={face} hasTally={data.hasTally} />}
-      {isNear && own && !isDown && <NodeInside id={id} />}
-    </div>
+      <div className={classes(styles.card, face && looksOf(face), selected && styles.selected, marks)}>
+        <Handle type="target" position={Side.Left} className={styles.handle} isConnectable={false} />
+        <Handle type="source" position={Side.Right} className={styles.handle} isConnectable={false} />
+        <div className={styles.words} data-level={level}>
+          <header className={styles.head}>
+            <span className={styles.name}>
+              <GlyphMark glyph={data.glyph} />
+              {id}
+            </span>
+            {face && level !== 'team' && <State face={face} room={room} isRoomy={isRoomy} fault={fault} />}
+          </header>
+          {level === 'team' ? (
+            <Team members={data.members} />
+          ) : (
+            face && <Body face={face} room={room} isRoomy={isRoomy} />
+          )}
+          {isNear && own && face?.life !== 'down' && <NodeInside id={id} />}
+        </div>
+      </div>
+    </Tip>
   );
 });
+
+/** The classes for the condition of a node. */
+function looksOf(face: ShownFace): string {
+  return classes(
+    face.leads === true && styles.leads,
+    manyOverdue(face) > 0 && styles.overdue,
+    face.life === 'down' && styles.down,
+    face.paused && styles.paused,
+    face.isolated && styles.isolated,
+    face.slow > 1 && styles.slow,
+  );
+}
+
+/** The classes by which other parts of the page point at a card. */
+function useMarks(id: string, own: boolean): string {
+  const next = useLab((state) => own && state.life !== 'running' && state.next?.node === id);
+  const lit = useWhy((state) => state.lit?.nodes.has(id) ?? null);
+  const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
+  const isAimed = useAimed(({ target }) => own && target === id);
+  return classes(
+    lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
+    next && styles.next,
+    isPointed && styles.glow,
+  );
+}
 
 /** The user's fault on a node that its face does not show, in words; empty for none. */
 function faultOn(state: LabState, id: string): string {
@@ -76,47 +119,36 @@ function faultOn(state: LabState, id: string): string {
   return clip ? clip.words.slice(id.length + 1) : '';
 }
 
-/** A fault in words, else the mode of the node, else how busy it is. */
-function State({ face, fault }: { face: ShownFace; fault: string }) {
-  const [text, tone] = stateOf(face, fault);
+interface PartProps {
+  face: ShownFace;
+  room: CardRoom;
+  /** Overdue requests have a large number of their own. */
+  isRoomy: boolean;
+}
+
+function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
+  const overdue = isRoomy ? 0 : manyOverdue(face);
+  const [text, tone] = overdue > 0 ? [`${formatNumber(overdue)} waiting`, 'warn'] : stateOf(face, fault);
+  // The smallest cards tell only roles and what is unusual.
+  const isSmall = room.level === 'tile' || room.level === 'name';
+  const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
+  if (text === '' || (isSmall && isUsual) || !fitsState(room, face, text)) return null;
   return <span className={classes(styles.state, styles[tone])}>{text}</span>;
 }
 
-function stateOf(face: ShownFace, fault: string): [text: string, tone: Tone] {
-  if (face.life === 'down') return [face.died === '' ? 'crashed' : face.died, 'muted'];
-  if (face.paused) return ['paused', 'chosen'];
-  if (face.isolated) return ['cut off', 'chosen'];
-  if (face.slow > 1) return [`slow ×${formatNumber(face.slow)}`, 'chosen'];
-  if (fault !== '') return [fault, 'chosen'];
-  if (face.tally) return ['last 10 s', 'muted'];
-  if (face.chip) return [face.chip.text, face.chip.tone];
-  const [meter] = face.meters;
-  return meter ? [`${formatGlance(meter.text, meter.unit)} ${meter.label}`, 'muted'] : ['', 'muted'];
-}
-
-function Body({ face, hasTally }: { face: ShownFace; hasTally: boolean }) {
+function Body({ face, room, isRoomy }: PartProps) {
   const { headline, slots, tally } = face;
-  if (tally && hasTally) return <Tally {...tally} />;
+  if (room.level === 'name') return null;
   if (face.life === 'down') return <Down sinceUs={face.sinceUs} />;
-  if (tally) {
-    // With room for one number it is the bad one, if there is one.
-    const isBad = tally.givenUp > 0;
-    return (
-      <div className={styles.row}>
-        <p className={classes(styles.headline, isBad && styles.bad)}>
-          {formatNumber(isBad ? tally.givenUp : tally.answered)}
-          <small> {isBad ? 'failed' : 'answered'}</small>
-        </p>
-      </div>
-    );
-  }
+  if (tally) return <Tally {...tally} overdue={isRoomy ? manyOverdue(face) : 0} />;
+  const value = readingOf(headline.value, headline.unit);
   return (
     <div className={styles.row}>
-      <p className={styles.headline} title={headline.help}>
-        {formatGlance(headline.value)}
+      <p className={classes(styles.headline, isLong(room, value, headline.unit) && styles.long)}>
+        {value}
         {headline.unit !== '' && <small> {headline.unit}</small>}
       </p>
-      {slots && <Slots {...slots} />}
+      {slots && fitsSlots(room, face) && <Slots {...slots} />}
     </div>
   );
 }
@@ -141,7 +173,7 @@ function Down({ sinceUs }: { sinceUs: number }) {
   const tenths = useLab((state) => Math.max(0, Math.round((state.position.us - sinceUs) / 100_000)));
   return (
     <div className={styles.row}>
-      <p className={styles.headline} title={`Down since ${formatSince(sinceUs)}`}>
+      <p className={styles.headline}>
         {(tenths / 10).toFixed(tenths < 100 ? 1 : 0)} <small>s down</small>
       </p>
     </div>

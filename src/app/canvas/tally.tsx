@@ -1,8 +1,9 @@
+import type { ShownFace } from '../../protocol/messages';
 import { formatNumber } from '../format';
 import styles from './tally.module.css';
 
 /** The recent requests of clients, answered and failed. The numbers are large, so that a disaster looks like one. */
-export function Tally({ answered, givenUp }: { answered: number; givenUp: number }) {
+export function Tally({ answered, givenUp, overdue }: NonNullable<ShownFace['tally']>) {
   return (
     <>
       <dl className={styles.tally}>
@@ -14,10 +15,17 @@ export function Tally({ answered, givenUp }: { answered: number; givenUp: number
           <dd>{formatNumber(givenUp)}</dd>
           <dt>failed</dt>
         </div>
+        {overdue > 0 && (
+          <div className={styles.overdue}>
+            <dd>{formatNumber(overdue)}</dd>
+            <dt>still waiting</dt>
+          </div>
+        )}
       </dl>
       <div className={styles.shares} aria-hidden="true">
         {answered > 0 && <i style={{ flexGrow: answered }} />}
         {givenUp > 0 && <i className={styles.lost} style={{ flexGrow: givenUp }} />}
+        {overdue > 0 && <i className={styles.waiting} style={{ flexGrow: overdue }} />}
       </div>
     </>
   );

@@ -12,6 +12,8 @@ import { useAbsent } from './side';
 /** In narrower rooms lanes are rows, as on a phone. */
 const NARROW = 560;
 const NARROW_HEIGHT = 340;
+/** Kept free between the cards and what covers the corner. */
+const CLEAR = 14;
 const NOTHING: Picture = {
   cards: [],
   frames: [],
@@ -25,7 +27,8 @@ const NOTHING: Picture = {
 function roomFor(size: Size, corner: Size | null): Room {
   // A narrow canvas is as high as its picture, so its own height must not decide about that.
   if (size.width < NARROW) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
-  return { ...size, isPhone: false, ...(corner && { corner }) };
+  if (!corner) return { ...size, isPhone: false };
+  return { ...size, isPhone: false, corner: { width: corner.width + CLEAR, height: corner.height + CLEAR } };
 }
 
 /**

@@ -2,6 +2,7 @@ import { Zap } from 'lucide-react';
 import { useMemo } from 'react';
 import { breaksOf, nameOf, type Break } from '../../scenario/first-break';
 import { Button } from '../../ui/button';
+import { useAimAt } from '../canvas/aimed';
 import { controller } from '../run/controller';
 import { select, useLab } from '../run/store';
 import styles from './speaking-line.module.css';
@@ -16,6 +17,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   const breaks = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
   const done = new Set(clips.map(({ input }) => nameOf(input)));
   const next = isFirst ? breaks[0] : breaks.find((one) => !done.has(nameOf(one)));
+  useAimAt(next?.target ?? null);
   if (!next) return null;
   return (
     <Button

@@ -29,7 +29,7 @@ const INSET = 12;
 /** Height of a place where links pass. */
 const PASSING = 12;
 /** Messages are seen well on links of this length. */
-const LONG_LINK = 100;
+const LONG_LINK = 88;
 /** Kept for each other lane and its links when a ring may spread. */
 const BESIDE_RING = 364;
 /** More sources than this look out of place between cards of one line. */

@@ -112,7 +112,7 @@ describe('load balancing', () => {
     expect(cards.map(({ id }) => id)).toEqual(['clients', 'lb', 's1', 's2', 's3', 's4']);
     expect(clients).toMatchObject({ x: 0, width: 296, height: 144, level: 'full' });
     expect(clients.y + clients.height / 2).toBeCloseTo(252);
-    expect(lb).toMatchObject({ x: 488, width: 240 });
+    expect(lb).toMatchObject({ x: 472, width: 272 });
     for (const server of servers) {
       expect(server).toMatchObject({ level: 'full', width: 296, height: 84 });
       expect(server.x + server.width).toBeCloseTo(1216);

@@ -6,7 +6,7 @@ import { TILE_GAP, areLinked, type Slot } from './slots';
 import { gridBody, ringBody, teamBody, type Body } from './things';
 
 const SOURCE_HEIGHT = 92;
-const WIDEST_TILE = { source: 170, other: 110 };
+const WIDEST_TILE = { source: 170, other: 150 };
 /** The most between two tiles that are linked, so that messages are seen between them. */
 const LINKED_GAP = 36;
 /** Width of a place where links pass. */
@@ -35,8 +35,8 @@ function bodyOf(attempt: Attempt, slot: Slot, beside: readonly Slot[]): Body {
   }
   if (isAlone && first.isSource) return cardBody(first, 'plain', room.width, SOURCE_HEIGHT);
   const detail = isAlone ? 'line' : 'tile';
-  const { width, height } = cardSize(first, detail, 0, false);
-  return cardBody(first, detail, width, height);
+  const { width, wish, height } = cardSize(first, detail, 0, false);
+  return cardBody(first, detail, isAlone ? Math.max(width, Math.min(wish, room.width)) : width, height);
 }
 
 interface Row {

@@ -1,7 +1,7 @@
 /** Widths and heights of cards at each level of detail. */
 import type { Level, PictureNode } from './types';
 
-/** The looks of cards outside folded teams. `slim` is a plain card without the word at its right. */
+/** The looks of cards outside folded teams. `slim` is a narrow plain card. */
 export type Detail = 'full' | 'plain' | 'slim' | 'line' | 'tile';
 
 export interface CardSize {
@@ -28,25 +28,25 @@ const HEIGHTS: Readonly<Record<Detail, number>> = { full: 84, plain: 84, slim: 8
 const WIDTHS: Readonly<
   Record<Detail, readonly [beside: number, least: number, outer: number, inner: number]>
 > = {
-  full: [150, 240, 296, 240],
-  plain: [108, 176, 208, 208],
-  slim: [52, 132, 132, 132],
-  line: [116, 176, 264, 200],
-  tile: [8, 78, 78, 78],
+  full: [150, 232, 296, 272],
+  plain: [108, 176, 240, 240],
+  slim: [52, 148, 176, 176],
+  line: [124, 176, 280, 264],
+  tile: [8, 78, 124, 124],
 };
 const SOURCE_WIDTHS: typeof WIDTHS = {
   full: [150, 256, 296, 296],
   plain: [100, 200, 296, 256],
-  slim: [60, 160, 160, 160],
-  line: [130, 200, 296, 256],
-  tile: [8, 78, 78, 78],
+  slim: [60, 160, 200, 200],
+  line: [168, 216, 296, 280],
+  tile: [8, 104, 124, 124],
 };
 
 /** Letters of a name in 15 px, 650, by how wide they are: never less than a browser measures. */
 const LETTERS: readonly (readonly [string, number])[] = [
-  ['ijl.', 4.6],
-  ['frt1-', 7],
-  ['mwMW', 13.6],
+  ['ijl.,:· ', 4.6],
+  ['frt/', 7],
+  ['mwMW%', 13.6],
 ];
 
 const OTHER_LETTER = 9.7;

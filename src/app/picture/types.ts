@@ -27,12 +27,12 @@ export interface Room {
 }
 
 /**
- * The amount that a card says. `full`: name, word, number, meters. `plain`: no meters, and under 176 px no word either.
- * `line`: name and number in one line. `tile`: name, number and unit below one another. `grid`: a cell of a folded
- * team, with name and number. `team`: one card for the whole team, which names the worst of its members.
- * A source has two numbers: large ones from 118 px of height on, and the bar below them from 132 px on.
+ * The amount that a card says. `full`: name, state, number, meters. `plain`: no meters. `line`: name and state beside the
+ * number. `tile`: all below one another. `name`: name and state only. `grid`: a cell of a folded team, with name and
+ * number. `team`: one card for the whole team, which names the worst of its members.
+ * A source has two numbers, which are large from 118 px of height on.
  */
-export type Level = 'full' | 'plain' | 'line' | 'tile' | 'grid' | 'team';
+export type Level = 'full' | 'plain' | 'line' | 'tile' | 'name' | 'grid' | 'team';
 
 export interface Card extends Box {
   /** Id of its node, or of its group at the level `team`. */

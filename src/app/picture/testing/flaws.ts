@@ -33,6 +33,7 @@ const NEEDS: Readonly<Record<Card['level'], (name: number) => number>> = {
   plain: (name) => Math.max(name + 36 + 12, 120),
   line: (name) => name + 34 + 82,
   tile: (name) => Math.max(name, 64),
+  name: (name) => name + 8,
   grid: (name) => name + 10 + 56,
   team: (name) => name + 36,
 };

@@ -165,6 +165,7 @@ function face({ leasing, done, terms, note }: CandidateState): Face {
   const leads = mode === 'holding';
   return {
     headline: { value: done, unit: 'jobs', help: 'jobs this node has done as leader' },
+    leads,
     chip: leads
       ? { text: 'leads', tone: 'good' }
       : { text: mode === 'asking' ? 'follows' : 'rests', tone: 'muted' },

@@ -23,6 +23,7 @@ export function face({ leasing, phase, read, done, note }: LockClientState): Fac
   return {
     headline: { value: done, unit: 'updates', help: 'updates confirmed by the storage' },
     chip: CHIPS[phase],
+    leads: at > 0,
     meters: [
       { label: 'token', text: phase === 'resting' || token === null ? '–' : String(token) },
       { label: 'refused', text: { metric: 'tooLate', stat: 'rate' }, unit: '/s' },
