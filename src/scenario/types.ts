@@ -174,6 +174,15 @@ export interface Opening {
   };
 }
 
+/** One of several systems that a lab compares. Each is drawn as a column under its title. */
+export interface Stack {
+  title: string;
+  /** What sets it apart, in three or four words. */
+  says: string;
+  /** Ids of its nodes, row by row from the top. Links join neighbours only. */
+  rows: readonly (readonly string[])[];
+}
+
 /** Everything of a lab that is loaded when it is opened. Pure data. */
 export interface Lab {
   scenario: Scenario;
@@ -200,6 +209,8 @@ export interface Lab {
   views: readonly string[];
   /** The picture as the lab opens. All cards and no other view when left out. */
   opening?: Opening;
+  /** Systems of the same shape that stand side by side, in place of lanes. */
+  stacks?: readonly Stack[];
   /** Ids of invariants. */
   invariants: readonly string[];
   /** Outcomes that can be searched, in addition to broken invariants. */

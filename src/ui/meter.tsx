@@ -6,17 +6,18 @@ function Places({ tones }: { tones: readonly Tone[] }) {
   return tones.map((tone, index) => <span key={index} className={classes(styles.slot, styles[tone])} />);
 }
 
-/** More places than these are told as a number. */
+/** The label has the count, so more places than these are only a plus sign. */
 const PLACES_SHOWN = 8;
 
-/** Visible places, taken or free, below the word for them. */
+/** Visible places, taken or free, with the words for them. */
 export function Slots({ label, tones, hidden }: { label: string; tones: readonly Tone[]; hidden: number }) {
-  const more = hidden + tones.slice(PLACES_SHOWN).filter((tone) => tone !== 'muted').length;
+  const hasMore = hidden > 0 || tones.slice(PLACES_SHOWN).some((tone) => tone !== 'muted');
   return (
     <div className={styles.slots}>
-      <span>{more > 0 ? `${label} +${String(more)}` : label}</span>
+      <span>{label}</span>
       <div className={styles.places} aria-hidden="true">
-        <Places tones={tones.slice(0, PLACES_SHOWN)} />
+        <Places tones={tones.slice(0, hasMore ? PLACES_SHOWN - 1 : PLACES_SHOWN)} />
+        {hasMore && '+'}
       </div>
     </div>
   );

@@ -18,6 +18,8 @@ import { useFitRequests } from './fit';
 import type { Picture } from '../picture/types';
 import { ActionBar } from './action-bar';
 import { isLinkBetween } from './aimed';
+import { Backdrop } from './backdrop';
+import { useBlaming } from './blamed';
 import type { Point } from './geometry';
 import { isPointed, nearestMessage, placeOfMenu, thingAt } from './hit';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
@@ -73,6 +75,7 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
   useWholePicture(room, size);
+  useBlaming(own);
   const { scene, nodes, edges } = useGraph(picture, dragged);
   const onNodesChange = useCallback(
     (changes: NodeChange<CardNode>[]) => {
@@ -152,7 +155,7 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
           minZoom={0.5}
           maxZoom={3}
           nodesConnectable={false}
-          nodesDraggable={own}
+          nodesDraggable={own && !picture.headings}
           nodesFocusable={own}
           edgesFocusable={own}
           nodeDragThreshold={4}
@@ -164,6 +167,7 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
           zoomOnDoubleClick={false}
           proOptions={{ hideAttribution: true }}
         >
+          <Backdrop picture={picture} />
           {own && <ActionBar picture={picture} cables={scene.cables} />}
         </ReactFlow>
       </div>
@@ -199,13 +203,13 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
     const drawn = new Set(nodes.map(({ id }) => id));
     return scene.cables
       .filter(({ a, b }) => drawn.has(a) && drawn.has(b))
-      .map(({ a, b, curves }): LinkEdge => ({
+      .map(({ a, b, curves, there, back }): LinkEdge => ({
         id: `${a} ${b}`,
         type: 'link',
         source: a,
         target: b,
         selected: selection?.kind === 'link' && selection.from === a && selection.to === b,
-        data: { curves },
+        data: { curves, links: [there, back] },
         ariaLabel: [`Link between ${a} and ${b}`, ...faultsOn(faults, a, b)].join(': '),
       }));
   }, [scene, nodes, selection, faults]);

@@ -60,13 +60,16 @@ function headlineWidth(value: string, unit: string): number {
   return numberWidth(value) * TYPE.large + PX.gap + lines;
 }
 
-export function fitsSlots(
+/** The place of the squares and their label: beside the number, in a line below it, or none. */
+export function placeOfSlots(
   { level, width }: CardRoom,
   { headline: { value, unit }, slots }: ShownFace,
-): boolean {
-  if (level !== 'full' || !slots) return false;
-  const needs = Math.max(PX.places, smallWidth(`${slots.label} +0`));
-  return headlineWidth(readingOf(value, unit), unit) + needs <= width - PX.edges;
+): 'beside' | 'below' | null {
+  if (level !== 'full' || !slots) return null;
+  const label = smallWidth(slots.label.replaceAll(/\d{1,2}/g, '00'));
+  const free = width - PX.edges;
+  if (headlineWidth(readingOf(value, unit), unit) + Math.max(PX.places, label) <= free) return 'beside';
+  return label + PX.places <= free ? 'below' : null;
 }
 
 /** Tells whether a headline, such as the name of a policy, needs smaller type. */

@@ -63,11 +63,21 @@ function sufferingOf(cable: Cable, frame: Frame, rates: Float64Array): Suffering
   };
 }
 
+/** The strength of an idle link of a mesh, and the requests per second from which it has its full strength. */
+const MESH = { idle: 0.22, busyRate: 16 };
+
+/** Links of a mesh are faint unless they carry traffic, a fault or a label. */
+function strengthOf({ isInMesh }: Cable, { rate, ...faults }: Suffering, { detail }: Frame): number {
+  if (!isInMesh || Object.values(faults).some(Boolean) || (detail === 'flow' && rate >= 1)) return 1;
+  return MESH.idle + (1 - MESH.idle) * Math.min(1, rate / MESH.busyRate);
+}
+
 export function drawLinks(context: Pen, scene: Scene, frame: Frame, view: View): void {
   for (const cable of scene.cables) {
     const state = sufferingOf(cable, frame, view.rates);
     const lit = view.lit === null ? null : view.lit.links.has(cable.there) || view.lit.links.has(cable.back);
-    context.globalAlpha = lit === false ? 0.3 : 1;
+    context.globalAlpha =
+      lit === true ? 1 : Math.min(lit === false ? 0.3 : 1, strengthOf(cable, state, frame));
     drawCable(context, cable, state, view, frame.detail === 'flow', lit === true);
   }
   context.globalAlpha = 1;

@@ -2,10 +2,11 @@ import { BaseEdge, type Edge, type EdgeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { classes } from '../../ui/classes';
 import { isLinkBetween, useAimed } from './aimed';
+import { useBlamed } from './blamed';
 import styles from './canvas.module.css';
 import { curvePath, type Curve } from './geometry';
 
-export type LinkEdge = Edge<{ curves: readonly Curve[] }, 'link'>;
+export type LinkEdge = Edge<{ curves: readonly Curve[]; links: readonly number[] }, 'link'>;
 
 /** The area of a link that reacts to the pointer. The canvas layer draws the visible link. */
 export const LinkEdgeView = memo(function LinkEdgeView({
@@ -16,13 +17,19 @@ export const LinkEdgeView = memo(function LinkEdgeView({
   selected,
 }: EdgeProps<LinkEdge>) {
   const isAimed = useAimed((aimed) => isLinkBetween(aimed.target ?? '', source, target));
+  const isBlamed = useBlamed(({ blamed }) => data?.links.some((link) => blamed?.links.has(link)) === true);
   if (!data) return null;
   return (
     <BaseEdge
       id={id}
       path={curvePath(data.curves)}
       interactionWidth={18}
-      className={classes(styles.edge, isAimed && styles.edgeAimed, selected && styles.edgeChosen)}
+      className={classes(
+        styles.edge,
+        isBlamed && styles.edgeBlamed,
+        isAimed && styles.edgeAimed,
+        selected && styles.edgeChosen,
+      )}
     />
   );
 });

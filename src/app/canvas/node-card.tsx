@@ -12,8 +12,9 @@ import { openClips } from '../run/open-clips';
 import { useLab, type LabState } from '../run/store';
 import { useWhy } from '../why/why-store';
 import { useAimed } from './aimed';
+import { useBlamed } from './blamed';
 import {
-  fitsSlots,
+  placeOfSlots,
   fitsState,
   isLong,
   manyOverdue,
@@ -105,9 +106,11 @@ function useMarks(id: string, own: boolean): string {
   const next = useLab((state) => own && state.life !== 'running' && state.next?.node === id);
   const lit = useWhy((state) => state.lit?.nodes.has(id) ?? null);
   const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
+  const isBlamed = useBlamed(({ blamed }) => own && blamed?.nodes.has(id) === true);
   const isAimed = useAimed(({ target }) => own && target === id);
   return classes(
     lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
+    isBlamed && styles.blamed,
     next && styles.next,
     isPointed && styles.glow,
   );
@@ -142,13 +145,14 @@ function Body({ face, room, isRoomy }: PartProps) {
   if (face.life === 'down') return <Down sinceUs={face.sinceUs} />;
   if (tally) return <Tally {...tally} overdue={isRoomy ? manyOverdue(face) : 0} />;
   const value = readingOf(headline.value, headline.unit);
+  const place = placeOfSlots(room, face);
   return (
-    <div className={styles.row}>
+    <div className={classes(styles.row, place === 'below' && styles.stacked)}>
       <p className={classes(styles.headline, isLong(room, value, headline.unit) && styles.long)}>
         {value}
         {headline.unit !== '' && <small> {headline.unit}</small>}
       </p>
-      {slots && fitsSlots(room, face) && <Slots {...slots} />}
+      {slots && place && <Slots {...slots} />}
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { partition } from '../commands/actions';
 import { controller } from '../run/controller';
 import { openClips } from '../run/open-clips';
 import { notify, useLab } from '../run/store';
+import { useAimed } from './aimed';
 import styles from './canvas.module.css';
 import { sideOfLine, type Box, type Point } from './geometry';
 import { disarmPartition, usePartitionTool } from './partition-tool';
@@ -87,12 +88,14 @@ function split(boxes: ReadonlyMap<string, Box>, a: Point, b: Point): [string[], 
   return [left, right];
 }
 
-/** Shows the open partitions: both sides are tinted, and a click on the line between them heals the partition. */
+/** Shows the open partitions: a click on the line between the sides heals one. That of the violet button is dotted. */
 export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   const transform = useStore((store) => store.transform);
   const clips = useLab((state) => state.clips);
   const position = useLab((state) => state.position);
   const open = openClips({ clips, position }).filter(({ input }) => input.action === 'partition');
+  const aimed = useAimed(({ target }) => target ?? '');
+  const planned = cutOf(aimed, boxes);
   const [x, y, zoom] = transform;
   return (
     <svg
@@ -101,6 +104,7 @@ export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
       style={{ position: 'absolute', inset: 0, zIndex: 2, pointerEvents: 'none' }}
     >
       <g transform={`translate(${String(x)} ${String(y)}) scale(${String(zoom)})`}>
+        {planned && <line className={styles.partitionReach} {...planned.line} />}
         {open.map(({ input }) => (
           <Veil key={input.id} target={input.target} boxes={boxes} />
         ))}
@@ -109,10 +113,11 @@ export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   );
 }
 
-const MARGIN = 22;
+const MARGIN = 10;
 const LINE_REACH = 420;
 
-function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Box> }) {
+/** The line between the sides of a partition, and the areas to tint; null unless both sides are in the picture. */
+function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
   const sides = target.split('|').map((side) =>
     side
       .split(',')
@@ -121,22 +126,36 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
   );
   const [a, b] = sides;
   if (!a || !b || a.length === 0 || b.length === 0) return null;
-  const line = dividing(a.map(middleOf), b.map(middleOf));
+  const all = boundsOf([...a, ...b]);
+  const [one, other] = [boundsOf(a), boundsOf(b)];
+  const [upper, lower] = one.y < other.y ? [one, other] : [other, one];
+  if (upper.y + upper.height > lower.y)
+    return { line: dividing(a.map(middleOf), b.map(middleOf)), tinted: [one, other], isLevel: false };
+  const y = (upper.y + upper.height + lower.y) / 2;
+  const line = { x1: all.x, y1: y, x2: all.x + all.width, y2: y };
+  return { line, tinted: [{ ...all, height: y - all.y }], isLevel: true };
+}
+
+function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Box> }) {
+  const cut = cutOf(target, boxes);
+  if (!cut) return null;
+  const { line, tinted, isLevel } = cut;
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
     <>
-      {[a, b].map((side, index) => (
-        <rect
-          key={index}
-          {...boundsOf(side)}
-          rx="18"
-          fill="var(--youbg)"
-          stroke="var(--you)"
-          strokeWidth="1"
-          strokeDasharray="3 6"
-        />
+      {tinted.map((box, index) => (
+        <rect key={index} {...box} rx="8" fill="var(--youbg)" opacity="0.6" />
       ))}
       <line className={styles.partitionLine} {...line} />
+      {isLevel && (
+        <g
+          className={styles.partitionName}
+          transform={`translate(${String((line.x1 + line.x2) / 2)} ${String(line.y1)})`}
+        >
+          <rect x="-66" y="-13" width="132" height="26" rx="13" />
+          <text y="4.5">network is split</text>
+        </g>
+      )}
       <line
         className={styles.partitionHit}
         {...line}

@@ -43,6 +43,18 @@ describe('the scene', () => {
     expect(cables[0]?.curves[0]?.from).toEqual({ x: 100, y: 50 });
   });
 
+  it('knows the links of a mesh from the one that leads to it', () => {
+    const mesh = ['xa', 'ab', 'ac', 'ad', 'ae', 'bc', 'bd', 'be', 'cd', 'ce', 'de'].map(([from, to]) => ({
+      from,
+      to,
+    }));
+    const scene = makeScene(
+      mesh,
+      mesh.map(() => cables[0].curves),
+    );
+    expect(scene.cables.filter(({ isInMesh }) => !isInMesh).map(({ a, b }) => a + b)).toEqual(['xa']);
+  });
+
   it('leaves out links to nodes that are not there', () => {
     const scene = makeScene(links, waysOf(new Map([...boxes].filter(([id]) => id !== 'b'))));
     expect(scene).toEqual({ cables: [], tracks: [null, null, null, null] });

@@ -12,6 +12,8 @@ export interface Cable {
   /** Indices of the ways there and back; −1 when there is none. */
   there: number;
   back: number;
+  /** Both of its ends have many links. */
+  isInMesh?: boolean;
 }
 
 export interface Scene {
@@ -22,6 +24,8 @@ export interface Scene {
 
 /** Messages of the two ways keep so far from the middle of the cable. */
 export const LANE = 4;
+/** A link is part of a mesh when one of its ends has this many links, and the other has more. */
+const MESH_LINKS = 3;
 
 /**
  * The scene of a topology.
@@ -37,7 +41,13 @@ export function makeScene(links: Opened['links'], ways: readonly (readonly Curve
     else cables.set(`${from} ${to}`, { a: from, b: to, curves, there: index, back: -1 });
     return trackOf(curves, LANE);
   });
-  return { cables: [...cables.values()], tracks };
+  const all = [...cables.values()];
+  const linksAt = (id: string): number => all.filter(({ a, b }) => a === id || b === id).length;
+  for (const cable of all) {
+    const counts = [linksAt(cable.a), linksAt(cable.b)];
+    if (Math.min(...counts) >= MESH_LINKS && Math.max(...counts) > MESH_LINKS) cable.isInMesh = true;
+  }
+  return { cables: all, tracks };
 }
 
 /** The curve on which the marks of a link stand: the middle one. */

@@ -59,8 +59,10 @@ export function usePicture(
   }, [lab, opened, absent, places, cards]);
   const picture = useMemo(
     () =>
-      opened && size && size.width > 0 ? placePicture(nodes, opened.links, roomFor(size, corner)) : NOTHING,
-    [nodes, opened, size, corner],
+      opened && size && size.width > 0
+        ? placePicture(nodes, opened.links, roomFor(size, corner), lab?.stacks)
+        : NOTHING,
+    [lab, nodes, opened, size, corner],
   );
   /** A card goes where its new neighbours say: the picture is made anew, and the order is kept. */
   const drop = useCallback(

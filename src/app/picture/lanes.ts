@@ -115,6 +115,8 @@ function costOf(
     const far = Math.abs(laneOf(a) - laneOf(b));
     const isBetween = (unit: Unit): boolean =>
       laneOf(unit) === laneOf(a) && (unit[order] - a[order]) * (unit[order] - b[order]) < 0;
+    // Twins in lanes of their own look as if one stood behind the other.
+    if (a.group === b.group && teams.has(a.group) && far > 0) links.set(a.group, 2);
     links.set(
       `${a.group} ${b.group} ${String(far)}`,
       far > 0 ? far - 1 : units.some(isBetween) ? 2 : a.isSource || b.isSource ? 1 : 0.5,

@@ -6,7 +6,7 @@ import type { Box, Curve, Point } from '../canvas/geometry';
 import type { Arrangement } from './arrange';
 import { aside, isClear, level, middleOf, reversed, straight, turned, turnedBox } from './curves';
 import { betweenMembers, entryOf, toMember, type RingPlan } from './ring-lines';
-import { membersAt, type Route, type Slot, type Slots } from './slots';
+import { type Route, type Slot, type Slots } from './slots';
 import type { Line, PictureLink } from './types';
 
 /** The point at which a line leaves the lane of its end. The curves lead there from the end. */
@@ -35,10 +35,6 @@ type Side = 'left' | 'right';
 /** The member of a ring to which each end leads; null when it leads to the whole slot. */
 type Members = readonly [first: string | null, last: string | null];
 
-/** More members than this, and the lines between them hide the picture. */
-const MOST_SHOWN = 5;
-/** When more things than this are linked to one side of a ring, their lines meet before they reach it. */
-const MOST_ENTRIES = 2;
 const SWING = { column: 40, row: 20 };
 
 const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
@@ -59,10 +55,7 @@ function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null,
   };
   if (!ring) return leave(sideOf(boxOf(drawing, slot)));
   const card = member ? ring.cards.get(member) : undefined;
-  const routes = drawing.slots.routes.filter(
-    ({ slots }) => (side === 'left' ? slots.at(-1) : slots[0]) === slot,
-  );
-  const entry = entryOf(ring, side, routes.length > MOST_ENTRIES ? middleOf(ring.ellipse).y : wish);
+  const entry = entryOf(ring, side, card ? middleOf(card).y : wish);
   if (!member || !card) return leave(entry);
   const direct = leave(sideOf(card));
   const others = [...ring.cards.values()].filter((box) => box !== card);
@@ -111,30 +104,18 @@ function curvesOf(drawing: Drawing, slots: readonly Slot[], members: Members): C
   return [...from.curves, ...between(drawing, from.at, slots.slice(1, -1), to.at), ...reversed(to.curves)];
 }
 
-/** The lines of a route: one for all its links, unless they lead to some members of a ring only. */
-function alongRoute(drawing: Drawing, route: Route): Drawn[] {
-  const { slots, pairs } = route;
+/** The lines of a route: one for all its links, but one for each member of a ring. */
+function alongRoute(drawing: Drawing, { slots, pairs }: Route): Drawn[] {
   const [first, last] = [slots[0], slots.at(-1)];
   if (!first || !last) return [];
-  const [isPartAtFirst, isPartAtLast] = [
-    membersAt(route, 'first') !== null,
-    membersAt(route, 'last') !== null,
-  ];
-  const within = (slot: Slot, isPart: boolean, id: string, at: Point | undefined): Curve[] => {
-    const ring = drawing.rings.get(slot);
-    return ring && !isPart && at ? toMember(ring, at, id) : [];
-  };
   const drawn = new Map<string, Drawn>();
   for (const [a, b] of pairs) {
-    const members: Members = [isPartAtFirst ? a : null, isPartAtLast ? b : null];
+    const members: Members = [drawing.rings.has(first) ? a : null, drawing.rings.has(last) ? b : null];
     const ends = [members[0] ?? first.key, members[1] ?? last.key] as const;
     const key = ends.join('|');
-    const curves = drawn.get(key)?.line.curves ?? curvesOf(drawing, slots, members);
-    const known = drawn.get(key) ?? { line: { ends, curves, isQuiet: false }, ways: [] };
+    const known = drawn.get(key) ?? { line: { ends, curves: curvesOf(drawing, slots, members) }, ways: [] };
     drawn.set(key, known);
-    const begin = reversed(within(first, isPartAtFirst, a, curves[0]?.from));
-    const end = within(last, isPartAtLast, b, curves.at(-1)?.to);
-    known.ways.push({ from: a, to: b, curves: [...begin, ...curves, ...end] });
+    known.ways.push({ from: a, to: b, curves: known.line.curves });
   }
   return [...drawn.values()];
 }
@@ -146,8 +127,7 @@ function withinRings({ rings }: Drawing, links: readonly PictureLink[]): Drawn[]
       if (!ring.cards.has(from) || !ring.cards.has(to) || seen.has(`${to}|${from}`)) return [];
       seen.add(`${from}|${to}`);
       const curves = betweenMembers(ring, from, to);
-      const isQuiet = ring.cards.size > MOST_SHOWN;
-      return [{ line: { ends: [from, to], curves, isQuiet }, ways: [{ from, to, curves }] }];
+      return [{ line: { ends: [from, to], curves }, ways: [{ from, to, curves }] }];
     });
   });
 }

@@ -8,7 +8,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../labs/index';
 import { loadKinds, nodeKinds } from '../../nodes/index';
-import type { Scenario } from '../../scenario/types';
+import type { Lab, Scenario } from '../../scenario/types';
 import { placePicture } from './place';
 import { drawSheet, type Drawn } from './testing/draw';
 import { flawsOf } from './testing/flaws';
@@ -24,10 +24,13 @@ const ROOMS: Readonly<Record<string, Room>> = {
 };
 const rooms = Object.entries(ROOMS);
 
+const labs = new Map<string, Lab>();
 const scenarios = new Map<string, Scenario>();
 for (const { id } of labEntries) {
   const lab = await loadLab(id);
-  if (lab) scenarios.set(id, lab.scenario);
+  if (!lab) continue;
+  labs.set(id, lab);
+  scenarios.set(id, lab.scenario);
 }
 await loadKinds([...scenarios.values()].flatMap(({ nodes }) => nodes.map(({ kind }) => kind)));
 
@@ -74,7 +77,12 @@ function show(id: string, room: string, isPresent?: (id: string) => boolean): Pi
   const scenario = scenarios.get(id);
   if (!scenario) throw new Error(`There is no lab called ${id}.`);
   const [[, opening]] = casesOf(scenario);
-  return placePicture(nodesOf(scenario, isPresent ?? opening), linksOf(scenario), ROOMS[room]);
+  return placePicture(
+    nodesOf(scenario, isPresent ?? opening),
+    linksOf(scenario),
+    ROOMS[room],
+    labs.get(id)?.stacks,
+  );
 }
 
 describe('every lab', () => {
@@ -85,7 +93,7 @@ describe('every lab', () => {
     for (const [id, scenario] of scenarios) {
       for (const [members, isPresent] of casesOf(scenario)) {
         const nodes = nodesOf(scenario, isPresent);
-        const picture = placePicture(nodes, linksOf(scenario), room);
+        const picture = placePicture(nodes, linksOf(scenario), room, labs.get(id)?.stacks);
         const title = `${id}, ${members}`;
         if (picture.pans) pans.push(title);
         flaws.push(...flawsOf(picture, room, membersOf(scenario)).map((flaw) => `${title}: ${flaw}`));
@@ -102,6 +110,61 @@ describe('every lab', () => {
     }
     expect(flaws).toEqual([]);
     expect(pans).toEqual([]);
+  });
+});
+
+describe('the first picture of every lab', () => {
+  /** A view takes its share of the width and a gap, and both end above the quiet buttons. */
+  const beside = (room: Room, share: number): Room =>
+    room.isPhone || share === 0
+      ? room
+      : { width: (room.width - 40) * (1 - share), height: room.height - corner.height, isPhone: false };
+
+  it.each(['1440×900', '1280×720', 'phone'])(
+    'fits at %s, with a card for each of its nodes as it opens',
+    (name) => {
+      const flaws: string[] = [];
+      for (const [id, { scenario, opening, stacks }] of labs) {
+        if (!opening || opening.view?.share === 1) continue;
+        const room = beside(ROOMS[name], opening.view?.share ?? 0);
+        const groups = membersOf(scenario);
+        const wanted = opening.cards?.flatMap((card) => groups.get(card) ?? [card]);
+        for (const [i, [members, isPresent]] of casesOf(scenario).entries()) {
+          const nodes = nodesOf(scenario, (node) => isPresent(node) && (wanted?.includes(node) ?? true));
+          const picture = placePicture(nodes, linksOf(scenario), room, stacks);
+          const found = flawsOf(picture, room, groups);
+          if (picture.pans) found.push('it pans');
+          if (i === 0 && picture.cards.some(({ level }) => level === 'team'))
+            found.push('a team is one card');
+          flaws.push(...found.map((flaw) => `${id}, ${members}: ${flaw}`));
+        }
+      }
+      expect(flaws).toEqual([]);
+    },
+  );
+});
+
+describe('CAP', () => {
+  it.each(rooms)('has titled columns at %s, and one level cut parts north from south', (name) => {
+    const { cards, headings } = show('cap', name);
+    expect(headings?.map(({ title }) => title)).toEqual(['CP', 'AP', 'CA']);
+    const north = cards.filter(({ id }) => /^north|1$/.test(id));
+    const cut = Math.max(...north.map(({ y, height }) => y + height));
+    expect(cards.filter(({ y }) => y < cut + 30)).toEqual(north);
+  });
+
+  it('falls back to lanes when its columns do not hold the nodes that are present', () => {
+    const { cards, headings } = show('cap', '1440×900', (id) => id.includes('cp'));
+    expect(headings).toBeUndefined();
+    expect(cards).toHaveLength(5);
+  });
+});
+
+describe('tail latency', () => {
+  it('has the two servers of a part in one lane', () => {
+    const xs = new Map(show('tail-latency', '1440×900').cards.map(({ id, x }) => [id, x]));
+    expect(xs.size).toBe(10);
+    for (const part of 'abcd') expect(xs.get(`${part}1`)).toBe(xs.get(`${part}2`));
   });
 });
 

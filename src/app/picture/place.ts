@@ -6,6 +6,7 @@
  * who is present now, and with `at` from the scenario or from where the user has put a card: only the order counts.
  * Frames are drawn first, then lines, then cards.
  */
+import type { Stack } from '../../scenario/types';
 import type { Arrangement, Fit } from './arrange';
 import { barFor } from './bars';
 import { fitColumns } from './columns';
@@ -14,6 +15,7 @@ import { findLanes } from './lanes';
 import { drawLines } from './lines';
 import { fitRows } from './rows';
 import { findSlots, type Slots } from './slots';
+import { placeStacks } from './stacks';
 import { stepsFor, type Step } from './steps';
 import type { Card, Frame, Picture, PictureLink, PictureNode, Room } from './types';
 
@@ -26,8 +28,18 @@ export function placePicture(
   nodes: readonly PictureNode[],
   links: readonly PictureLink[],
   room: Room,
+  stacks: readonly Stack[] = [],
 ): Picture {
   const present = nodes.filter((node) => node.present);
+  return placeStacks(stacks, present, links, room) ?? placeLanes(nodes, present, links, room);
+}
+
+function placeLanes(
+  nodes: readonly PictureNode[],
+  present: readonly PictureNode[],
+  links: readonly PictureLink[],
+  room: Room,
+): Picture {
   const groups = findGroups(nodes, neighboursOf(nodes, links));
   const lanes = findLanes(nodes, links, groups);
   let best: { slots: Slots; fit: Fit } | null = null;

@@ -1,6 +1,6 @@
 /** Lines within a ring, and from its edge to its members. None passes over a card. */
 import type { Box, Curve, Point } from '../canvas/geometry';
-import { bent, borderTowards, isClear, middleOf, straight, turned, turnedBox } from './curves';
+import { bent, borderTowards, isClear, level, middleOf, straight, turned, turnedBox } from './curves';
 
 /** A ring as its lines see it. */
 export interface RingPlan {
@@ -10,7 +10,7 @@ export interface RingPlan {
 }
 
 /** Distance between a line from outside and the cards it passes. */
-const CLEARANCE = 6;
+const CLEARANCE = 12;
 const SEARCH_STEP = 4;
 /** Part of the height of an ellipse at which its sides are steep enough for a line to arrive. */
 const SIDES = 0.85;
@@ -66,7 +66,14 @@ export function toMember(ring: RingPlan, entry: Point, id: string): Curve[] {
     const towards = pulledBy(entry, middleOf(box), centre, pull);
     return bent(entry, borderTowards(box, pull > 0 ? towards : entry), towards);
   });
-  const curve = clearest(curves, others(ring, [id]));
+  // The line comes in level, so a curve that begins level has no kink.
+  const middle = middleOf(box);
+  const side = { x: entry.x < middle.x ? box.x : box.x + box.width, y: middle.y };
+  const corner = { x: middle.x, y: entry.y };
+  const curve = clearest(
+    [level(entry, side), bent(entry, borderTowards(box, corner), corner), ...curves],
+    others(ring, [id]),
+  );
   return curve ? [curve] : [];
 }
 

@@ -54,13 +54,13 @@ export interface Line {
   /** Ids of the cards or groups at its ends. */
   ends: readonly [string, string];
   curves: readonly Curve[];
-  /** Hidden until one of its ends is selected: there are too many of its kind to show. */
-  isQuiet: boolean;
 }
 
 export interface Picture {
   cards: readonly Card[];
   frames: readonly Frame[];
+  /** Only where systems stand side by side. Their cards have fixed places. */
+  headings?: readonly (Box & { title: string; says: string })[];
   lines: readonly Line[];
   /**
    * By index of the links given: the curves that its messages follow, one after the other. Null while one of its ends is

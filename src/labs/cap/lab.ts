@@ -10,9 +10,10 @@ const NORTH = 30;
 /** Parameters that the three stores share, and the parameters that make each store different. */
 const COMMON = { writeTimeMs: 4, readRepair: 'beforeReply', handoff: 'hints' };
 const STORES = [
-  { id: 'cp', params: { ...COMMON, whenSplit: 'majority' } },
+  { id: 'cp', says: 'needs a majority', params: { ...COMMON, whenSplit: 'majority' } },
   {
     id: 'ap',
+    says: 'needs one node',
     params: {
       ...COMMON,
       whenSplit: 'goOn',
@@ -23,7 +24,11 @@ const STORES = [
       readRepair: 'afterReply',
     },
   },
-  { id: 'ca', params: { ...COMMON, whenSplit: 'stop', readLevel: 'all', writeLevel: 'all' } },
+  {
+    id: 'ca',
+    says: 'needs all nodes',
+    params: { ...COMMON, whenSplit: 'stop', readLevel: 'all', writeLevel: 'all' },
+  },
 ] as const;
 
 /** Each store from top to bottom: clients in the north, their replica, and then two replicas with the clients of the south. */
@@ -167,7 +172,12 @@ export const lab: Lab = {
     },
   ],
   views: ['scoreboard', 'space-time'],
-  opening: { view: { id: 'scoreboard', share: 0.42 } },
+  opening: { view: { id: 'scoreboard', share: 0.44 } },
+  stacks: STORES.map(({ id, says }) => ({
+    title: id.toUpperCase(),
+    says,
+    rows: [[`north-${id}`], [`${id}1`], [`${id}2`, `${id}3`], [`south-${id}`]],
+  })),
   invariants: ['refusing-stores-do-not-err', 'no-write-replaced-unseen'],
   outcomes: [
     {

@@ -53,7 +53,6 @@ function drawPicture({ title, nodes, room, picture }: Drawn): string {
         : `<rect x="${x.toFixed(1)}" y="${y.toFixed(1)}" width="${width.toFixed(1)}" height="${high.toFixed(1)}" rx="14" fill="#e9e5da" stroke="#b9b3a4"/>`,
     ),
     ...picture.lines
-      .filter(({ isQuiet }) => !isQuiet)
       .flatMap(({ curves }) => curves)
       .map((curve) => `<path d="${curvePath(curve)}" fill="none" stroke="#8a8272" stroke-width="2"/>`),
     ...picture.cards.map((card) =>

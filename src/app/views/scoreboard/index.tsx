@@ -1,3 +1,4 @@
+import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/shown';
 import { NONE, useLab } from '../../run/store';
@@ -5,6 +6,8 @@ import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, Loading } from '../frame';
 import styles from './scoreboard.module.css';
 import { sayAvailable, sayConsistent, sayCount, saySide, wasSplit, type Said } from './scores';
+
+const MARKS = { good: Check, bad: X, warn: null, muted: null };
 
 /**
  * The score of each store during a network partition, computed from the run: the service for its clients, and its
@@ -24,7 +27,6 @@ export function View() {
     );
   return (
     <section className={styles.view} aria-label="Scoreboard">
-      <p className={styles.says}>{sayNetwork(stores)}</p>
       <div className={styles.scroller} tabIndex={0} role="region" aria-label="Stores">
         <Table stores={stores} />
       </div>
@@ -32,25 +34,9 @@ export function View() {
   );
 }
 
-function sayNetwork(stores: readonly StoreScore[]) {
-  if (stores.some(({ split }) => split))
-    return (
-      <>
-        <strong>The network is partitioned.</strong> All stores get the same requests.
-      </>
-    );
-  if (stores.some(wasSplit))
-    return (
-      <>
-        <strong>The network is whole again.</strong> The table shows the results of the partition.
-      </>
-    );
-  return (
-    <>
-      <strong>The network is whole.</strong> Draw a partition between north and south: one line cuts all
-      stores, and this table shows the results.
-    </>
-  );
+function sayNetwork(stores: readonly StoreScore[]): string {
+  if (stores.some(({ split }) => split)) return 'While the network is split';
+  return stores.some(wasSplit) ? 'While the network was split' : 'Split the network to fill this table';
 }
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
@@ -60,7 +46,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
     <table className={styles.table}>
       <thead>
         <tr>
-          <td />
+          <td>{sayNetwork(stores)}</td>
           {stores.map(({ store }) => (
             <th key={store} scope="col">
               {store.toUpperCase()}
@@ -71,30 +57,23 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
       <tbody>
         <Row
           title="Consistent"
-          help="a single copy could have given all answers"
+          help="no answer contradicts another"
           stores={stores}
           says={sayConsistent}
           strong
         />
-        <Row
-          title="Available"
-          help="all requests were answered during the partition"
-          stores={stores}
-          says={sayAvailable}
-          strong
-        />
+        <Row title="Available" help="both sides get answers" stores={stores} says={sayAvailable} strong />
         {sides.map((side) => (
           <Row
             key={side}
-            title={`In the ${side}`}
-            help="answered during the partition"
+            title={`Answered in the ${side}`}
             stores={stores}
             says={(one) => saySide(one.sides.find((other) => other.side === side))}
           />
         ))}
         <Row
           title="Contradictions"
-          help="answers that contradict earlier ones"
+          help="such as a read of an old value"
           stores={stores}
           says={({ anomalies }) => sayCount(anomalies)}
         />
@@ -103,16 +82,14 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
             title="Marked as possibly old"
             help="and how many really were old"
             stores={stores}
-            says={({ marked, markedOld }) => sayCount(marked, marked > 0 ? `, ${String(markedOld)} old` : '')}
+            says={({ marked, markedOld }) => sayCount(marked, `${String(markedOld)} old`)}
           />
         )}
         <Row
           title="Conflicts"
-          help="keys written on both sides, and how many are settled"
+          help="keys written on both sides"
           stores={stores}
-          says={({ conflicts, settled }) =>
-            sayCount(conflicts, conflicts > 0 ? `, ${String(settled)} settled` : '')
-          }
+          says={({ conflicts, settled }) => sayCount(conflicts, `${String(settled)} settled`)}
         />
       </tbody>
     </table>
@@ -127,7 +104,7 @@ function Row({
   strong = false,
 }: {
   title: string;
-  help: string;
+  help?: string;
   stores: readonly StoreScore[];
   says: (score: StoreScore) => Said;
   strong?: boolean;
@@ -136,13 +113,16 @@ function Row({
     <tr data-strong={strong || undefined}>
       <th scope="row">
         {title}
-        <small>{help}</small>
+        {help !== undefined && <small>{help}</small>}
       </th>
       {stores.map((score) => {
-        const { text, tone } = says(score);
+        const { text, tone, detail } = says(score);
+        const Mark = strong && MARKS[tone];
         return (
           <td key={score.store} data-tone={tone}>
+            {Mark && <Mark size={20} strokeWidth={2.75} aria-hidden="true" />}
             {text}
+            {detail !== undefined && <small> {detail}</small>}
           </td>
         );
       })}

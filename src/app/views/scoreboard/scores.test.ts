@@ -17,10 +17,11 @@ const ca = store('ca', 0, side('north', 0, 0));
 
 it('says what a partition took from each, and nothing of one that met none', () => {
   expect([cp, ap, ca].map((one) => sayConsistent(one).text)).toEqual(['yes', 'no', '–']);
-  expect([cp, ap, ca].map((one) => sayAvailable(one).text)).toEqual(['south only', 'yes', '–']);
+  expect([cp, ap, ca].map((one) => sayAvailable(one).text)).toEqual(['no', 'yes', '–']);
+  expect(sayAvailable(cp).detail).toBe('south only');
   expect(cp.sides.map((one) => saySide(one))).toEqual([
-    { text: '1 of 20', tone: 'bad' },
-    { text: '10 of 10', tone: 'good' },
+    { text: '5 %', detail: '1 of 20', tone: 'bad' },
+    { text: '100 %', detail: '10 of 10', tone: 'good' },
   ]);
   expect([cp, ap, ca].map(wasSplit)).toEqual([true, true, false]);
   expect(sayAvailable({ ...cp, sides: [cp.sides[0]] }).text).toBe('no');

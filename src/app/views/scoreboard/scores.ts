@@ -4,6 +4,8 @@ import type { SideScore, StoreScore } from '../../../nodes/quorum/shown';
 /** The text of a cell, and whether the result is good. */
 export interface Said {
   text: string;
+  /** Small words below it. */
+  detail?: string;
   tone: 'good' | 'bad' | 'warn' | 'muted';
 }
 
@@ -36,17 +38,18 @@ export function sayAvailable(score: StoreScore): Said {
   const good = asked.filter(isAvailable);
   if (good.length === asked.length) return { text: 'yes', tone: 'good' };
   if (good.length === 0) return { text: 'no', tone: 'bad' };
-  return { text: `${good.map(({ side }) => side).join(', ')} only`, tone: 'warn' };
+  return { text: 'no', detail: `${good.map(({ side }) => side).join(', ')} only`, tone: 'bad' };
 }
 
-/** The number of answered operations on a side. */
+/** The share of answered operations on a side. */
 export function saySide(side: SideScore | undefined): Said {
   if (side === undefined || side.askedSplit === 0) return NOT_YET;
-  const text = `${String(side.answeredSplit)} of ${String(side.askedSplit)}`;
-  return { text, tone: isAvailable(side) ? 'good' : 'bad' };
+  const detail = `${String(side.answeredSplit)} of ${String(side.askedSplit)}`;
+  const text = `${String(Math.round((100 * side.answeredSplit) / side.askedSplit))} %`;
+  return { text, detail, tone: isAvailable(side) ? 'good' : 'bad' };
 }
 
 /** The number of bad results, such as lost writes. */
-export function sayCount(count: number, detail = ''): Said {
-  return { text: `${String(count)}${detail}`, tone: count > 0 ? 'warn' : 'muted' };
+export function sayCount(count: number, detail?: string): Said {
+  return count > 0 ? { text: String(count), detail, tone: 'warn' } : { text: '0', tone: 'muted' };
 }

@@ -70,6 +70,7 @@ export function face(state: ReplicaState, params: ReplicaContext['params']): Fac
   const behind = last - durable.store.applied;
   return {
     headline: { value: last, unit: 'writes', help: 'writes in the log of this replica' },
+    leads,
     chip: { text: `${TITLES[role]} · term ${String(durable.term)}`, tone: TONES[role] },
     meters: [
       busyMeter(station, params.workers),
