@@ -36,6 +36,9 @@ export type ShownEvent = {
   /** The text in the old schema at the place of `text`, or empty. */
   written: string;
   command: number;
+  /** The change of the balance with its sign, empty for none; and the balance after the event. */
+ change: string;
+ balance: string;
 };
 
 /** The state at a version. `before` is the value of each field one event earlier. */

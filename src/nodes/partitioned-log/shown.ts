@@ -6,7 +6,7 @@
 export type TopicPartitions = {
   name: 'topic-partitions';
   ask: null;
-  picture: MapPicture | BrokerPicture | GroupPicture | ConsumerPicture;
+  picture: MapPicture | BrokerPicture | GroupPicture | ConsumerPicture | ResultsPicture;
 };
 
 /** The data of the controller. */
@@ -44,3 +44,6 @@ export type ConsumerPicture = {
   /** The partition whose records are being processed; −1 for none. */
   works: number;
 };
+
+/** For each partition that has some, the last run of offsets that took effect again. */
+export type ResultsPicture = { role: 'results'; again: readonly { partition: number; from: number; to: number }[] };

@@ -34,6 +34,8 @@ export type ParticipantPicture = {
   /** The service whose steps the participant does. */
   service: string;
   holdings: readonly ShownHolding[];
+  /** All sagas for which it holds something now, orchestrated ones too. */
+  held: readonly number[];
   /** Events that are not acknowledged yet. */
   outbox: readonly { saga: number; step: number; undo: boolean }[];
   /** Events that could not be delivered, with the remaining work for a person. */

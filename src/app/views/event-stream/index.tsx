@@ -6,6 +6,7 @@ import { Empty, KeyList, Loading } from '../frame';
 import styles from './event-stream.module.css';
 import { FoldedState } from './folded-state';
 import { EventList } from './list';
+import { Sum } from './sum';
 import { Tools, type At } from './tools';
 import { readersOf } from './words';
 
@@ -17,6 +18,7 @@ export function View() {
   const opened = useLab((state) => state.opened);
   const store = opened?.nodes.find(({ kind }) => kind === 'event-store')?.id ?? '';
   const [stream, setStream] = useState('');
+  const [isDetailed, setDetailed] = useState(false);
   const [at, setAt] = useState<At>(null);
   // With null, the list follows the end of the stream.
   const [from, setFrom] = useState<number | null>(null);
@@ -35,8 +37,8 @@ export function View() {
   if (part.streams.length === 0) return <Nothing>The store has no events yet.</Nothing>;
   const readers = readersOf(glances ?? NONE, part.stream);
   return (
-    <section className={styles.view} aria-label="Event stream">
-      <Tools
+    <section className={styles.view} aria-label="Event stream" data-plain={!isDetailed || undefined}>
+      <Tools isDetailed={isDetailed} onDetailed={setDetailed}
         part={part}
         at={at}
         onStream={(id) => {
@@ -48,19 +50,19 @@ export function View() {
       />
       <div className={styles.parts}>
         <div className={styles.stream}>
-          <Head />
+          <Head isDetailed={isDetailed} />
           <EventList
             part={part}
             readers={readers}
-            pinned={at !== null}
+            isDetailed={isDetailed} pinned={at !== null}
             follows={at === null && from === null}
             onChoose={choose}
             onWindow={setWindow}
           />
         </div>
-        <FoldedState part={part} readers={readers} />
+        {isDetailed ? <FoldedState part={part} readers={readers} /> : <Sum part={part} readers={readers} />}
       </div>
-      <Key part={part} />
+      {isDetailed && <Key part={part} />}
     </section>
   );
 }
@@ -73,14 +75,11 @@ function Nothing({ children }: { children: string }) {
   );
 }
 
-function Head() {
+function Head({ isDetailed }: { isDetailed: boolean }) {
+ const titles = isDetailed ? ['version', 'time', 'event', '', 'schema'] : ['event', 'what happened', 'change', 'sum so far'];
   return (
     <div className={styles.head} aria-hidden="true">
-      <span>version</span>
-      <span>time</span>
-      <span>event</span>
-      <span />
-      <span>schema</span>
+{titles.map((title) => <span key={title}>{title}</span>)}
     </div>
   );
 }

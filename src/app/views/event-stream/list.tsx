@@ -13,6 +13,7 @@ const END_PX = ROW_H;
 export function EventList({
   part,
   readers,
+  isDetailed,
   pinned,
   follows,
   onChoose,
@@ -20,6 +21,7 @@ export function EventList({
 }: {
   part: StreamPicture;
   readers: readonly Reader[];
+isDetailed: boolean;
   /** The user has selected a version, so the list scrolls to it once. */
   pinned: boolean;
   /** The list stays at the end of the stream while the stream grows. */
@@ -74,7 +76,7 @@ export function EventList({
             event={event}
             newestSchema={part.newestSchema}
             last={lastVersion}
-            chosen={chosen}
+            chosen={chosen} isDetailed={isDetailed}
             isSnapshot={snapshots.has(event.version)}
             readers={readers
               .filter(({ version }) => version === event.version)

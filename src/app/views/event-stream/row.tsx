@@ -20,6 +20,7 @@ export const Row = memo(function Row({
   last,
   chosen,
   isSnapshot,
+ isDetailed,
   readers,
   onChoose,
 }: {
@@ -30,15 +31,16 @@ export const Row = memo(function Row({
   /** The selected version, whose state is shown. */
   chosen: number;
   isSnapshot: boolean;
+ isDetailed: boolean;
   /** The ids of the readers that have read exactly up to this event, separated by spaces. */
   readers: string;
   onChoose: (version: number) => void;
 }) {
-  const { version, type, text, atUs, schema } = event;
+  const { version, type, text, atUs, schema, change, balance } = event;
   const here = readers === '' ? [] : readers.split(' ');
   const style: CSSProperties & Record<'--schema', string> = {
     top: topOf(version),
-    '--schema': epochColour(schema),
+    '--schema': isDetailed ? epochColour(schema) : 'transparent',
   };
   return (
     <div
@@ -50,13 +52,14 @@ export const Row = memo(function Row({
       aria-label={sayEvent(event, newestSchema, here, isSnapshot)}
       className={styles.row}
       data-later={version > chosen || undefined}
-      data-snapshot={isSnapshot || undefined}
+      data-snapshot={(isDetailed && isSnapshot) || undefined}
       style={style}
       onClick={() => {
         onChoose(version);
       }}
     >
       <span className={styles.version}>{version}</span>
+{isDetailed ? <>
       <span className={styles.time}>{sayTime(atUs)}</span>
       <span className={styles.what} title={`${type} ${text}`}>
         <strong data-type={type}>{type}</strong> {text}
@@ -69,7 +72,10 @@ export const Row = memo(function Row({
           </span>
         ))}
       </span>
-      <span className={styles.schema}>{saySchema(event, newestSchema)}</span>
+      <span className={styles.schema}>{saySchema(event, newestSchema)}</span></> : <>
+<span className={styles.what}><strong>{type}</strong></span>
+<span className={styles.change}>{change || text}</span>
+<span className={styles.balance}>{balance}</span></>}
     </div>
   );
 });

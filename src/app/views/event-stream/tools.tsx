@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronUp, SkipForward } from 'lucide-react';
 import type { StreamPicture } from '../../../nodes/events/shown';
 import { IconButton } from '../../../ui/button';
+import { DetailsSwitch } from '../rows/details-switch';
 import styles from './event-stream.module.css';
 
 /** The version or time of the requested state; null for the newest. */
@@ -10,11 +11,15 @@ export type At = { version: number } | { us: number } | null;
 export function Tools({
   part,
   at,
+ isDetailed,
+ onDetailed,
   onStream,
   onAt,
 }: {
   part: StreamPicture;
   at: At;
+ isDetailed: boolean;
+ onDetailed: (isOn: boolean) => void;
   onStream: (stream: string) => void;
   onAt: (at: At) => void;
 }) {
@@ -23,8 +28,8 @@ export function Tools({
   return (
     <div className={styles.tools}>
       <label>
-        Stream
-        <select
+Events of
+        <select aria-label="Stream"
           value={part.stream}
           onChange={({ target }) => {
             onStream(target.value);
@@ -37,7 +42,7 @@ export function Tools({
           ))}
         </select>
       </label>
-      <span className={styles.steps}>
+{(isDetailed || at !== null) && <span className={styles.steps}>
         <IconButton
           label="Version before"
           size="small"
@@ -65,8 +70,8 @@ export function Tools({
             onAt(null);
           }}
         />
-      </span>
-      <label>
+</span>}
+{isDetailed && <label>
         As of
         <input
           type="number"
@@ -78,8 +83,8 @@ export function Tools({
             onAt(Number.isFinite(sec) ? { us: Math.round(sec * 1_000_000) } : null);
           }}
         />
-        s
-      </label>
+s</label>}
+<DetailsSwitch isOn={isDetailed} onChange={onDetailed} />
     </div>
   );
 }

@@ -4,8 +4,9 @@ import styles from './sagas.module.css';
 /** The mark for the state of a step, so that the colour is not the only sign. */
 const MARKS: Readonly<Record<CellState, string>> = {
   waiting: '',
-  running: 'M-3 0h6',
-  done: 'M-3.5 0l2.5 2.8 4.5-5.6',
+  running: '',
+ still: 'M-2 -3.5v7M2 -3.5v7',
+  done: '',
   refused: 'M-2.8 -2.8l5.6 5.6M2.8 -2.8l-5.6 5.6',
   unknown: 'M-2 -1.6a2 2 0 1 1 2.6 1.9q-.6.3-.6 1.3M0 3.6v.1',
   undoing: 'M3 0h-6M-.6 -2.6l-2.6 2.6 2.6 2.6',
@@ -13,12 +14,14 @@ const MARKS: Readonly<Record<CellState, string>> = {
   stuck: 'M0 -3.6v4.4M0 3.5v.1',
 };
 
-/** A step of a saga, as a pill with a mark. */
+const WORDS: Readonly<Partial<Record<CellState, string>>> = { refused: 'refused', unknown: 'no reply', undoing: 'undoing', undone: 'undone', stuck: 'failed' };
+
+/** A step of a saga: empty, outlined while it runs, filled when it is done. All other states have a mark. */
 export function CellMark({ state }: { state: CellState }) {
   return (
-    <svg className={styles.mark} data-state={state} viewBox="-12 -8 24 16" aria-hidden="true">
-      <rect x="-11" y="-7" width="22" height="14" rx="4" />
-      <path d={MARKS[state]} />
-    </svg>
+    <span className={styles.mark} data-state={state} aria-hidden="true">
+      {MARKS[state] !== '' && <svg viewBox="-6 -6 12 12"><path d={MARKS[state]} /></svg>}
+      {WORDS[state] !== undefined && <span>{WORDS[state]}</span>}
+    </span>
   );
 }

@@ -6,10 +6,10 @@ import { Row } from './row';
 import { momentOf, type SagaRow } from './rows';
 import styles from './sagas.module.css';
 
-const ROW_H = 26;
-const HEAD_H = 26;
+/** Rows are at least so high, and grow until whole rows fill the grid. */
+const LEAST_ROW = 30;
 /** The number of additional rows before and after the visible ones. */
-const BEYOND = 6;
+const BEYOND = 3;
 
 /** The focused cell: a saga and a column. */
 interface Place {
@@ -22,17 +22,20 @@ interface Place {
  * the document.
  */
 export function Grid({
-  plan,
+  label,
+ plan,
   rows,
   onHold,
 }: {
+ label: string;
   plan: readonly ShownStep[];
   rows: readonly SagaRow[];
-  /** Called when the pointer enters or leaves the rows. The rows must not move while the user points at them. */
+  /** No rows may be added while the user has the focus in them, or has scrolled down. */
   onHold: (held: boolean) => void;
 }) {
   const box = useRef<HTMLDivElement>(null);
   const height = useSize(box)?.height ?? 0;
+  const rowHeight = Math.max(LEAST_ROW, Math.floor(height / Math.max(1, Math.floor(height / LEAST_ROW))));
   const [scrollTop, setScrollTop] = useState(0);
   const [place, setPlace] = useState<Place | null>(null);
   const wanted = useRef(false);
@@ -42,8 +45,8 @@ export function Grid({
     const cell = `[data-saga="${String(place.saga)}"] [data-column="${String(place.column)}"]`;
     box.current?.querySelector<HTMLElement>(cell)?.focus();
   });
-  const first = Math.max(0, Math.floor(scrollTop / ROW_H) - BEYOND);
-  const seen = rows.slice(first, Math.ceil((scrollTop + height) / ROW_H) + BEYOND);
+  const first = Math.max(0, Math.floor(scrollTop / rowHeight) - BEYOND);
+  const seen = rows.slice(first, Math.ceil((scrollTop + height) / rowHeight) + BEYOND);
   const known = place !== null && seen.some(({ id }) => id === place.saga);
   const focus = known ? place : { saga: seen[0]?.id ?? -1, column: 0 };
   const goTo = (target: EventTarget): void => {
@@ -64,49 +67,43 @@ export function Grid({
       showRow(
         box.current,
         rows.findIndex(({ id }) => id === next.saga),
-      );
+ rowHeight,      );
     }
     event.preventDefault();
     event.stopPropagation();
   };
-  const columns: CSSProperties & Record<'--steps', number> = { '--steps': plan.length };
+  const style: CSSProperties & Record<'--row', string> = { '--row': `${String(rowHeight)}px` };
   return (
     <div
       ref={box}
       className={styles.scroller}
-      style={columns}
+      style={style}
       role="grid"
-      aria-label="Sagas and their steps. Arrow keys move, Enter goes to the moment."
-      aria-rowcount={rows.length + 1}
+      aria-label={`${label}. Arrow keys move, Enter goes to the moment of a step.`}
+      aria-rowcount={rows.length}
       aria-colcount={plan.length + 2}
       onScroll={(event) => {
-        setScrollTop(event.currentTarget.scrollTop);
+setScrollTop(event.currentTarget.scrollTop);
+ onHold(event.currentTarget.scrollTop > 0);
       }}
-      onPointerEnter={() => {
-        onHold(true);
-      }}
-      onPointerLeave={() => {
-        onHold(false);
-      }}
+onFocus={({ target }) => { if (target.matches(':focus-visible')) onHold(true); }} onBlur={() => { onHold(false); }}
       onClick={(event) => {
         goTo(event.target);
       }}
       onKeyDown={onKey}
     >
-      <Head plan={plan} />
-      <div className={styles.rows} role="rowgroup" style={{ height: rows.length * ROW_H }}>
+      <div className={styles.rows} role="rowgroup" style={{ height: rows.length * rowHeight }}>
         {seen.map((row, i) => (
           <Row
             key={`${String(row.id)} ${String(row.choreographed)}`}
             row={row}
             plan={plan}
-            index={first + i + 2}
-            top={(first + i) * ROW_H}
+            index={first + i + 1}
+            top={(first + i) * rowHeight}
             column={row.id === focus.saga ? focus.column : -1}
           />
         ))}
       </div>
-      {rows.length === 0 && <p className={styles.none}>None.</p>}
     </div>
   );
 }
@@ -130,26 +127,11 @@ function moved(key: string, { saga, column }: Place, rows: readonly SagaRow[], l
   return row === undefined ? null : { saga: row.id, column };
 }
 
-function showRow(box: HTMLDivElement | null, row: number): void {
+function showRow(box: HTMLDivElement | null, row: number, rowHeight: number): void {
   if (box === null || row < 0) return;
-  const top = row * ROW_H;
-  const room = box.clientHeight - HEAD_H - ROW_H;
+  const top = row * rowHeight;
+  const room = box.clientHeight - rowHeight;
   if (top < box.scrollTop) box.scrollTop = top;
   else if (top > box.scrollTop + room) box.scrollTop = top - room;
 }
 
-function Head({ plan }: { plan: readonly ShownStep[] }) {
-  return (
-    <div role="row" aria-rowindex={1} className={styles.head}>
-      <span role="columnheader">order</span>
-      {plan.map(({ id, at, nature }) => (
-        <span key={id} role="columnheader" title={`${id}, at ${at}: ${nature}`} data-nature={nature}>
-          {id}
-        </span>
-      ))}
-      <span role="columnheader" className={styles.standing}>
-        stands
-      </span>
-    </div>
-  );
-}

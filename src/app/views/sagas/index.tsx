@@ -1,12 +1,11 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useState, type CSSProperties } from 'react';
 import type { Sagas as Shown } from '../../../nodes/saga/shown';
-import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
-import { Empty, KeyList, Loading } from '../frame';
-import { CellMark } from './cell-mark';
+import { Empty, Loading } from '../frame';
+import { NodeName } from '../rows/node-name';
 import { Grid } from './grid';
-import { sagasOf, sayCell, shownRows, type CellState, type Filter, type Sagas } from './rows';
+import { isStuck, sagasOf, shownRows, type Filter, type Sagas } from './rows';
 import styles from './sagas.module.css';
 
 const KINDS: ReadonlySet<string> = new Set(['saga-orchestrator', 'saga-participant']);
@@ -19,7 +18,7 @@ export function View() {
     [opened],
   );
   const glances = usePictures<Shown>('sagas', null, nodes);
-  const sagas = useMemo(() => (glances === null ? null : sagasOf(glances)), [glances]);
+  const sagas = useMemo(() => (glances === null ? null : sagasOf(glances, useLab.getState().position.us)), [glances]);
   if (opened && nodes.length === 0) return <Nothing>No node of this lab takes part in sagas.</Nothing>;
   if (glances === null) return <Loading />;
   if (sagas === null) return <Nothing>All nodes that know of sagas are down.</Nothing>;
@@ -35,68 +34,71 @@ function Nothing({ children }: { children: string }) {
 }
 
 const FILTERS: readonly { id: Filter; title: string }[] = [
-  { id: 'all', title: 'All' },
+  { id: 'all', title: 'All orders' },
   { id: 'open', title: 'Under way' },
-  { id: 'back', title: 'Gone back' },
+  { id: 'back', title: 'Undone' },
   { id: 'person', title: 'Need a person' },
 ];
 
-function Listed({ sagas }: { sagas: Sagas }) {
+/** The object of each step, after its verb. */
+const OBJECTS: Readonly<Record<string, string>> = { orders: 'order', payments: 'money', inventory: 'goods', shipping: 'delivery' };
+
+function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
   const [filter, setFilter] = useState<Filter>('all');
-  const [still, setStill] = useState<ReadonlySet<number> | null>(null);
-  const rows = shownRows(sagas.rows, filter, still);
-  const waiting = shownRows(sagas.rows, filter, null).length - rows.length;
+  const style: CSSProperties & Record<'--steps', number> = { '--steps': plan.length };
+  const afterPivot = plan.findIndex(({ nature }) => nature === 'pivot') + 3;
   return (
-    <section className={styles.view} aria-label="Sagas">
-      <div className={styles.tools} role="group" aria-label="Which sagas">
-        {FILTERS.map(({ id, title }) => (
-          <Button
-            key={id}
-            size="small"
-            aria-pressed={filter === id}
-            look={filter === id ? 'chosen' : 'plain'}
-            onClick={() => {
-              setFilter(id);
-            }}
-          >
-            {`${title} ${String(shownRows(sagas.rows, id, null).length)}`}
-          </Button>
+    <section className={styles.view} style={style} aria-label="Sagas">
+      <div className={styles.head}>
+        <span className={styles.what}>service</span>
+        {plan.map(({ id, at }) => (
+          <div key={id} className={styles.step}>
+            <strong>{id} <span>{OBJECTS[at]}</span></strong>
+            <NodeName id={at} />
+          </div>
         ))}
-        <span className={styles.waiting}>
-          {waiting > 0 && `${String(waiting)} new, shown when you move the pointer away`}
-        </span>
+        <select aria-label="Which sagas" value={filter} onChange={({ target }) => { setFilter(target.value as Filter); }}>
+          {FILTERS.map(({ id, title }) => (
+            <option key={id} value={id}>{id === 'all' ? title : `${title}: ${String(shownRows(rows, id, null).length)}`}</option>
+          ))}
+        </select>
       </div>
-      <Grid
-        plan={sagas.plan}
-        rows={rows}
-        onHold={(held) => {
-          setStill(held ? new Set(sagas.rows.map(({ id }) => id)) : null);
-        }}
-      />
-      <Key />
+      {[false, true].map((isChoreographed) => (
+        <Orders key={String(isChoreographed)} isChoreographed={isChoreographed} plan={plan} filter={filter} rows={rows.filter(({ choreographed }) => choreographed === isChoreographed)} />
+      ))}
+      <p className={styles.foot}>
+        <span style={{ gridColumn: `${String(afterPivot)} / -1` }}>from here on there is no way back</span>
+      </p>
     </section>
   );
 }
 
-const KEY: readonly CellState[] = ['running', 'done', 'refused', 'unknown', 'undoing', 'undone', 'stuck'];
+/** The clients that send their orders to a node of this kind. */
+function useClientsOf(kind: string): string {
+  return useLab(({ lab }) => {
+    const nodes = lab?.scenario.nodes ?? [];
+    const clients = nodes.filter(({ params }) => nodes.some((to) => to.id === params?.to && to.kind === kind));
+    return clients.map(({ id }) => id).join(', ') || 'clients';
+  });
+}
 
-function Key() {
+function Orders({ plan, rows, filter, isChoreographed }: Sagas & { filter: Filter; isChoreographed: boolean }) {
+  const [pinned, setPinned] = useState<ReadonlySet<number> | null>(null);
+  const title = `Orders from ${useClientsOf(isChoreographed ? 'saga-participant' : 'saga-orchestrator')}`;
+  const shown = shownRows(rows, filter, pinned);
+  const hidden = shownRows(rows, filter, null).length - shown.length;
+  const stuck = rows.filter(isStuck).length;
   return (
-    <KeyList>
-      {KEY.map((state) => (
-        <li key={state}>
-          <CellMark state={state} />
-          {sayCell(state)}
-        </li>
-      ))}
-      <li>
-        <span className={styles.kind} aria-hidden="true" />
-        orchestrated
-      </li>
-      <li>
-        <span className={styles.kind} data-choreographed aria-hidden="true" />
-        choreographed
-      </li>
-    </KeyList>
+    <>
+      <p className={styles.title}>
+        <strong>{title}</strong>
+        {isChoreographed ? 'no orchestrator: each service tells the next' : 'the orchestrator calls each step'}
+        {stuck > 0 && <em>{stuck} stuck</em>}
+        {hidden > 0 && <button type="button" onClick={() => { setPinned(null); }}>Show {hidden} new</button>}
+      </p>
+      {shown.length === 0 ? <p className={styles.none}>None.</p> : (
+        <Grid label={title} plan={plan} rows={shown} onHold={(held) => { setPinned(held ? (pinned ?? new Set(rows.map(({ id }) => id))) : null); }} />
+      )}
+    </>
   );
 }

@@ -1,8 +1,9 @@
 import { memo } from 'react';
 import type { ShownStep } from '../../../nodes/saga/shown';
 import { formatMoment } from '../../format';
+import { Waited } from '../rows/waited';
 import { CellMark } from './cell-mark';
-import { momentOf, sayCell, sayRow, type SagaRow } from './rows';
+import { isStuck, momentOf, sayCell, sayRow, type SagaRow } from './rows';
 import styles from './sagas.module.css';
 
 /** One saga: its number, its steps, and its state. */
@@ -16,7 +17,7 @@ export const Row = memo(
   }: {
     row: SagaRow;
     plan: readonly ShownStep[];
-    /** The place of the row in the grid, from 1; the head is the first row. */
+    /** The place of the row in the grid, from 1. */
     index: number;
     top: number;
     /** The column with the focus; −1 when the focus is in another row. */
@@ -34,30 +35,25 @@ export const Row = memo(
         role="row"
         aria-rowindex={index}
         className={styles.row}
-        style={{ top }}
+        style={{ transform: `translateY(${String(top)}px)` }}
         data-saga={row.id}
-        data-state={row.state}
+        data-state={row.state} data-stuck={isStuck(row) || undefined}
       >
         <div {...at(0)} className={styles.name} aria-label={`${name}, ${sayKind(row)}`} title={sayKind(row)}>
-          <span
-            className={styles.kind}
-            data-choreographed={row.choreographed || undefined}
-            aria-hidden="true"
-          />
-          {row.id}
+#{row.id}
         </div>
-        {plan.map(({ id }, step) => {
+        {plan.map(({ id, nature }, step) => {
           const { state, atUs } = row.cells[step] ?? { state: 'waiting' as const, atUs: -1 };
           const when = state === 'waiting' || atUs < 0 ? '' : `, ${formatMoment(atUs)}`;
           const words = `${id}: ${sayCell(state)}${when}`;
           return (
-            <div key={id} {...at(step + 1)} className={styles.cell} aria-label={words} title={words}>
+            <div key={id} {...at(step + 1)} className={styles.cell} data-nature={nature} aria-label={words} title={words}>
               <CellMark state={state} />
             </div>
           );
         })}
         <div {...at(plan.length + 1)} className={styles.state} aria-label={sayRow(row)} title={sayRow(row)}>
-          {row.left.length > 0 ? row.left.join(', ') : sayRow(row)}
+          {row.still ? <><Waited sinceUs={row.still.sinceUs}>stuck</Waited><span className={styles.holds}>{row.still.holds}</span></> : sayRow(row)}
         </div>
       </div>
     );

@@ -31,7 +31,7 @@ function part(
   holdings: readonly ShownHolding[],
   more: Partial<ParticipantPicture> = {},
 ): Glance<Sagas> {
-  const picture = { role: 'participant', plan, service, holdings, outbox: [], parked: [], ...more } as const;
+  const picture = { role: 'participant', plan, service, holdings, held: [], outbox: [], parked: [], ...more } as const;
   return glance<Sagas>(service, picture);
 }
 
@@ -48,7 +48,7 @@ describe('orchestrated sagas', () => {
       endedAtUs: -1,
       left: ['undo open', 'undo hold'],
     };
-    const row = sagasOf([glance<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] })])?.rows[0];
+    const row = sagasOf([glance<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] })], 100)?.rows[0];
     expect(row).toMatchObject({ id: 3, choreographed: false, state: 'person' });
     if (!row) return;
     expect(sayRow(row)).toBe('needs a person: undo open, undo hold');
@@ -70,7 +70,7 @@ describe('choreographed sagas', () => {
         holding(4, 'refused', [50, -1, -1]),
       ]),
       part('shipping', [holding(1, 'taken', [60, -1, -1])], { outbox: [{ saga: 2, step: 2, undo: false }] }),
-    ]);
+    ], 100);
     expect(found?.rows.map(({ id, state }) => [id, state])).toEqual([
       [2, 'running'],
       [1, 'done'],
@@ -91,16 +91,16 @@ describe('choreographed sagas', () => {
       part('payments', [holding(1, 'held', [30, -1, -1])]),
       part('shipping', [holding(1, 'refused', [40, -1, -1])], more),
     ];
-    const back = sagasOf(parts({ outbox: [news] }))?.rows[0];
+    const back = sagasOf(parts({ outbox: [news] }), 100)?.rows[0];
     expect([back?.state, states(back)]).toEqual(['compensating', ['done', 'undoing', 'refused', 'waiting']]);
-    const stuck = sagasOf(parts({ parked: [{ saga: 1, step: 1, left: ['undo open', 'undo hold'] }] }))
+    const stuck = sagasOf(parts({ parked: [{ saga: 1, step: 1, left: ['undo open', 'undo hold'] }] }), 100)
       ?.rows[0];
     expect([stuck?.state, stuck?.left]).toEqual(['person', ['undo open', 'undo hold']]);
   });
 });
 
 it('nobody may tell of any', () => {
-  expect(sagasOf([glance<Sagas>('down', null)])).toBeNull();
+  expect(sagasOf([glance<Sagas>('down', null)], 100)).toBeNull();
 });
 
 it('rows can be filtered and held still', () => {
@@ -127,4 +127,13 @@ it('rows can be filtered and held still', () => {
   expect(ids('back', null)).toEqual([4, 3]);
   expect(ids('person', null)).toEqual([2]);
   expect(ids('all', new Set([4, 1]))).toEqual([4, 1]);
+});
+
+it('sagas stand still on top, at once without their orchestrator and else after a second', () => {
+  const saga: ShownSaga = { id: 3, mode: 'forward', steps: ['done', 'done', 'waiting', 'waiting'], stepAtUs: [10, 20, 0, 0], beganAtUs: 0, endedAtUs: -1, left: [] };
+  const first = (up: boolean, nowUs: number) =>
+    sagasOf([glance<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] }, { up }), part('orders', [holding(4, 'taken', [30, 90, -1])], { held: [3] }), part('payments', [], { held: [3] })], nowUs)?.rows[0];
+  expect(first(true, 100)?.id).toBe(4);
+  expect(first(false, 100)).toMatchObject({ id: 3, still: { sinceUs: 20, holds: 'money held' } });
+  expect(states(first(true, 2_000_000))).toEqual(['done', 'done', 'still', 'waiting']);
 });

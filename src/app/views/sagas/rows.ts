@@ -9,7 +9,7 @@ import type {
 } from '../../../nodes/saga/shown';
 import type { Glance } from '../../../protocol/messages';
 
-export type CellState = ShownSaga['steps'][number];
+export type CellState = ShownSaga['steps'][number] | 'still';
 export type RowState = 'running' | 'compensating' | 'done' | 'compensated' | 'person';
 
 /** One step of a saga, and the time at which it reached its state; −1 when unknown. */
@@ -28,6 +28,8 @@ export interface SagaRow {
   cells: readonly Cell[];
   /** The remaining steps, when the saga needs a person: `undo hold`. */
   left: readonly string[];
+  /** Only while it makes no progress: since when, and what the services hold for it. */
+  still?: { sinceUs: number; holds: string };
 }
 
 const MODES: Readonly<Partial<Record<ShownSaga['mode'], RowState>>> = {
@@ -39,19 +41,52 @@ const MODES: Readonly<Partial<Record<ShownSaga['mode'], RowState>>> = {
 
 export interface Sagas {
   plan: readonly ShownStep[];
-  /** The sagas, the newest first. */
+  /** The sagas that stand still, the oldest first; then the others, the newest first. */
   rows: readonly SagaRow[];
 }
 
 /** All known sagas; null when no node has data about sagas. */
-export function sagasOf(glances: readonly Glance<Shown>[]): Sagas | null {
+export function sagasOf(glances: readonly Glance<Shown>[], nowUs: number): Sagas | null {
   const pictures = glances.flatMap(({ picture }) => picture ?? []);
   const leads = pictures.filter((one) => one.role === 'orchestrator');
   const parts = pictures.filter((one) => one.role === 'participant');
   const plan = leads[0]?.plan ?? parts[0]?.plan;
   if (plan === undefined) return null;
-  const rows = [...leads.flatMap(orchestratedRows), ...choreographedRows(plan, parts)];
-  return { plan, rows: rows.sort((a, b) => b.beganAtUs - a.beganAtUs || b.id - a.id) };
+  const isLeadDown = glances.some(({ up, picture }) => !up && picture?.role === 'orchestrator');
+  const rows = [...leads.flatMap(orchestratedRows), ...choreographedRows(plan, parts)]
+    .map((row) => {
+      if (!FILTERS.open(row.state)) return row;
+      const standsStill = (isLeadDown && !row.choreographed) || nowUs - progressUs(row) > STILL_US;
+      return standsStill ? stopped(row, parts) : row;
+    })
+    .sort((a, b) => b.beganAtUs - a.beganAtUs || b.id - a.id);
+  return { plan, rows: [...rows.filter(isStuck).reverse(), ...rows.filter((row) => !isStuck(row))] };
+}
+
+/** A saga stands still when none of its steps has ended for so long. */
+const STILL_US = 1_000_000;
+const HELD: Readonly<Record<string, string>> = { payments: 'money', inventory: 'goods' };
+
+export function isStuck({ still, state }: SagaRow): boolean {
+  return still !== undefined || state === 'person';
+}
+
+/** The time at which its last step ended. */
+function progressUs({ beganAtUs, cells }: SagaRow): number {
+  const ended = cells.filter(({ state }) => ['done', 'refused', 'undone'].includes(state));
+  return Math.max(beganAtUs, ...ended.map(({ atUs }) => atUs));
+}
+
+/** The row of a saga that stands still, with a mark at its next step. */
+function stopped(row: SagaRow, parts: readonly ParticipantPicture[]): SagaRow {
+  const sinceUs = progressUs(row);
+  const held = parts.flatMap(({ service, held: ids }) => (ids.includes(row.id) ? (HELD[service] ?? []) : []));
+  const next = row.state === 'running' ? row.cells.findIndex(({ state }) => state !== 'done') : -1;
+  return {
+    ...row,
+    cells: row.cells.map((cell, i) => (i === next ? { state: 'still', atUs: sinceUs } : cell)),
+    still: { sinceUs, holds: held.length > 0 ? `${held.join(' and ')} held` : '' },
+  };
 }
 
 function orchestratedRows({ sagas }: OrchestratorPicture): SagaRow[] {
@@ -143,25 +178,27 @@ const FILTERS: Readonly<Record<Filter, (state: RowState) => boolean>> = {
   person: (state) => state === 'person',
 };
 
-/** The rows that match a filter. While the user points at the rows, no new rows are added. */
+/** The rows that match a filter. While the user reads older rows, no new rows are added. */
 export function shownRows(
   rows: readonly SagaRow[],
   filter: Filter,
-  still: ReadonlySet<number> | null,
+  pinned: ReadonlySet<number> | null,
 ): readonly SagaRow[] {
-  return rows.filter(({ id, state }) => FILTERS[filter](state) && (still === null || still.has(id)));
+  return rows.filter(({ id, state }) => FILTERS[filter](state) && (pinned === null || pinned.has(id)));
 }
 
 const ROW_WORDS: Readonly<Record<RowState, string>> = {
   running: 'under way',
-  compensating: 'compensating',
+  compensating: 'being undone',
   done: 'done',
-  compensated: 'compensated',
+  compensated: 'cancelled and undone',
   person: 'needs a person',
 };
 
 /** The state of a saga in words. */
-export function sayRow({ state, left }: SagaRow): string {
+export function sayRow({ state, left, still, beganAtUs, endedAtUs }: SagaRow): string {
+ if (still) return still.holds === '' ? 'stands still' : `stands still, ${still.holds}`;
+ if (state === 'done') return `done in ${((endedAtUs - beganAtUs) / 1_000_000).toFixed(1)} s`;
   return left.length > 0 ? `${ROW_WORDS[state]}: ${left.join(', ')}` : ROW_WORDS[state];
 }
 
@@ -171,8 +208,9 @@ const CELL_WORDS: Readonly<Record<CellState, string>> = {
   done: 'done',
   refused: 'refused',
   unknown: 'no answer: outcome unknown',
-  undoing: 'compensating',
-  undone: 'compensated',
+  undoing: 'being undone',
+  undone: 'undone',
+ still: 'stands still',
   stuck: 'needs a person',
 };
 

@@ -1,12 +1,16 @@
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import type { TopicPartitions } from '../../../nodes/partitioned-log/shown';
 import { NONE, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
-import { lookOf } from '../hash-ring/picture';
+import { DetailsSwitch } from '../rows/details-switch';
 import { Strip } from './strip';
 import { firstOf, sayGroup, sayZombies, spanOf, stripsOf, toldBy } from './strips';
 import styles from './topic-partitions.module.css';
+import { Wires } from './wires';
+
+/** The colours of consumers. Yellow and brown are left out: amber marks what was read twice. */
+const COLOURS = [1, 4, 3, 5, 7, 8];
 
 /**
  * A strip for each topic partition, with its newest records on the right: offsets, high watermark, copies, and the
@@ -14,6 +18,7 @@ import styles from './topic-partitions.module.css';
  */
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
+  const [isDetailed, setDetailed] = useState(false);
   const ofKind = useMemo(() => {
     const found = new Map<string, string[]>();
     for (const { id, kind } of nodes ?? NONE) found.set(kind, [...(found.get(kind) ?? []), id]);
@@ -24,10 +29,10 @@ export function View() {
   const [controller = ''] = ofKind('log-controller');
   const [group = ''] = ofKind('group-coordinator');
   const colours = useMemo(
-    () => new Map(consumers.map((id, place) => [id, lookOf(place).colour])),
+    () => new Map(consumers.map((id, place) => [id, `var(--r${String(COLOURS[place % COLOURS.length])})`])),
     [consumers],
   );
-  const wanted = [controller, group, ...brokers, ...consumers].filter((id) => id !== '');
+  const wanted = [controller, group, ...brokers, ...consumers, ...ofKind('results')].filter((id) => id !== '');
   const glances = usePictures<TopicPartitions>('topic-partitions', null, controller === '' ? NONE : wanted);
   if (nodes && controller === '') return <Nothing>No node of this lab keeps topic partitions.</Nothing>;
   if (glances === null) return <Loading />;
@@ -38,20 +43,15 @@ export function View() {
   const members = firstOf(toldBy(glances, 'coordinator'));
   const down = new Set(glances.flatMap(({ id, up }) => (up ? [] : [id])));
   return (
-    <section className={styles.view} aria-label="Topic partitions">
-      <p className={styles.says}>
-        {sayGroup(members, strips)} <em>{members?.joining === true ? '' : sayZombies(strips)}</em>
-      </p>
-      <ol
-        className={styles.strips}
-        tabIndex={0}
-        aria-label={`The last ${String(span)} offsets of each partition`}
-      >
-        {strips.map((strip) => (
-          <Strip key={strip.partition} strip={strip} span={span} colours={colours} down={down} />
-        ))}
-      </ol>
-      <Key />
+    <section className={styles.view} aria-label="Topic partitions" data-detailed={isDetailed || undefined}>
+<p className={styles.says}>{isDetailed ? sayGroup(members, strips) : 'Each row is a partition, each box a record. New records come in at the right.'} <em>{members?.joining === true ? '' : sayZombies(strips)}</em></p>
+<div className={styles.body} tabIndex={0} role="group" aria-label={`The last ${String(span)} offsets of each partition`}>
+<ol className={styles.strips}>
+{strips.map((strip) => (<Strip key={strip.partition} strip={strip} span={span} colours={colours} down={down} isDetailed={isDetailed} />))}
+</ol>
+<Wires strips={strips} colours={colours} />
+</div>
+<div className={styles.foot}><Key isDetailed={isDetailed} /><DetailsSwitch isOn={isDetailed} onChange={setDetailed} /></div>
     </section>
   );
 }
@@ -65,34 +65,22 @@ function Nothing({ children }: { children: string }) {
 }
 
 const FATES = [
-  ['committed', 'committed'],
-  ['done', 'done, not committed'],
+  ['committed', 'read and committed'],
+  ['done', 'read, not committed yet'],
+  ['waiting', 'waits to be read'],
+] as const;
+const DETAILS = [
   ['fetched', 'fetched'],
-  ['waiting', 'waits'],
   ['tentative', 'not on all in-sync replicas yet'],
 ] as const;
 
-function Key() {
+function Key({ isDetailed }: { isDetailed: boolean }) {
   return (
     <KeyList>
-      {FATES.map(([fate, text]) => (
-        <li key={fate}>
-          <span className={styles.swatch} data-fate={fate} aria-hidden="true" />
-          {text}
-        </li>
+      {[...FATES, ...(isDetailed ? DETAILS : [])].map(([fate, text]) => (
+        <li key={fate}><span className={styles.swatch} data-fate={fate} aria-hidden="true"><i /></span>{text}</li>
       ))}
-      <li>
-        <span className={styles.pinKey} aria-hidden="true">
-          c1
-        </span>
-        reads here
-      </li>
-      <li>
-        <span className={styles.copyKey} aria-hidden="true">
-          b2
-        </span>
-        has the log up to here
-      </li>
+      {isDetailed && <li><span className={styles.copyKey} aria-hidden="true">b2</span>has the log up to here</li>}
     </KeyList>
   );
 }

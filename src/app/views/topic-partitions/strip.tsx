@@ -1,5 +1,5 @@
 import { formatNumber } from '../../format';
-import { select } from '../../run/store';
+import { NodeName } from '../rows/node-name';
 import { CELLS, crowdsOf, lagOf, placeOf, stretchesOf, type Copy, type Strip as StripData } from './strips';
 import styles from './topic-partitions.module.css';
 
@@ -16,26 +16,27 @@ export function Strip({
   span,
   colours,
   down,
+ isDetailed,
 }: {
   strip: StripData;
   span: number;
   colours: ReadonlyMap<string, string>;
-  /** The brokers that are not running. */
+isDetailed: boolean;
+  /** The nodes that are not running. */
   down: ReadonlySet<string>;
 }) {
   const { partition, leader, start, end, mark, committed, readers, owner } = strip;
   const name = `p${String(partition)}`;
   const lag = lagOf(strip);
   const crowds = crowdsOf(strip, span);
+  const stretches = stretchesOf(strip, span);
+  const again = stretches.findLast(({ fate }) => fate === 'again');
+  const isUnread = readers.length === 0;
   return (
-    <li className={styles.row} aria-label={inWords(strip)}>
+    <li className={styles.row} aria-label={inWords(strip)} data-late={isUnread || lag > span / 2 || undefined} style={{ ['--who' as string]: colours.get(readers[0]?.id ?? '') }}>
       <div className={styles.who}>
         <strong>{name}</strong>
-        {leader === '' ? (
-          <span className={styles.none}>no leader</span>
-        ) : (
-          <NodeName id={leader} isDown={down.has(leader)} />
-        )}
+        {leader === '' ? <span className={styles.none}>no leader</span> : <span><span className={styles.on}>on broker </span><NodeName id={leader} /></span>}
       </div>
       <div className={styles.strip}>
         {readers.map(({ id, position, works }, i) => (
@@ -50,49 +51,23 @@ export function Strip({
             crowd={crowds[i] ?? 0}
           />
         ))}
-        <div className={styles.bar}>
-          {stretchesOf(strip, span).map(({ fate, left, width }) => (
-            <span
-              key={fate}
-              className={styles.stretch}
-              data-fate={fate}
-              style={{
-                left: percent(left),
-                width: percent(width),
-                ['--who' as string]: colours.get(readers[0]?.id ?? ''),
-              }}
-            />
-          ))}
-          {span <= CELLS && (
-            <span className={styles.cells} style={{ backgroundSize: `${percent(1 / span)} 100%` }} />
-          )}
-        </div>
-        <Mark kind="committed" at={placeOf(committed, strip, span)} />
-        <Mark kind="water" at={placeOf(mark, strip, span)} />
-        <Copies strip={strip} span={span} down={down} />
-        <span className={styles.first}>{start > end - span ? formatNumber(start) : ''}</span>
-      </div>
-      <div className={styles.lag}>
-        <strong data-much={lag > span / 2 || undefined}>{formatNumber(lag)}</strong>
-        <small>{end === 0 ? 'empty' : `of ${formatNumber(end)}`}</small>
-      </div>
-    </li>
-  );
-}
-
-function NodeName({ id, isDown }: { id: string; isDown: boolean }) {
-  return (
-    <button
-      type="button"
-      className={styles.name}
-      data-down={isDown || undefined}
-      onClick={() => {
-        select({ kind: 'node', id });
-      }}
-    >
-      {id}
-    </button>
-  );
+{stretches.map(({ fate, left, width }, i) => (
+  <span key={i} className={styles.stretch} data-fate={fate} style={{ left: percent(left), width: percent(width) }}>
+    {Array.from({ length: span <= CELLS ? Math.round(width * span) : 1 }, (_, cell) => <i key={cell} />)}
+  </span>
+))}
+{isUnread && <span className={styles.unread}>nobody reads {name}</span>}
+{again && !isUnread && <span className={styles.again} style={{ right: percent(1 - again.left - again.width) }}>read twice</span>}
+{isDetailed && (<>
+  <Mark kind="committed" at={placeOf(committed, strip, span)} />
+  <Mark kind="water" at={placeOf(mark, strip, span)} />
+  <Copies strip={strip} span={span} down={down} />
+  <span className={styles.first}>offsets {formatNumber(Math.max(start, end - span))} to {formatNumber(end)}</span>
+</>)}
+</div>
+<p className={styles.lag}><strong>{formatNumber(lag)}</strong> behind</p>
+</li>
+);
 }
 
 /** The position of a consumer. The name of a consumer that still reads but has left the group is struck out. */

@@ -113,13 +113,18 @@ describe('a strip', () => {
     ]);
   });
 
+  it('marks the records that were read again', () => {
+    const shown = stretchesOf({ ...strip, again: { from: 15, to: 19 } }, 20).slice(0, 4);
+    expect(shown.map(({ fate, width }) => `${String(width * 20)} ${fate}`)).toEqual(['5 committed', '4 again', '1 committed', '2 done']);
+  });
+
   it('begins where the log does, and has no place for what lies before it', () => {
     expect(stretchesOf({ ...strip, start: 25 }, 20)[0]).toEqual({ fate: 'fetched', left: 0.75, width: 0.05 });
     expect([9, 10, 30].map((offset) => placeOf(offset, strip, 20))).toEqual([null, 0, 1]);
   });
 
   it('is as long as it takes for everything that is not done, the same for all', () => {
-    expect(spanOf([strip])).toBe(24);
+    expect(spanOf([strip])).toBe(36);
     expect(spanOf([strip, { ...strip, end: 330, mark: 330 }])).toBe(500);
     expect(spanOf([{ ...strip, end: 9000, committed: 0 }])).toBe(12_000);
     expect(spanOf([{ ...strip, copies: [{ id: 'b3', end: 0, inSync: false }] }])).toBe(50);

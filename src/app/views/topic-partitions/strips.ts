@@ -22,6 +22,8 @@ export interface Strip {
   /** The owner of the partition in the group, and the group's committed offset. */
   owner: string;
   committed: number;
+  /** The last run of offsets that were read again. */
+ again?: { from: number; to: number };
   /**
    * The consumers that read the partition, with the next offset to take effect and the next offset to fetch. A zombie
    * is a reader that has left the group.
@@ -59,6 +61,7 @@ export function firstOf<T>(told: ReadonlyMap<string, T>): T | null {
 export function stripsOf(glances: readonly Glance<TopicPartitions>[]): Strip[] {
   const map = firstOf(toldBy(glances, 'controller'));
   const members = firstOf(toldBy(glances, 'coordinator'));
+  const results = firstOf(toldBy(glances, 'results'));
   const disks = toldBy(glances, 'broker');
   const consumers = [...toldBy(glances, 'consumer')];
   return (map?.partitions ?? []).map(({ leader, replicas, inSync }, partition): Strip => {
@@ -72,6 +75,7 @@ export function stripsOf(glances: readonly Glance<TopicPartitions>[]): Strip[] {
       copies: replicas
         .filter((id) => id !== leader)
         .map((id) => ({ id, end: disks.get(id)?.ends[partition] ?? 0, inSync: inSync.includes(id) })),
+      again: results?.again.find((run) => run.partition === partition),
       owner: members?.owners[partition] ?? '',
       committed: Math.max(0, members?.committed[partition] ?? 0),
       readers: consumers.flatMap(([id, { readings, works }]) =>
@@ -93,7 +97,7 @@ export function lagOf({ end, committed, start }: Strip): number {
   return Math.max(0, end - Math.max(start, committed));
 }
 
-const SPANS = [24, 50, 100, 200, 500, 1000, 2000, 5000];
+const SPANS = [36, 50, 100, 200, 500, 1000, 2000, 5000];
 /** Up to this number, each offset has its own cell. */
 export const CELLS = 50;
 
@@ -115,7 +119,7 @@ export function spanOf(strips: readonly Strip[]): number {
   return fits ?? 1000 * Math.ceil((1.25 * needed) / 1000);
 }
 
-export type Fate = 'committed' | 'done' | 'fetched' | 'waiting' | 'tentative';
+export type Fate = 'again' | 'committed' | 'done' | 'fetched' | 'waiting' | 'tentative';
 
 /** A part of a strip. Its ends are shares of the strip's width, from 0 to 1. */
 export interface Stretch {
@@ -125,7 +129,7 @@ export interface Stretch {
 }
 
 /** The states of the records on a strip whose right end is the newest record, the oldest first. */
-export function stretchesOf({ start, end, mark, committed, readers }: Strip, span: number): Stretch[] {
+export function stretchesOf({ start, end, mark, committed, readers, again }: Strip, span: number): Stretch[] {
   const from = end - span;
   const reader = readers[0];
   const done = Math.max(committed, reader?.position ?? 0);
@@ -138,11 +142,18 @@ export function stretchesOf({ start, end, mark, committed, readers }: Strip, spa
   ];
   const found: Stretch[] = [];
   let at = Math.max(start, from);
-  for (const [fate, border] of borders) {
-    const to = Math.min(end, border);
-    if (to <= at) continue;
+  const add = (fate: Fate, to: number): void => {
+    if (to <= at) return;
     found.push({ fate, left: (at - from) / span, width: (to - at) / span });
     at = to;
+  };
+  for (const [fate, border] of borders) {
+    const to = Math.min(end, border);
+    if (again) {
+      add(fate, Math.min(to, again.from));
+      add('again', Math.min(to, again.to));
+    }
+    add(fate, to);
   }
   return found;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OpenTransaction, Transactions } from '../../../nodes/commit/shown';
 import { glance } from '../cluster/testing/glance';
-import { boardOf } from './board';
+import { boardOf, endOf, sayWaiting } from './board';
 
 const nothing = { transactions: [], ended: [], log: [], locks: [] };
 const open = (id: number, mode: OpenTransaction['mode'], blocked = false): OpenTransaction => ({
@@ -39,13 +39,15 @@ describe('the board', () => {
     expect(board?.locks.map(({ row, cells }) => [row, cells[0]?.map(({ name }) => name)])).toEqual([
       [1, []],
       [2, ['guest']],
-      [4, ['T3', 'guests', 'T5', 'guest']],
+      [4, ['trip 3', 'guests', 'trip 5', 'guest']],
     ]);
     expect(board?.locks[2]?.cells[0]?.map(({ count }) => count)).toEqual([1, 2, 1, 1]);
     expect(board?.locks[2]?.cells[0]?.[0]?.standing).toBe('blocked');
+const queue = board?.locks[2].cells[0] ?? [];
+expect([queue.slice(1, 2), queue.slice(2, 3), queue.slice(1)].map(sayWaiting)).toEqual(['2 guests wait', '1 trip waits', '4 requests wait']);
     expect(board?.transactions.map(({ id, cells }) => [id, ...cells.map(({ says }) => says)])).toEqual([
-      [5, 'asks all', 'waits for lock'],
-      [3, '', 'in doubt'],
+[3, 'no decision', 'voted yes, waits'],
+[5, 'asks for votes', 'waits for lock'],
     ]);
   });
 
@@ -58,9 +60,10 @@ describe('the board', () => {
     const board = boardOf([
       glance<Transactions>('car', { ...nothing, role: 'participant', ended, log }, { up: false }),
     ]);
+expect(board?.transactions.map(endOf)).toEqual(['under way', 'all booked']);
     expect(board?.participants).toEqual([{ id: 'car', up: false }]);
     expect(board?.transactions).toEqual([
-      { id: 2, row: 3, atUs: 60, cells: [{ standing: 'blocked', says: 'promised' }] },
+      { id: 2, row: 3, atUs: 60, blockedSinceUs: 60, cells: [{ standing: 'blocked', says: 'voted yes' }] },
       { id: 1, row: 0, atUs: 50, cells: [{ standing: 'committed', says: 'committed' }] },
     ]);
   });

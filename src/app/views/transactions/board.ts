@@ -20,6 +20,8 @@ export interface TransactionRow {
   row: number;
   /** The time at which it ended or began; −1 when unknown. */
   atUs: number;
+  /** Only while a participant is blocked: the time of the first yes. */
+ blockedSinceUs?: number;
   /** One cell per node, in the order of the board. */
   cells: readonly Cell[];
 }
@@ -51,14 +53,15 @@ type Picture = CoordinatorPicture | ParticipantPicture;
 type Told<P extends Picture = Picture> = P & { id: string; up: boolean };
 
 const NONE: Cell = { standing: 'none', says: '' };
+const UNDECIDED: Cell = { standing: 'waits', says: 'no decision' };
 
 const MODES: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = {
-  asking: { standing: 'calm', says: 'asks all' },
+  asking: { standing: 'calm', says: 'asks for votes' },
   preCommitting: { standing: 'calm', says: 'all voted yes' },
   finding: { standing: 'blocked', says: 'asks for outcome' },
   working: { standing: 'calm', says: 'works' },
   preparing: { standing: 'calm', says: 'writes yes vote' },
-  prepared: { standing: 'doubt', says: 'in doubt' },
+  prepared: { standing: 'doubt', says: 'voted yes, waits' },
   ready: { standing: 'doubt', says: 'pre-committed' },
   leading: { standing: 'blocked', says: 'takes over' },
   pushing: { standing: 'blocked', says: 'takes over' },
@@ -101,14 +104,18 @@ function transactionsOf(told: readonly Told[]): TransactionRow[] {
     for (const { transaction, row, atUs } of [...ended, ...log]) note(transaction, row, atUs);
     for (const { id, row, sinceUs } of transactions) note(id, row, sinceUs);
   }
-  const newest = [...rows].sort(([a], [b]) => b - a).slice(0, SHOWN);
-  const cells = told.map(cellsOf);
-  return newest.map(([id, { row, atUs }]) => ({
-    id,
-    row,
-    atUs,
-    cells: cells.map((known) => known.get(id) ?? NONE),
-  }));
+  const known = told.map(cellsOf);
+  const isLeadDown = told.some(({ role, up }) => role === 'coordinator' && !up);
+  const all = [...rows].map(([id, { row, atUs }]): TransactionRow => {
+    const cells = known.map((states) => states.get(id) ?? NONE);
+    const isBlocked = cells.some(({ standing }) => standing === 'blocked' || (isLeadDown && standing === 'doubt'));
+    if (!isBlocked) return { id, row, atUs, cells };
+    const votes = told.flatMap(({ log }) => log.filter((one) => one.transaction === id && one.record === 'prepared'));
+    return { id, row, atUs, blockedSinceUs: Math.min(atUs, ...votes.map((vote) => vote.atUs)),
+      cells: cells.map((cell, i) => (cell === NONE && told[i]?.role === 'coordinator' ? UNDECIDED : cell)) };
+  });
+  const rank = ({ blockedSinceUs }: TransactionRow): number => (blockedSinceUs === undefined ? 1 : 0);
+  return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, SHOWN);
 }
 
 /** The state of each transaction at a node. */
@@ -127,7 +134,7 @@ function cellsOf(told: Told): Map<number, Cell> {
   }
   if (up) return cells;
   for (const { transaction, record } of log) {
-    if (record === 'prepared') cells.set(transaction, { standing: 'blocked', says: 'promised' });
+    if (record === 'prepared') cells.set(transaction, { standing: 'blocked', says: 'voted yes' });
   }
   return cells;
 }
@@ -142,7 +149,7 @@ function locksOf(participants: readonly Told<ParticipantPicture>[]): LockRow[] {
       cells: participants.map(({ locks }, i) => {
         const lock = locks.find((one) => one.row === row);
         const claimant = (who: number, standing?: Standing): Claimant => ({
-          name: who > 0 ? `T${String(who)}` : GUEST,
+          name: who > 0 ? `trip ${String(who)}` : GUEST,
           isGuest: who <= 0,
           count: 1,
           standing: standing ?? cells[i]?.get(who)?.standing ?? 'calm',
@@ -164,4 +171,20 @@ function together(waiting: readonly Claimant[]): Claimant[] {
     } else groups.push({ ...one });
   }
   return groups;
+}
+
+/** `2 guests wait`: those behind the owner of a lock; empty for none. */
+export function sayWaiting(waiting: readonly Claimant[]): string {
+  const count = waiting.reduce((sum, one) => sum + one.count, 0);
+  if (count === 0) return '';
+  const who = waiting.every(({ isGuest }) => isGuest) ? GUEST : waiting.some(({ isGuest }) => isGuest) ? 'request' : 'trip';
+  return count === 1 ? `1 ${who} waits` : `${String(count)} ${who}s wait`;
+}
+
+/** The end of a transaction over all nodes. */
+export function endOf({ cells }: TransactionRow): 'all booked' | 'none booked' | 'partly booked' | 'under way' {
+  const standings = new Set(cells.map(({ standing }) => standing));
+  standings.delete('none');
+  if (standings.has('aborted')) return standings.has('committed') ? 'partly booked' : 'none booked';
+  return standings.size === 1 && standings.has('committed') ? 'all booked' : 'under way';
 }

@@ -1,11 +1,14 @@
-import { useMemo, type CSSProperties } from 'react';
+import { Lock } from 'lucide-react';
+import { useMemo } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/shown';
 import { formatMoment } from '../../format';
 import { controller } from '../../run/controller';
 import { NONE, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
-import { Empty, KeyList, Loading } from '../frame';
-import { boardOf, type Board, type Claimant, type Standing, type TransactionRow } from './board';
+import { Empty, Loading } from '../frame';
+import { NodeName } from '../rows/node-name';
+import { Waited } from '../rows/waited';
+import { boardOf, endOf, sayWaiting, type Board, type Claimant, type TransactionRow } from './board';
 import styles from './transactions.module.css';
 
 const KINDS: ReadonlySet<string> = new Set(['commit-coordinator', 'commit-participant']);
@@ -29,46 +32,23 @@ export function View() {
   if (board === null) return <Loading />;
   return (
     <section className={styles.view} aria-label="Transactions">
-      <Locks board={board} />
-      <Transactions board={board} />
-      <Key />
-    </section>
-  );
+<Transactions board={board} />
+<Locks board={board} />
+</section>
+);
 }
 
-function columns(count: number): CSSProperties & Record<'--nodes', number> {
-  return { '--nodes': count };
-}
-
-function Head({ first, nodes }: { first: string; nodes: Board['nodes'] }) {
-  return (
-    <thead>
-      <tr>
-        <th scope="col">{first}</th>
-        {nodes.map(({ id, up }) => (
-          <th key={id} scope="col" data-down={!up || undefined} title={up ? id : `${id} is down`}>
-            {up ? id : `\u2715 ${id}`}
-          </th>
-        ))}
-      </tr>
-    </thead>
-  );
-}
-
-/** The locks of each row: the owner first, then the waiting transactions, with the longest wait first. */
+/** The rows of each participant's database. */
 function Locks({ board: { participants, locks } }: { board: Board }) {
   return (
-    <table className={styles.locks} style={columns(participants.length)} aria-label="Locks">
-      <Head first="lock" nodes={participants} />
+    <table className={styles.locks} aria-label="Locks">
+      <caption><strong>Locks</strong> A trip locks one row in each database until the decision. Guests need the same rows at the hotel.</caption>
+      <thead><tr><td />{locks.map(({ row }) => <th key={row} scope="col">row {row}</th>)}</tr></thead>
       <tbody>
-        {locks.map(({ row, cells }) => (
-          <tr key={row}>
-            <th scope="row">{`row ${String(row)}`}</th>
-            {cells.map((claimants, i) => (
-              <td key={participants[i]?.id}>
-                <Queue claimants={claimants} />
-              </td>
-            ))}
+        {participants.map(({ id, up }, i) => (
+          <tr key={id}>
+            <th scope="row">{id}</th>
+            {locks.map(({ row, cells }) => <td key={row}>{up ? <Queue claimants={cells[i] ?? []} /> : <span className={styles.pill}>down</span>}</td>)}
           </tr>
         ))}
       </tbody>
@@ -76,24 +56,14 @@ function Locks({ board: { participants, locks } }: { board: Board }) {
   );
 }
 
-/** The owner, the number of waiting transactions, and as many of them as fit. */
+/** The owner of a lock, and how many wait for it. */
 function Queue({ claimants }: { claimants: readonly Claimant[] }) {
   const [holder, ...waiting] = claimants;
-  if (holder === undefined) return <span className={styles.free}>free</span>;
-  const waitingCount = waiting.reduce((sum, { count }) => sum + count, 0);
+  if (holder === undefined) return <span className={styles.pill}>free</span>;
   return (
-    <span className={styles.queue}>
-      <span className={styles.pill} data-standing={holder.standing}>
-        {holder.name}
-      </span>
-      {waitingCount > 0 && (
-        <span className={styles.behind}>{`\u2190${waitingCount > 1 ? ` ${String(waitingCount)}` : ''}`}</span>
-      )}
-      {waiting.map(({ name, standing }, i) => (
-        <span key={`${name} ${String(i)}`} className={styles.pill} data-standing={standing}>
-          {name}
-        </span>
-      ))}
+    <span className={styles.pill} data-standing={holder.standing} title={claimants.map(({ name }) => name).join(', then ')}>
+      <Lock size={12} aria-hidden="true" />
+      <span>{holder.name}{waiting.length > 0 && <strong>{sayWaiting(waiting)}</strong>}</span>
     </span>
   );
 }
@@ -101,64 +71,28 @@ function Queue({ claimants }: { claimants: readonly Claimant[] }) {
 function Transactions({ board: { nodes, transactions } }: { board: Board }) {
   return (
     <div className={styles.scroller}>
-      <table className={styles.transactions} style={columns(nodes.length)} aria-label="Transactions">
-        <Head first="trip" nodes={nodes} />
-        <tbody>
-          {transactions.map((one) => (
-            <Row key={one.id} transaction={one} nodes={nodes} />
-          ))}
-        </tbody>
+      <table className={styles.transactions} aria-label="Transactions">
+        <thead><tr><td />{nodes.map(({ id }) => <th key={id} scope="col"><NodeName id={id} /></th>)}<td className={styles.end} /></tr></thead>
+        <tbody>{transactions.map((one) => <Row key={one.id} transaction={one} nodes={nodes} />)}</tbody>
       </table>
     </div>
   );
 }
 
 function Row({ transaction, nodes }: { transaction: TransactionRow; nodes: Board['nodes'] }) {
-  const { id, row, atUs, cells } = transaction;
-  const ends = new Set(cells.map(({ standing }) => standing));
-  const torn = ends.has('committed') && ends.has('aborted');
+  const { id, row, atUs, cells, blockedSinceUs } = transaction;
+  const end = endOf(transaction);
   return (
-    <tr data-torn={torn || undefined}>
+    <tr data-bad={blockedSinceUs !== undefined || end === 'partly booked' || undefined}>
       <th scope="row">
-        <button
-          type="button"
-          title={`Row ${String(row)}. Go to ${formatMoment(atUs)}`}
-          onClick={() => void controller.seek(atUs)}
-        >
-          {`T${String(id)}`}
-        </button>
+        <button type="button" title={`T${String(id)}, row ${String(row)}. Go to ${formatMoment(atUs)}`} onClick={() => void controller.seek(atUs)}>trip {id}</button>
       </th>
       {cells.map(({ standing, says }, i) => (
-        <td key={nodes[i]?.id}>
-          {says !== '' && (
-            <span className={styles.pill} data-standing={standing}>
-              {says}
-            </span>
-          )}
-        </td>
+        <td key={nodes[i]?.id}><span className={styles.pill} data-standing={standing}>{says}</span></td>
       ))}
+      <td className={styles.end}>
+        {blockedSinceUs === undefined ? end : <Waited sinceUs={blockedSinceUs}>{`blocked, locks row ${String(row)}`}</Waited>}
+      </td>
     </tr>
-  );
-}
-
-const KEY: readonly { standing: Standing; says: string }[] = [
-  { standing: 'calm', says: 'at work' },
-  { standing: 'waits', says: 'waits for a lock' },
-  { standing: 'doubt', says: 'in doubt: holds its lock' },
-  { standing: 'blocked', says: 'in doubt, and had to ask' },
-  { standing: 'committed', says: 'committed' },
-  { standing: 'aborted', says: 'aborted' },
-];
-
-function Key() {
-  return (
-    <KeyList>
-      {KEY.map(({ standing, says }) => (
-        <li key={standing}>
-          <span className={styles.swatch} data-standing={standing} aria-hidden="true" />
-          {says}
-        </li>
-      ))}
-    </KeyList>
   );
 }

@@ -39,12 +39,12 @@ export function face(state: CoordinatorState, params: CoordinatorContext['params
   const chip = (): Face['chip'] => {
     if (params.majority) return { text: 'majority', tone: 'warn' };
     if (!params.logsFirst) return { text: 'tells before logging', tone: 'warn' };
-    return params.protocol === 'threePhase' ? { text: 'three-phase', tone: 'calm' } : undefined;
+    return params.protocol === 'threePhase' ? { text: 'three-phase', tone: 'calm' } : { text: 'decides for all', tone: 'muted' };
   };
   return {
     headline: {
       value: { metric: 'committed', stat: 'rate' },
-      unit: 'committed/s',
+      unit: 'commits a second',
       help: 'transactions that all participants have agreed to',
     },
     chip: chip(),

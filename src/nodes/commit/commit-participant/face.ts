@@ -82,13 +82,13 @@ export function face(state: ParticipantState, params: ParticipantContext['params
   return {
     headline: {
       value: inDoubt,
-      unit: 'in doubt',
+      unit: 'undecided',
       help: 'transactions this participant voted for without knowing the decision',
     },
     chip: chip(),
     meters: [
       {
-        label: 'waiting for locks',
+        label: 'wait for a lock',
         text: String(waiting),
         tone: waiting > 2 ? 'bad' : waiting > 0 ? 'warn' : 'calm',
       },

@@ -317,14 +317,10 @@ function answerPast(
 
 function face(state: AggregateServiceState): Face {
   return {
-    headline: {
-      value: { metric: 'accepted', stat: 'rate' },
-      unit: '/s',
-      help: 'commands accepted per second',
-    },
-    chip: { text: `${String(state.live.size)} in memory`, tone: 'muted' },
+    headline: { value: state.live.size, unit: 'accounts', help: 'accounts that it has rebuilt from their events, and keeps in memory' },
+ chip: { text: 'in memory', tone: 'muted' },
     meters: [
-      { label: 'in progress', text: String(state.lanes.size) },
+      { label: 'changes a second', text: { metric: 'accepted', stat: 'rate' } },
       { label: 'waiting', text: String(state.waiting), tone: state.waiting > 10 ? 'warn' : 'calm' },
       { label: 'conflicts', text: { metric: 'conflicts', stat: 'rate' }, unit: '/s' },
     ],

@@ -5,6 +5,7 @@ import type { Plain } from '../../../kernel/plain';
 import {
   copyAccount,
   createAccount,
+  movementCents,
   NEWEST_SCHEMA,
   readStream,
   replay,
@@ -35,7 +36,7 @@ export function face(
 ): Face {
   return {
     headline: { value: durable.all.length, unit: 'events', help: 'events in the store' },
-    chip: { text: `${String(durable.streams.size)} streams`, tone: 'muted' },
+    chip: { text: `${String(durable.streams.size)} accounts`, tone: 'muted' },
     meters: [
       busyMeter(station, params.workers),
       { label: 'appended', text: { metric: 'appended', stat: 'rate' }, unit: '/s' },
@@ -84,13 +85,14 @@ export function streamPart({ durable: store }: Disk, ask: StreamAsk): StreamPict
   const lastVersion = stream?.events.length ?? 0;
   const { first, end } = stretchOf(ask, lastVersion);
   const events = stream?.events.items.slice(first - 1, end - 1) ?? [];
+  const account = stateBefore(store, id, first);
   return {
     role: 'store',
     streams,
     stream: id,
     lastVersion,
     newestSchema: NEWEST_SCHEMA,
-    events: events.map(shown),
+    events: events.map((event) => { replay(account, [event]); return shown(event, account); }),
     snapshots: stream?.snapshots.items.slice(0, stream.snapshots.length).map(({ version }) => version) ?? [],
     state: stateAt(store, id, stream === undefined ? 0 : versionAsked(stream, ask.at)),
   };
@@ -102,11 +104,12 @@ function versionAsked(stream: EventStream, at: StreamAsk['at']): number {
   return Math.min(stream.events.length, Math.max(0, at.version));
 }
 
-function shown(event: StoredEvent): ShownEvent {
+function shown(event: StoredEvent, after: Account): ShownEvent {
   const { version, position, atUs, type, schema, data, command } = event;
   const read = upcast(event);
   const [text, written] = [dataText(read.data), dataText(data)];
-  return { version, position, atUs, type, schema, text, written: text === written ? '' : written, command };
+const cents = movementCents(read);
+  return { version, position, atUs, type, schema, text, written: text === written ? '' : written, command, change: cents === 0 ? '' : `${cents > 0 ? '+' : ''}${euros(cents)}`, balance: euros(after.balanceCents) };
 }
 
 /**

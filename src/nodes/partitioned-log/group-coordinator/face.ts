@@ -47,7 +47,7 @@ export function face({ durable, note }: CoordinatorState, params: CoordinatorCon
     headline: { value: { metric: 'lag', stat: 'last' }, unit: 'behind', help: 'records not committed yet' },
     chip: group?.joining
       ? { text: 'rebalancing', tone: 'warn' }
-      : { text: `generation ${String(group?.generation ?? 0)}`, tone: 'muted' },
+      : { text: 'assigns partitions', tone: 'muted' },
     meters: [
       { label: 'members', text: String(members.length), tone: members.length === 0 ? 'bad' : 'calm' },
       { label: params.assignor === 'roundRobin' ? 'round robin' : params.assignor, text: params.rebalance },

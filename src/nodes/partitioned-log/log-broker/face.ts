@@ -34,9 +34,10 @@ export function face({ map, durable, note }: BrokerState, _params: BrokerContext
   return {
     headline: {
       value: { metric: 'written', stat: 'rate' },
-      unit: '/s',
+      unit: 'writes a second',
       help: 'records per second written as the leader',
     },
+    chip: { text: 'broker', tone: 'muted' },
     meters: [
       { label: 'leads', text: { metric: 'leads', stat: 'last' }, unit: `of ${String(partitions.length)}` },
       { label: 'keeps', text: String(kept), unit: 'records' },

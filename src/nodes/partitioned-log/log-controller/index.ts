@@ -241,13 +241,13 @@ function face({ durable, alive, note }: ControllerState): Face {
   const missing = missingIn(durable.map);
   return {
     headline: {
-      value: `${String(led)} of ${String(partitions.length)}`,
-      unit: 'led',
+      value: led,
+ unit: 'leaders',
       help: 'topic partitions that have a leader',
     },
     chip: led < partitions.length ? { text: 'no leader', tone: 'bad' } : undefined,
     meters: [
-      { label: 'brokers', text: String(alive.size), unit: 'alive' },
+      { label: 'brokers up', text: String(alive.size) },
       { label: 'copies missing', text: String(missing), tone: missing > 0 ? 'warn' : 'calm' },
     ],
     note: note === '' ? undefined : note,

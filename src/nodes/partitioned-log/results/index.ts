@@ -2,7 +2,7 @@
  * Results: the place where the work of a consumer group takes effect. It identifies each record by its number. So it
  * can distinguish new, repeated and misplaced records.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
+import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
 import type { Asked, Received } from '../../../kernel/exchange';
 import type { Work } from '../../../kernel/message';
 import { real } from '../../../kernel/params';
@@ -17,6 +17,7 @@ import {
 } from '../../../patterns/partitioned-log/index';
 import { RESULTS } from '../kinds';
 import type { EffectBody, LogMessages } from '../messages';
+import type { TopicPartitions } from '../shown';
 
 const resultsParams = {
   writeTimeMs: real({
@@ -42,6 +43,8 @@ export type ResultsState = {
     producers: Map<string, Effects>;
     /** For each topic partition, the offset after the last record with an effect. */
     passed: number[];
+    /** For each topic partition, the last run of offsets that took effect again. */
+ again: Map<number, { from: number; to: number }>;
     /** Number of records that took effect after a newer one with the same key. */
     outOfOrder: number;
   };
@@ -75,10 +78,16 @@ function onWork(ctx: ResultsContext, state: ResultsState, { data }: Work): void 
   }
   if (repeats > 0) {
     ctx.count('repeats', repeats);
+ if (effect.from < before) noteAgain(state, effect, before);
     state.note = `p${String(effect.partition)}: ${String(repeats)} repeated from offset ${String(effect.from)}`;
   }
   ctx.stateChanged();
   ctx.reply(message, 'completed');
+}
+
+function noteAgain({ durable: { again } }: ResultsState, { partition, from, to }: EffectBody, passed: number): void {
+  const last = again.get(partition);
+  again.set(partition, { from: last?.to === from ? last.from : from, to: Math.min(to, passed) });
 }
 
 function effectsOf({ durable }: ResultsState, producer: string): Effects {
@@ -136,6 +145,11 @@ function face({ durable, note }: ResultsState): Face {
   };
 }
 
+const picture: Picture<TopicPartitions, Pick<ResultsState, 'durable'>> = {
+  name: 'topic-partitions',
+  draw: ({ durable }) => ({ role: 'results', again: [...durable.again].map(([partition, run]) => ({ partition, ...run })) }),
+};
+
 export const kind = defineNodeKind({
   kind: RESULTS,
   title: 'Results',
@@ -168,7 +182,7 @@ export const kind = defineNodeKind({
       better: 'less',
     },
   },
-  boot: (): ResultsState => ({ durable: { producers: new Map(), passed: [], outOfOrder: 0 }, note: '' }),
+  boot: (): ResultsState => ({ durable: { producers: new Map(), passed: [], again: new Map(), outOfOrder: 0 }, note: '' }),
   restart: (_ctx, durable) => ({ durable: durable as ResultsState['durable'], note: '' }),
   onMessage: (ctx, _state, message: Received<LogMessages>) => {
     if (message.type === 'effect') ctx.work('writing', ctx.params.writeTimeMs * US_PER_MS, message);
@@ -186,5 +200,7 @@ export const kind = defineNodeKind({
     })),
     outOfOrder: durable.outOfOrder,
   }),
+  pictures: [picture],
+ tells: { harm: [{ metric: 'repeats', one: 'record was read twice', many: 'records were read twice' }] },
   unaffectedBy: { skew: 'compares no clocks' },
 });

@@ -43,15 +43,15 @@ export function face(state: OrchestratorState, params: OrchestratorContext['para
   let compensating = 0;
   for (const { mode } of sagas.values()) if (mode === 'compensating') compensating++;
   return {
-    headline: { value: sagas.size - persons, unit: 'in progress', help: 'sagas that have not ended' },
+    headline: { value: sagas.size - persons, unit: 'open orders', help: 'sagas that have not ended' },
     chip:
       persons > 0
         ? { text: `${String(persons)} need a person`, tone: 'bad' }
         : params.memoryOnly
           ? { text: 'no log', tone: 'warn' }
-          : undefined,
+          : { text: 'calls each step', tone: 'muted' },
     meters: [
-      { label: 'done', text: { metric: 'sagasDone', stat: 'rate' }, unit: '/s' },
+      { label: 'done a second', text: { metric: 'sagasDone', stat: 'rate' } },
       { label: 'compensating', text: String(compensating), tone: compensating > 0 ? 'warn' : 'calm' },
       { label: 'need a person', text: String(persons), tone: persons > 0 ? 'bad' : 'calm' },
     ],

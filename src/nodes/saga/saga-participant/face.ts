@@ -66,8 +66,8 @@ export function face(state: ParticipantState, params: ParticipantContext['params
   return {
     headline: {
       value: books.held.size,
-      unit: params.role === 'orders' ? 'open' : 'held',
-      help: 'held for sagas in progress',
+      unit: 'open orders',
+      help: 'unfinished orders for which this service holds something',
     },
     chip: chip(),
     meters: [
@@ -115,6 +115,7 @@ function drawPart({ durable }: Disk, { role }: ParticipantContext['params']): Pa
     role: 'participant',
     plan: ORDER_SAGA.map((step) => ({ ...step })),
     service: role,
+ held: [...books.held],
     holdings: own.slice(-TOLD).map(({ saga, state, reservedAtUs, settledAtUs, undoneAtUs }) => ({
       saga,
       state,

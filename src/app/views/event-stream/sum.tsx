@@ -1,0 +1,18 @@
+import type { StreamPicture } from '../../../nodes/events/shown';
+import styles from './event-stream.module.css';
+import type { Reader } from './words';
+
+/** The balance as the sum of the events above it, and the nodes that keep a copy of it. */
+export function Sum({ part: { state, lastVersion }, readers }: { part: StreamPicture; readers: readonly Reader[] }) {
+  return (
+    <section className={styles.sum} aria-label="State at this version">
+      <p>
+        The balance is the sum of {state.version === lastVersion ? 'all' : 'the first'} {state.version} events
+        <strong>{state.fields.find(({ name }) => name === 'balance')?.value}</strong>
+      </p>
+      <ul aria-label="Progress of the read models">
+        {readers.map(({ id, version }) => <li key={id}><b>{id}</b> has read {version}</li>)}
+      </ul>
+    </section>
+  );
+}

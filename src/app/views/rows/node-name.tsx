@@ -1,0 +1,27 @@
+import { openActionMenu } from '../../canvas/open-menu';
+import { usePointed } from '../../line/pointed';
+import { select, useLab, type LabState } from '../../run/store';
+import styles from './rows.module.css';
+
+/** The name of a node in a view. Like its card, it shows a fault, and a click brings the actions. */
+export function NodeName({ id }: { id: string }) {
+  const fault = useLab((state) => faultOf(state, id));
+  const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
+  const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
+  return (
+    <button type="button" className={styles.node} aria-pressed={isSelected} data-fault={fault || undefined} data-pointed={isPointed || undefined}
+      onClick={() => { select(isSelected ? null : { kind: 'node', id }); }}
+      onContextMenu={(event) => { event.preventDefault(); openActionMenu({ kind: 'node', id }, event.clientX, event.clientY); }}>
+      {id}{fault && ` ${fault}`}
+    </button>
+  );
+}
+
+function faultOf({ faces }: LabState, id: string): string {
+  const face = faces[id];
+  if (!face) return '';
+  if (face.life === 'down') return 'crashed';
+  if (face.paused) return 'paused';
+  if (face.isolated) return 'cut off';
+  return face.slow > 1 ? 'slow' : '';
+}

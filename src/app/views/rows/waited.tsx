@@ -1,0 +1,12 @@
+import { useLab } from '../../run/store';
+import styles from './rows.module.css';
+
+/** The seconds since a moment as a large number, and the word after it. */
+export function Waited({ sinceUs, children }: { sinceUs: number; children: string }) {
+  const tenths = useLab(({ position }) => Math.max(0, Math.round((position.us - sinceUs) / 100_000)));
+  return (
+    <span className={styles.waited}>
+      <strong>{(tenths / 10).toFixed(tenths < 100 ? 1 : 0)}</strong> s <span>{children}</span>
+    </span>
+  );
+}

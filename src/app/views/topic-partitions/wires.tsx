@@ -1,0 +1,48 @@
+import { useEffect, useRef, useState } from 'react';
+import type { Strip } from './strips';
+import styles from './topic-partitions.module.css';
+
+/** A card that is further away is not beside the strips. */
+const NEAR_PX = 80;
+
+/** The heights of the cards just right of an element, in percent of its height. */
+function cardsBeside(element: Element, canvas: Element): Record<string, number> {
+  const { top, right, height } = element.getBoundingClientRect();
+  const found: Record<string, number> = {};
+  for (const card of canvas.querySelectorAll<HTMLElement>('.react-flow__node')) {
+    const box = card.getBoundingClientRect();
+    if (height > 0 && Math.abs(box.left - right) < NEAR_PX) found[card.dataset.id ?? ''] = (100 * (box.top + box.height / 2 - top)) / height;
+  }
+  return found;
+}
+
+/** A line from each strip to the card of its owner, dotted while the owner does not read. */
+export function Wires({ strips, colours }: { strips: readonly Strip[]; colours: ReadonlyMap<string, string> }) {
+  const box = useRef<HTMLDivElement>(null);
+  const [cards, setCards] = useState<Record<string, number>>({});
+  useEffect(() => {
+    const element = box.current;
+    const canvas = element?.closest('main')?.querySelector('.react-flow__viewport');
+    if (!element || !canvas) return;
+    const measure = (): void => { setCards(cardsBeside(element, canvas)); };
+    const [moves, sizes] = [new MutationObserver(measure), new ResizeObserver(measure)];
+    moves.observe(canvas, { subtree: true, attributeFilter: ['style'] });
+    sizes.observe(element);
+    return () => { moves.disconnect(); sizes.disconnect(); };
+  }, []);
+  return (
+    <div ref={box} className={styles.wires} data-wired={Object.keys(cards).length > 0 || undefined}>
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        {strips.map(({ partition, owner, readers }) => {
+          const card = cards[owner];
+          if (card === undefined) return null;
+          const from = (100 * (partition + 0.5)) / strips.length;
+          // Lines to one card end a little apart.
+          const to = card + (from - card) / 6;
+          const reads = readers.some(({ id }) => id === owner);
+          return <path key={partition} d={['M0', from, 'C50', from, 50, to, 100, to].join(' ')} stroke={colours.get(owner)} data-idle={!reads || undefined} />;
+        })}
+      </svg>
+    </div>
+  );
+}
