@@ -1,4 +1,5 @@
 /** The words that node kinds and policies give to the line under the picture. Types only. */
+import type { SeenNode } from './kinds';
 
 /** A metric of harm that the requests of clients do not show, and the words after its number. */
 export interface Harm {
@@ -30,6 +31,14 @@ export interface Trouble<S, P> {
   count: (metric: string) => number;
 }
 
+/** A node that is or was gone, in its whole system. */
+export interface Absence {
+  gone: SeenNode;
+  nodes: readonly SeenNode[];
+  /** A counter of a node, since the fault. */
+  count: (node: SeenNode, metric: string) => number;
+}
+
 /** Words of the line under the picture about the nodes of a kind. Nothing here is about one fault or one lab. */
 export interface Tells<S = unknown, P = unknown> {
   /** The worst first: only one of them is said. */
@@ -39,6 +48,13 @@ export interface Tells<S = unknown, P = unknown> {
   answers?: Answers;
   /** The node's own part in the harm, with `{me}` and `{it}`; null when it has none. It is asked only when there is harm. */
   explains?(trouble: Trouble<S, P>): string | null;
+  /**
+   * The state of the system while the node is gone, where that tells more than lost requests; else null. Ids in braces
+   * become links: `{c1}`.
+   */
+  whileGone?: (absence: Absence) => string | null;
+  /** How the node has recovered, once all is well again. */
+  whenBack?: (absence: Absence) => string | null;
   /** Why clients may notice nothing when one of several is gone: what follows a colon. */
   spare?: string;
   /** The work that nobody does while the node is down, when no request shows that: a clause of its own. */

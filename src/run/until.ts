@@ -5,6 +5,7 @@ import type { Message } from '../kernel/message';
 import { entryAt, type Recorder, type TraceEntry } from '../kernel/trace';
 import type { ChartSpec } from '../scenario/types';
 import { chartData } from './charts';
+import { placeOf } from './metrics-of';
 import type { Session } from './session';
 import { describe } from './words';
 
@@ -25,6 +26,8 @@ export type Until =
   | { kind: 'meaningful'; node: string | null }
   /** A promise breaks; any promise when `invariant` is null. */
   | { kind: 'broken'; invariant: string | null }
+  /** A gauge is above a value, now or after an event. */
+  | { kind: 'gauge'; gauge: string; above: number }
   /** A line of a chart passes a value, in the unit of the metric. It is checked every half second. */
   | { kind: 'metric'; chart: ChartSpec; line: string; above: boolean; value: number };
 
@@ -58,6 +61,7 @@ export function setOut(session: Session, until: Until, limitUs: number): Journey
   if (until.kind === 'time') return toTime(session, until.us);
   if (until.kind === 'meaningful') return toMeaningful(session, until.node, limitUs);
   if (until.kind === 'metric') return toReading(session, until, limitUs);
+  if (until.kind === 'gauge') return toGauge(session, until, limitUs);
   return toEvent(session, until, limitUs);
 }
 
@@ -81,7 +85,18 @@ function toMeaningful(session: Session, node: string | null, limitUs: number): J
   };
 }
 
-type EventUntil = Exclude<Until, { kind: 'time' | 'metric' | 'meaningful' }>;
+function toGauge(session: Session, { gauge, above }: Until & { kind: 'gauge' }, limitUs: number): Journey {
+  const { index } = placeOf(session.model, gauge);
+  const isAbove = (): boolean => session.sim.world.metrics.gauges[index] > above;
+  return {
+    goOn: () => {
+      if (isAbove()) return { state: 'there', says: '' };
+      return session.stepUntil(isAbove, limitUs) === 'silent' ? MISSED : GOING;
+    },
+  };
+}
+
+type EventUntil = Exclude<Until, { kind: 'time' | 'metric' | 'gauge' | 'meaningful' }>;
 
 function toEvent(session: Session, until: EventUntil, limitUs: number): Journey {
   const { recorder } = session;

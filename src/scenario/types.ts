@@ -163,6 +163,8 @@ export interface Invitation {
 export interface Opening {
   /** Ids of nodes or groups. All nodes when left out. The topology, one click away, always has all of them. */
   cards?: readonly string[];
+  /** Beside the view the cards stand in one column, in the order of `cards`. */
+  isColumn?: boolean;
   /** A view beside the cards. In a narrow window it is below them, and as high as its content. */
   view?: {
     /** Name of a folder under `app/views/`. */
@@ -193,6 +195,8 @@ export interface Lab {
    * fault of the experiments when left out.
    */
   firstBreak?: string;
+  /** For a first break that needs the right moment: the run first goes on until this gauge is above the value. */
+  firstBreakWhen?: { gauge: string; above: number };
   /** The simulated time at which the page opens the lab, 10 s when left out. */
   opensAtSec?: number;
   knobs: readonly LabKnob[];

@@ -1,6 +1,7 @@
 import { Zap } from 'lucide-react';
 import { useMemo } from 'react';
 import { breaksOf, nameOf, type Break } from '../../scenario/first-break';
+import type { Lab } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { useAimAt } from '../canvas/aimed';
 import { controller } from '../run/controller';
@@ -23,7 +24,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
     <Button
       className={styles.break}
       onClick={() => {
-        doBreak(next);
+void doBreak(next, next === breaks[0] ? lab?.firstBreakWhen : undefined);
       }}
     >
       <Zap size={18} aria-hidden="true" /> {titleOf(next)}
@@ -31,11 +32,15 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   );
 }
 
+/** The longest simulated time for which a break waits for its moment. */
+const WAITS_US = 3_000_000;
+
 /** Breaks a thing and selects it, so that its actions are at hand. */
-function doBreak(next: Break): void {
+async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
+ if (when) await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US }, false);
   const { life, opened } = useLab.getState();
-  if (life !== 'running') controller.play();
   void controller.act(next);
+  if (life !== 'running') controller.play();
   if (opened?.nodes.some(({ id }) => id === next.target)) select({ kind: 'node', id: next.target });
 }
 

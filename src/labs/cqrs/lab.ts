@@ -51,8 +51,8 @@ const OUTCOMES: Lab['outcomes'] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'writer stores all changes, and bus passes them on to those who answer reads.',
-    try: 'Crash bus and see who misses their own change.',
+    is: 'Changes go to writer. Reads go to three read models, which bus keeps up to date.',
+    try: 'Crash bus and see them fall behind.',
   },
   firstBreak: 'crash bus',
   scenario: {
@@ -192,6 +192,8 @@ export const lab: Lab = {
       series: [{ label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' }],
     },
   ],
+mainKnobs: ['users.ownReads', 'bus.pollMs', 'bus.delivery', 'models.intake'],
+figure: { chart: 'own-changes', title: 'Own change not seen' },
   views: ['event-stream', 'space-time'],
   invariants: ['read-models-match-log', 'no-event-disappears', 'version-asked-is-read'],
   presets: PRESETS,

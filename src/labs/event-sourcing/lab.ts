@@ -11,8 +11,8 @@ const services: ScenarioNode[] = [1, 2].map((i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Two services keep twelve accounts, and store each change as an event.',
-    try: 'Crash one and see which accounts stand still.',
+    is: 'An account is a list of events, and its balance is their sum.',
+    try: 'Crash service-1, then heal it, and see how it gets its accounts back.',
   },
   scenario: {
     version: 1,
@@ -161,6 +161,9 @@ export const lab: Lab = {
       series: [{ label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' }],
     },
   ],
+mainKnobs: ['services.snapshotEvery', 'services.keepsInMemory', 'services.changesWithoutEvent', 'users.routing'],
+figure: { chart: 'commands', title: 'Changes stored' },
+opening: { view: { id: 'event-stream', share: 0.35 } },
   views: ['event-stream', 'space-time'],
   invariants: [
     'replay-matches-live',

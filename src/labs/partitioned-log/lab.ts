@@ -62,8 +62,8 @@ const links: ScenarioLink[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three consumers read six partitions, two each.',
-    try: 'Crash one and see who reads its partitions.',
+    is: 'Three consumers share the six partitions of a log, two each.',
+    try: 'Crash c2 and see who takes over its partitions.',
   },
   firstBreak: 'crash c2',
   scenario: {
@@ -113,6 +113,9 @@ export const lab: Lab = {
   knobs,
   presets,
   charts,
+mainKnobs: ['consumers.present', 'consumers.commitEveryMs', 'consumers.commits', 'group.sessionTimeoutMs', 'producers.ratePerSec'],
+figure: { chart: 'lag', title: 'Records behind' },
+opening: { cards: ['consumers'], isColumn: true, view: { id: 'topic-partitions', share: 0.775, isLeft: true } },
   views: ['topic-partitions', 'space-time'],
   invariants: ['records-conserved', 'readable-records-stay', 'keys-in-order', 'offsets-go-forward'],
   outcomes: [

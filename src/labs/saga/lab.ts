@@ -22,9 +22,11 @@ const UNDO = 'Can never undo';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each order takes four steps at four services, and orchestrator sees to it.',
-    try: 'Crash orchestrator and see which orders stand still.',
+    is: 'Each row is an order: seven steps at four services.',
+    try: 'Crash the orchestrator and see which orders get stuck.',
   },
+  firstBreak: 'crash orchestrator',
+ firstBreakWhen: { gauge: 'orchestrator.underway', above: 2 },
   scenario: {
     version: 1,
     title: 'Saga',
@@ -78,9 +80,9 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'payments.refusalRatio', title: 'Payments', section: REFUSALS },
-    { target: 'inventory.refusalRatio', title: 'Inventory', section: REFUSALS },
-    { target: 'shipping.refusalRatio', title: 'Shipping', section: REFUSALS },
+    { target: 'payments.refusalRatio', title: 'Payments refuses', section: REFUSALS },
+    { target: 'inventory.refusalRatio', title: 'Inventory refuses', section: REFUSALS },
+    { target: 'shipping.refusalRatio', title: 'Shipping refuses', section: REFUSALS },
     { target: 'inventory.each', title: 'Goods of each kind', range: [0, 10_000], section: REFUSALS },
     { target: 'payments.each', title: 'Money of each customer', range: [0, 100_000], section: REFUSALS },
     { target: 'payments.stuckRatio', title: 'Payments', section: UNDO },
@@ -196,6 +198,9 @@ export const lab: Lab = {
       ],
     },
   ],
+mainKnobs: ['shipping.refusalRatio', 'orchestrator.memoryOnly', 'participants.failureRatio', 'web.ratePerSec'],
+figure: { chart: 'ends', title: 'Web orders done' },
+opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
   views: ['sagas', 'statechart', 'space-time'],
   invariants: [
     'sagas-end-whole',

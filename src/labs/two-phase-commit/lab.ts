@@ -20,10 +20,11 @@ const ROWS = { keys: 6, keySkew: 0, timeoutMs: 4000 };
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each trip needs a flight, a hotel and a car: all of them or none.',
-    try: 'Crash the coordinator and see who has to wait.',
+    is: 'A trip books flight, hotel and car, all or none: they vote, the coordinator decides.',
+    try: 'Crash it during a vote and see who must wait.',
   },
   firstBreak: 'crash coordinator',
+ firstBreakWhen: { gauge: 'coordinator.undecided', above: 0 },
   scenario: {
     version: 1,
     title: 'Two-phase commit',
@@ -188,6 +189,9 @@ export const lab: Lab = {
       ],
     },
   ],
+mainKnobs: ['coordinator.protocol', 'coordinator.crashAt', 'participants.decidesAlone', 'hotel.refusalRatio'],
+figure: { chart: 'doubt', series: 'blocked', title: 'Blocked locks' },
+opening: { cards: ['trips', 'coordinator', 'guests'], isColumn: true, view: { id: 'transactions', share: 0.775 } },
   views: ['transactions', 'statechart', 'space-time'],
   invariants: ['all-or-none', 'locked-while-in-doubt'],
   outcomes: [

@@ -1,5 +1,6 @@
 /** The rules of the line after a deed has been undone. */
 import { US_PER_S } from '../../kernel/time';
+import { absenceWords } from './absence';
 import { answersOf } from './answers';
 import { alsoWords } from './deed-words';
 import type { Facts, Said } from './facts';
@@ -45,6 +46,6 @@ export function afterwards(facts: Facts): Said | null {
     rule: 'well',
     tone: 'good',
     parts: say`all is well again`,
-    addition: both && say`before that, ${both}`,
+    addition: absenceWords(look, 'whenBack') ?? (both && say`before that, ${both}`),
   };
 }

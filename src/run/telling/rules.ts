@@ -2,6 +2,7 @@
 import { unaffectedBy } from '../../kernel/contract';
 import { quantile } from '../../kernel/histogram';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { absenceWords } from './absence';
 import { leaderless, newLeader, tellsOf } from './answers';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
@@ -23,6 +24,7 @@ export const RULES: readonly Rule[] = [
   brokenPromise,
   crashedSource,
   unaffected,
+  absent,
   missed,
   outage,
   waits,
@@ -114,6 +116,12 @@ function slower({ look }: Facts): Said | null {
 function harmed(facts: Facts): Said | null {
   const parts = harmOf(facts.look);
   return parts && { rule: 'harm', tone: 'warn', parts, addition: explanation(facts.look) };
+}
+
+function absent(facts: Facts): Said | null {
+  const parts = absenceWords(facts.look, 'whileGone');
+  const addition = parts && lostSoFar(facts);
+  return parts && { rule: 'harm', tone: addition ? 'bad' : 'warn', parts, addition };
 }
 
 /** Nobody does what the node is there for, and no other node of its kind can. */

@@ -46,6 +46,7 @@ import { countsOf, face, inspect, machines, participantMetrics, picture } from '
 import { claim, release, seeOff, welcome } from './locking';
 import { crashPoints, participantParams } from './params';
 import type { ParticipantContext, ParticipantState, Part } from './state';
+import { withoutParticipant } from '../absence';
 
 /** Number of ended transactions whose result the participant still knows. */
 const REMEMBERED = 300;
@@ -387,6 +388,6 @@ export const kind = defineNodeKind({
   pictures: [picture],
   machines,
   noteMeaning,
-  tells: { harm: [{ metric: 'blocked', one: 'transaction is in doubt', many: 'transactions are in doubt' }] },
+  tells: { whileGone: withoutParticipant, harm: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }] },
   unaffectedBy: { skew: 'compares no clocks' },
 });

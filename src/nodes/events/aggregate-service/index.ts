@@ -35,6 +35,7 @@ import {
   type ServiceContext,
   type Task,
 } from './state';
+import { serviceIsBack, withoutService } from '../absence';
 
 export type { AggregateServiceState } from './state';
 
@@ -373,5 +374,6 @@ export const kind = defineNodeKind({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
+  tells: { whileGone: withoutService, whenBack: serviceIsBack },
   unaffectedBy: { skew: 'uses the clock of the store' },
 });

@@ -23,6 +23,7 @@ import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { EVENT_BUS } from '../kinds';
 import { eventBusParams } from './params';
 import { face, inspect } from './show';
+import { withoutBus } from '../absence';
 
 type BusContext = Context<typeof eventBusParams, EventMessages>;
 
@@ -264,6 +265,7 @@ export const kind = defineNodeKind({
   inspect,
   noteMeaning: () => 'news',
   tells: {
+ whileGone: withoutBus,
     harm: [{ metric: 'waiting', one: 'event waits for its reader', many: 'events wait for their readers' }],
   },
   unaffectedBy: { skew: 'uses positions, not time', slow: 'does no processing of its own' },

@@ -19,7 +19,7 @@ export function face(state: EventBusState): Face {
   return {
     headline: {
       value: all,
-      unit: 'owed',
+      unit: 'to deliver',
       help: 'events that subscribers have not acknowledged, in total',
     },
     chip: { text: `${String(state.durable.log.length)} events`, tone: 'muted' },

@@ -4,6 +4,7 @@
  * from the store at any time.
  */
 import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
+import type { SeenNode } from '../../../kernel/kinds';
 import type { Ended, Received } from '../../../kernel/exchange';
 import { isAnswered, type Work } from '../../../kernel/message';
 import type { Plain, Shared } from '../../../kernel/plain';
@@ -19,6 +20,7 @@ import type { EventStream } from '../shown';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { PROJECTION } from '../kinds';
 import { projectionParams } from './params';
+import { behindFace, storedIn } from '../behind';
 
 type ProjectionContext = Context<typeof projectionParams, EventMessages>;
 
@@ -158,18 +160,11 @@ function rebuild(ctx: ProjectionContext, state: ProjectionState): null {
   return null;
 }
 
-function face({ durable, head, rebuilding }: ProjectionState): Face {
+function face({ durable, head, rebuilding }: ProjectionState, _params: unknown, _policies: unknown, nodes: readonly SeenNode[] = []): Face {
   const { position } = durable.balances;
-  const lag = Math.max(0, head - position);
-  return {
-    headline: {
-      value: lag,
-      unit: 'behind',
-      help: 'events in the store that this node has not applied, as far as it knows',
-    },
-    chip: rebuilding
-      ? { text: 'rebuilding', tone: 'warn' }
-      : { text: `${String(durable.balances.accounts.size)} accounts`, tone: 'muted' },
+const { headline, chip } = behindFace(Math.max(head, storedIn(nodes)) - position);
+return {
+ headline, chip: rebuilding ? { text: 'rebuilding', tone: 'warn' } : chip,
     meters: [
       { label: 'position', text: String(position), ratio: head > 0 ? position / head : 1 },
       { label: 'applied', text: { metric: 'applied', stat: 'rate' }, unit: '/s' },

@@ -1,21 +1,19 @@
 /** The display of a read model. */
 import type { Face } from '../../../kernel/contract';
+import type { SeenNode } from '../../../kernel/kinds';
 import type { Plain } from '../../../kernel/plain';
 import type { Value } from '../../../patterns/cqrs/index';
 import type { ReadModelState } from './index';
+import { behindFace, storedIn } from '../behind';
 
-/** Fewer events than this are in flight at any normal time. */
+/** Fewer readers than this wait at any normal time. */
 const SOME = 10;
 
-export function face(state: ReadModelState): Face {
+export function face(state: ReadModelState, _params: unknown, _policies: unknown, nodes: readonly SeenNode[] = []): Face {
   const { durable, waiting } = state;
-  return {
-    headline: {
-      value: durable.model.taken,
-      unit: 'events',
-      help: 'events in the log that this node has applied',
-    },
-    chip: chipOf(state),
+const { headline, chip } = behindFace(Math.max(state.newest, storedIn(nodes)) - durable.model.taken);
+ return {
+ headline, chip: chipOf(state) ?? chip,
     meters: [
       { label: 'delay', text: { metric: 'lagMs', stat: 'mean' }, unit: 'ms' },
       { label: 'reads', text: { metric: 'queries', stat: 'rate' }, unit: '/s' },
@@ -24,13 +22,9 @@ export function face(state: ReadModelState): Face {
   };
 }
 
-/** The read model never claims to be up to date, because it does not know of events that have not reached it. */
-function chipOf({ durable: { model, rebuilding }, newest }: ReadModelState): Face['chip'] {
-  const behind = newest - model.taken;
+function chipOf({ durable: { model, rebuilding } }: ReadModelState): Face['chip'] {
   if (rebuilding) return { text: 'rebuilding', tone: 'warn' };
-  if (model.early.size > 0) return { text: 'gap', tone: 'warn' };
-  if (behind < SOME) return { text: 'listens', tone: 'muted' };
-  return { text: `${String(behind)} behind`, tone: 'warn' };
+return model.early.size > 0 ? { text: 'gap', tone: 'warn' } : undefined;
 }
 
 /** Accounts shown by the inspector. */

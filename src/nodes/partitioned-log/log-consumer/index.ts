@@ -23,6 +23,7 @@ import {
   tryEffectAgain,
 } from './reading';
 import { createState, type LogConsumerContext, type LogConsumerState } from './state';
+import { withoutConsumer } from '../absence';
 
 export type { LogConsumerState } from './state';
 
@@ -192,7 +193,7 @@ export const kind = defineNodeKind({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
-  tells: { spare: 'the others read its partitions' },
+  tells: { whileGone: withoutConsumer, spare: 'the others read its partitions' },
   unaffectedBy: { skew: 'compares no clocks' },
   roots: ['beat', 'commit', 'tick'],
 });

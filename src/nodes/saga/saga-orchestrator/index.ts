@@ -34,6 +34,7 @@ import {
   type OrchestratorContext,
   type OrchestratorState,
 } from './state';
+import { orchestratorIsBack, withoutOrchestrator } from '../absence';
 
 /** Key of the policies of requests to participants. */
 const STEP = 'step';
@@ -287,9 +288,10 @@ export const kind = defineNodeKind({
   pictures: [picture],
   machines,
   tells: {
+ whileGone: withoutOrchestrator, whenBack: orchestratorIsBack,
     harm: [
-      { metric: 'needPerson', one: 'saga needs a person', many: 'sagas need a person' },
-      { metric: 'underway', one: 'saga has not ended', many: 'sagas have not ended' },
+      { metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' },
+      { metric: 'underway', one: 'order is open', many: 'orders are open' },
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },

@@ -35,6 +35,7 @@ import { SAGA_PARTICIPANT } from '../kinds';
 import { face, inspect, participantMetrics, picture } from './face';
 import { participantParams } from './params';
 import { createState, showBooks, withDurable, type ParticipantContext, type ParticipantState } from './state';
+import { withoutService } from '../absence';
 
 function boot(ctx: ParticipantContext): ParticipantState {
   useEventPolicies(ctx);
@@ -237,5 +238,6 @@ export const kind = defineNodeKind({
   face,
   inspect,
   pictures: [picture],
+  tells: { whileGone: withoutService, harm: [{ metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' }] },
   unaffectedBy: { skew: 'compares no clocks' },
 });

@@ -1,0 +1,25 @@
+/** The words of the line about transactions while a node is gone. */
+import { stateOf } from '../../kernel/kinds';
+import type { Absence } from '../../kernel/tells';
+import { counted, linked } from '../serving/phrases';
+import { countsOf } from './commit-participant/face';
+import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from './kinds';
+
+export function withoutCoordinator({ nodes, count }: Absence): string {
+  const blocked = nodes.filter((node) => {
+    const state = stateOf(node, COMMIT_PARTICIPANT);
+    return state !== null && countsOf(state).inDoubt > 0;
+  });
+  if (blocked.length === 0) return 'no transaction can start. Nobody waits between vote and decision, so nobody is blocked';
+  const wait = `${linked(blocked.map(({ id }) => id))} voted yes and must wait for its decision`;
+  if (blocked.some(({ params }) => params.keepsLocks === false)) return wait;
+  return blocked.some((node) => count(node, 'lockTimeouts') > 0) ? `${wait}. The locks keep others out` : `${wait}, with locks held`;
+}
+
+export function withoutParticipant({ nodes, count }: Absence): string | null {
+  const coordinator = nodes.find(({ kind }) => kind === COMMIT_COORDINATOR);
+  if (!coordinator || coordinator.params.majority === true) return null;
+  const aborted = count(coordinator, 'aborted');
+  const says = 'nothing can commit without its vote';
+  return aborted > 0 ? `${says}: {${coordinator.id}} has aborted ${counted(aborted, 'transaction')}` : says;
+}

@@ -1,0 +1,24 @@
+/** The words of the line about events while a node is gone. */
+import { diskOf } from '../../kernel/kinds';
+import type { Absence } from '../../kernel/tells';
+import { counted } from '../serving/phrases';
+import { storedIn } from './behind';
+import { READ_MODEL } from './kinds';
+
+export function withoutService({ gone }: Absence): string | null {
+  return gone.up ? null : 'its accounts are gone from memory and cannot change, but the store has all their events';
+}
+
+export function serviceIsBack({ gone, count }: Absence): string | null {
+  const loads = count(gone, 'loads');
+  return loads > 0 && gone.params.keepsInMemory === true ? `it has rebuilt ${counted(loads, 'account')} from the stored events` : null;
+}
+
+export function withoutBus({ nodes, count }: Absence): string | null {
+  const taken = nodes.flatMap((node) => diskOf(node, READ_MODEL)?.model.taken ?? []);
+  const behind = storedIn(nodes) - Math.min(...taken);
+  if (behind <= 0) return null;
+  const missed = nodes.reduce((sum, node) => sum + count(node, 'ownMissing'), 0);
+  const says = `changes are still stored, but the read models are ${counted(behind, 'event')} behind`;
+  return missed > 0 ? `${says}. Users did not see their own change ${counted(missed, 'time')}` : says;
+}

@@ -1,0 +1,23 @@
+/** The words of the line about a group while one of its consumers is gone. */
+import { diskOf } from '../../kernel/kinds';
+import type { Absence } from '../../kernel/tells';
+import { ownedBy } from '../../patterns/partitioned-log/index';
+import { counted, linked, listed } from '../serving/phrases';
+import { GROUP_COORDINATOR, RESULTS } from './kinds';
+
+export function withoutConsumer({ gone, nodes, count }: Absence): string | null {
+  const coordinator = nodes.find(({ id }) => id === gone.params.coordinator);
+  const group = coordinator && diskOf(coordinator, GROUP_COORDINATOR)?.group;
+  if (!group || group.members.length === 0) return null;
+  if (group.joining) return 'its heartbeats have stopped, so the partitions are assigned again';
+  if (group.members.some(({ id }) => id === gone.id)) {
+    const owned = ownedBy(group, gone.id).map((partition) => `p${String(partition)}`);
+    const sec = String(Number(coordinator.params.sessionTimeoutMs) / 1000);
+    return owned.length > 0 ? `nobody reads ${listed(owned)}. The group notices that after ${sec} s without a heartbeat` : null;
+  }
+  const results = nodes.find(({ kind }) => kind === RESULTS);
+  const repeats = results ? count(results, 'repeats') : 0;
+  const tookOver = `${linked(group.members.map(({ id }) => id))} took over its partitions`;
+  if (repeats === 0) return `${tookOver}, from its last commit on`;
+  return `${tookOver}. ${counted(repeats, 'record was', 'records were')} read twice, because {${gone.id}} had not committed its last reads`;
+}

@@ -1,0 +1,32 @@
+/** The words of the line about orders while a node is gone. */
+import { diskOf, stateOf } from '../../kernel/kinds';
+import type { Absence } from '../../kernel/tells';
+import { counted } from '../serving/phrases';
+import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
+import { createState } from './saga-orchestrator/state';
+
+export function withoutOrchestrator({ gone, nodes }: Absence): string | null {
+  const log = diskOf(gone, SAGA_ORCHESTRATOR)?.log;
+  const state = stateOf(gone, SAGA_ORCHESTRATOR) ?? (log && createState(log));
+  if (!state) return 'it keeps no log, so its open orders are forgotten';
+  const open = [...state.sagas.keys()];
+  if (open.length === 0) return 'it had no open order at that moment';
+  const payments = nodes.find(({ id }) => id === gone.params.payments);
+  const held = payments && diskOf(payments, SAGA_PARTICIPANT)?.books.held;
+  const paid = open.filter((id) => held?.has(id)).length;
+  const stuck = `${counted(open.length, 'order is', 'orders are')} stuck halfway`;
+  if (paid === 0) return stuck;
+  return `${stuck}, ${paid === open.length ? '' : `${String(paid)} of them `}with the customer’s money held`;
+}
+
+export function orchestratorIsBack({ gone, count }: Absence): string | null {
+  const resumed = count(gone, 'sagasResumed');
+  return resumed > 0 ? `it found ${counted(resumed, 'open order')} in its log, and went on from there` : null;
+}
+
+export function withoutService({ nodes }: Absence): string {
+  const sagas = nodes.flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
+  const undoing = sagas.filter(({ mode }) => mode === 'compensating').length;
+  const stuck = 'every order needs it, so orders get stuck at its step';
+  return undoing > 0 ? `${stuck}. The orchestrator tries to undo ${String(undoing)} of them` : stuck;
+}

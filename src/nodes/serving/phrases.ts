@@ -1,0 +1,16 @@
+/** Parts of the sentences that node kinds give to the line under the picture. */
+
+/** `1 order`, `3 orders`. */
+export function counted(count: number, one: string, many = `${one}s`): string {
+  return `${String(count)} ${count === 1 ? one : many}`;
+}
+
+/** `a, b and c`. */
+export function listed(words: readonly string[]): string {
+  return words.join(', ').replace(/, (?=[^,]*$)/, ' and ');
+}
+
+/** Nodes as links: `{c1} and {c3}`. */
+export function linked(ids: readonly string[]): string {
+  return listed(ids.map((id) => `{${id}}`));
+}

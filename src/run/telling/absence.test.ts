@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { US_PER_S } from '../../kernel/time';
+import { loadLab } from '../../labs/index';
+import { runFor } from '../../labs/testing/runs';
+import type { Lab } from '../../scenario/types';
+import { showFace } from '../faces';
+import { setOut } from '../until';
+import { tell } from './index';
+import { textOf } from './parts';
+
+async function labOf(id: string): Promise<Lab> {
+  const lab = await loadLab(id);
+  if (!lab) throw new Error(`There is no lab ${id}.`);
+  return lab;
+}
+
+function lineOf(lab: Lab, seconds: number, input: string): string {
+  return textOf(tell(runFor(lab, seconds, { inputs: [input] }))?.parts ?? []);
+}
+
+it.each([
+  ['saga', 16, '11s crash orchestrator', /\d orders are stuck halfway, .*money held\. \d+ requests from web/],
+  ['saga', 24, '11s..16s crash orchestrator', /It found \d open orders in its log/],
+  ['saga', 16, '10s crash payments', /stuck at its step\. The orchestrator tries to undo \d+/],
+  ['partitioned-log', 11.5, '10.8s crash c2', /Nobody reads p2 and p3/],
+  ['partitioned-log', 16, '10.8s crash c2', /c1 and c3 took over its partitions\. \d records were read twice/],
+  ['two-phase-commit', 16, '10s crash car', /without its vote: coordinator has aborted \d+/],
+  ['event-sourcing', 26, '10s..16s crash service-1', /It has rebuilt 6 accounts/],
+])('the line tells the state of %s at %d s after %s', async (id, seconds, input, says) => {
+  expect(lineOf(await labOf(id), seconds, input)).toMatch(says);
+});
+
+it('line and card agree on how far a read model is behind without its bus', async () => {
+  const lab = await labOf('cqrs');
+  const { sim, playheadUs } = runFor(lab, 16, { inputs: ['10s crash bus'] });
+  const behind = sim.world.nodes.map((node) => showFace(sim, node, playheadUs)).find(({ id }) => id === 'names')?.headline.value;
+  expect(behind).toBeGreaterThan(30);
+  expect(lineOf(lab, 16, '10s crash bus')).toContain(`are ${String(behind)} events behind`);
+});
+
+it.each([
+  ['two-phase-commit', /voted yes and must wait/],
+  ['saga', /orders are stuck/],
+])('the first break of %s shows its lesson whenever it is asked for', async (id, says) => {
+  const lab = await labOf(id);
+  const { firstBreak = '', firstBreakWhen } = lab;
+  if (!firstBreakWhen) throw new Error('The break waits for nothing.');
+  for (let sec = 10; sec < 22; sec++) {
+    const session = runFor(lab, sec);
+    const journey = setOut(session, { kind: 'gauge', ...firstBreakWhen }, (sec + 3) * US_PER_S);
+    while (journey.goOn(0, () => 0).state === 'going');
+    const atSec = (session.playheadUs + 1) / US_PER_S;
+    expect(lineOf(lab, sec + 8, `${String(atSec)}s ${firstBreak}`)).toMatch(says);
+  }
+});

@@ -1,0 +1,17 @@
+/** The words of a kind about its whole system, while one of its nodes is gone and when it is back. */
+import type { Look } from './look';
+import { node } from './parts';
+import type { ToldPart } from './told';
+
+export function absenceWords(look: Look, when: 'whileGone' | 'whenBack'): ToldPart[] | null {
+  const { victim, world, atUs, deed } = look;
+  // The words assume that everything else works.
+  if (!victim || !look.isVictimGone || deed.alsoOpen.length > 0) return null;
+  const says = look.kindOf(victim).tells?.[when]?.({
+    gone: victim,
+    nodes: world.nodes.filter(({ present }) => present),
+    count: ({ id }, metric) => Math.round(look.count(`${id}.${metric}`, atUs)),
+  });
+  if (!says) return null;
+  return says.split(/[{}]/).map((text, i) => (i % 2 === 1 ? node(text) : { text })).filter(({ text }) => text !== '');
+}
