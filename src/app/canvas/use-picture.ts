@@ -5,6 +5,7 @@ import { orderOfDrop } from '../picture/drop';
 import { placePicture } from '../picture/place';
 import type { Picture, Room } from '../picture/types';
 import { useLab } from '../run/store';
+import { WIDE } from '../shell/sheet';
 import type { Box, Point } from './geometry';
 import { storedPlaces, storePlaces } from './layout';
 import { useAbsent } from './side';
@@ -24,7 +25,9 @@ const NOTHING: Picture = {
   pans: false,
 };
 
-function roomFor(size: Size, corner: Size | null): Room {
+function roomFor(size: Size, corner: Size | null, lane?: readonly string[]): Room {
+  if (lane && size.width < NARROW)
+    return matchMedia(WIDE).matches ? { ...size, isPhone: false, lane } : { ...roomFor(size, corner), lane };
   // A narrow canvas is as high as its picture, so its own height must not decide about that.
   if (size.width < NARROW) return { width: size.width, height: NARROW_HEIGHT, isPhone: true };
   if (!corner) return { ...size, isPhone: false };
@@ -57,12 +60,13 @@ export function usePicture(
       return { id, group, isSource, at, present: isWanted && !gone.has(id) };
     });
   }, [lab, opened, absent, places, cards]);
+  const lane = cards && lab?.opening?.isColumn ? cards : undefined;
   const picture = useMemo(
     () =>
       opened && size && size.width > 0
-        ? placePicture(nodes, opened.links, roomFor(size, corner), lab?.stacks)
+        ? placePicture(nodes, opened.links, roomFor(size, corner, lane), lab?.stacks)
         : NOTHING,
-    [lab, nodes, opened, size, corner],
+    [lab, nodes, opened, size, corner, lane],
   );
   /** A card goes where its new neighbours say: the picture is made anew, and the order is kept. */
   const drop = useCallback(

@@ -24,7 +24,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
     <Button
       className={styles.break}
       onClick={() => {
-void doBreak(next, next === breaks[0] ? lab?.firstBreakWhen : undefined);
+        void doBreak(next, next === breaks[0] ? lab?.firstBreakWhen : undefined);
       }}
     >
       <Zap size={18} aria-hidden="true" /> {titleOf(next)}
@@ -37,7 +37,8 @@ const WAITS_US = 3_000_000;
 
 /** Breaks a thing and selects it, so that its actions are at hand. */
 async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
- if (when) await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US }, false);
+  if (when)
+    await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US }, false);
   const { life, opened } = useLab.getState();
   void controller.act(next);
   if (life !== 'running') controller.play();

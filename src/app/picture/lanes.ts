@@ -177,3 +177,12 @@ export function findLanes(
   }
   return { spots, isTurned: best?.order === 'x' };
 }
+
+/** @param order ids of nodes or groups */
+export function oneLane(nodes: readonly PictureNode[], order: readonly string[]): Lanes {
+  const spots = nodes.map(({ id, group, at }): [string, Spot] => [
+    id,
+    { lane: 0, order: Math.max(order.indexOf(id), order.indexOf(group)) + at[1] * TIE },
+  ]);
+  return { spots: new Map(spots), isTurned: false };
+}

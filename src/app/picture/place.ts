@@ -11,7 +11,7 @@ import type { Arrangement, Fit } from './arrange';
 import { barFor } from './bars';
 import { fitColumns } from './columns';
 import { findGroups, neighboursOf } from './groups';
-import { findLanes } from './lanes';
+import { findLanes, oneLane } from './lanes';
 import { drawLines } from './lines';
 import { fitRows } from './rows';
 import { findSlots, type Slots } from './slots';
@@ -41,7 +41,7 @@ function placeLanes(
   room: Room,
 ): Picture {
   const groups = findGroups(nodes, neighboursOf(nodes, links));
-  const lanes = findLanes(nodes, links, groups);
+  const lanes = room.lane ? oneLane(nodes, room.lane) : findLanes(nodes, links, groups);
   let best: { slots: Slots; fit: Fit } | null = null;
   let last: { slots: Slots; step: Step } | null = null;
   for (const step of stepsFor(present, groups, room.isPhone)) {

@@ -18,6 +18,8 @@ export interface PictureLink {
 }
 
 export interface Room {
+  /** Ids of nodes or groups, when there is room for one lane only: the cards stand in it in this order. */
+  lane?: readonly string[];
   width: number;
   height: number;
   /** Lanes are rows, the picture may be higher than the room, and no action bar stands at the cards. */

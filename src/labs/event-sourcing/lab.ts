@@ -161,9 +161,14 @@ export const lab: Lab = {
       series: [{ label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' }],
     },
   ],
-mainKnobs: ['services.snapshotEvery', 'services.keepsInMemory', 'services.changesWithoutEvent', 'users.routing'],
-figure: { chart: 'commands', title: 'Changes stored' },
-opening: { view: { id: 'event-stream', share: 0.35 } },
+  mainKnobs: [
+    'services.snapshotEvery',
+    'services.keepsInMemory',
+    'services.changesWithoutEvent',
+    'users.routing',
+  ],
+  figure: { chart: 'commands', title: 'Changes stored' },
+  opening: { view: { id: 'event-stream', share: 0.35 } },
   views: ['event-stream', 'space-time'],
   invariants: [
     'replay-matches-live',

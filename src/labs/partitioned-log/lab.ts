@@ -113,9 +113,19 @@ export const lab: Lab = {
   knobs,
   presets,
   charts,
-mainKnobs: ['consumers.present', 'consumers.commitEveryMs', 'consumers.commits', 'group.sessionTimeoutMs', 'producers.ratePerSec'],
-figure: { chart: 'lag', title: 'Records behind' },
-opening: { cards: ['consumers'], isColumn: true, view: { id: 'topic-partitions', share: 0.775, isLeft: true } },
+  mainKnobs: [
+    'consumers.present',
+    'consumers.commitEveryMs',
+    'consumers.commits',
+    'group.sessionTimeoutMs',
+    'producers.ratePerSec',
+  ],
+  figure: { chart: 'lag', title: 'Records behind' },
+  opening: {
+    cards: ['consumers'],
+    isColumn: true,
+    view: { id: 'topic-partitions', share: 0.775, isLeft: true },
+  },
   views: ['topic-partitions', 'space-time'],
   invariants: ['records-conserved', 'readable-records-stay', 'keys-in-order', 'offsets-go-forward'],
   outcomes: [

@@ -26,7 +26,7 @@ export const lab: Lab = {
     try: 'Crash the orchestrator and see which orders get stuck.',
   },
   firstBreak: 'crash orchestrator',
- firstBreakWhen: { gauge: 'orchestrator.underway', above: 2 },
+  firstBreakWhen: { gauge: 'orchestrator.underway', above: 2 },
   scenario: {
     version: 1,
     title: 'Saga',
@@ -198,9 +198,14 @@ export const lab: Lab = {
       ],
     },
   ],
-mainKnobs: ['shipping.refusalRatio', 'orchestrator.memoryOnly', 'participants.failureRatio', 'web.ratePerSec'],
-figure: { chart: 'ends', title: 'Web orders done' },
-opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
+  mainKnobs: [
+    'shipping.refusalRatio',
+    'orchestrator.memoryOnly',
+    'participants.failureRatio',
+    'web.ratePerSec',
+  ],
+  figure: { chart: 'ends', title: 'Web orders done' },
+  opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
   views: ['sagas', 'statechart', 'space-time'],
   invariants: [
     'sagas-end-whole',

@@ -24,7 +24,7 @@ export const lab: Lab = {
     try: 'Crash it during a vote and see who must wait.',
   },
   firstBreak: 'crash coordinator',
- firstBreakWhen: { gauge: 'coordinator.undecided', above: 0 },
+  firstBreakWhen: { gauge: 'coordinator.undecided', above: 0 },
   scenario: {
     version: 1,
     title: 'Two-phase commit',
@@ -189,9 +189,18 @@ export const lab: Lab = {
       ],
     },
   ],
-mainKnobs: ['coordinator.protocol', 'coordinator.crashAt', 'participants.decidesAlone', 'hotel.refusalRatio'],
-figure: { chart: 'doubt', series: 'blocked', title: 'Blocked locks' },
-opening: { cards: ['trips', 'coordinator', 'guests'], isColumn: true, view: { id: 'transactions', share: 0.775 } },
+  mainKnobs: [
+    'coordinator.protocol',
+    'coordinator.crashAt',
+    'participants.decidesAlone',
+    'hotel.refusalRatio',
+  ],
+  figure: { chart: 'doubt', series: 'blocked', title: 'Blocked locks' },
+  opening: {
+    cards: ['trips', 'coordinator', 'guests'],
+    isColumn: true,
+    view: { id: 'transactions', share: 0.775 },
+  },
   views: ['transactions', 'statechart', 'space-time'],
   invariants: ['all-or-none', 'locked-while-in-doubt'],
   outcomes: [

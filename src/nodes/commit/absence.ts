@@ -10,10 +10,13 @@ export function withoutCoordinator({ nodes, count }: Absence): string {
     const state = stateOf(node, COMMIT_PARTICIPANT);
     return state !== null && countsOf(state).inDoubt > 0;
   });
-  if (blocked.length === 0) return 'no transaction can start. Nobody waits between vote and decision, so nobody is blocked';
+  if (blocked.length === 0)
+    return 'no transaction can start. Nobody waits between vote and decision, so nobody is blocked';
   const wait = `${linked(blocked.map(({ id }) => id))} voted yes and must wait for its decision`;
   if (blocked.some(({ params }) => params.keepsLocks === false)) return wait;
-  return blocked.some((node) => count(node, 'lockTimeouts') > 0) ? `${wait}. The locks keep others out` : `${wait}, with locks held`;
+  return blocked.some((node) => count(node, 'lockTimeouts') > 0)
+    ? `${wait}. The locks keep others out`
+    : `${wait}, with locks held`;
 }
 
 export function withoutParticipant({ nodes, count }: Absence): string | null {

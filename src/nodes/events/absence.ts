@@ -6,12 +6,16 @@ import { storedIn } from './behind';
 import { READ_MODEL } from './kinds';
 
 export function withoutService({ gone }: Absence): string | null {
-  return gone.up ? null : 'its accounts are gone from memory and cannot change, but the store has all their events';
+  return gone.up
+    ? null
+    : 'its accounts are gone from memory and cannot change, but the store has all their events';
 }
 
 export function serviceIsBack({ gone, count }: Absence): string | null {
   const loads = count(gone, 'loads');
-  return loads > 0 && gone.params.keepsInMemory === true ? `it has rebuilt ${counted(loads, 'account')} from the stored events` : null;
+  return loads > 0 && gone.params.keepsInMemory === true
+    ? `it has rebuilt ${counted(loads, 'account')} from the stored events`
+    : null;
 }
 
 export function withoutBus({ nodes, count }: Absence): string | null {

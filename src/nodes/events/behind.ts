@@ -14,7 +14,11 @@ const SOME = 10;
 
 export function behindFace(behind: number): Pick<Face, 'headline' | 'chip'> {
   return {
-    headline: { value: Math.max(0, behind), unit: 'events behind', help: 'events in the store that this node has not applied' },
+    headline: {
+      value: Math.max(0, behind),
+      unit: 'events behind',
+      help: 'events in the store that this node has not applied',
+    },
     chip: behind < SOME ? { text: 'read model', tone: 'muted' } : { text: 'out of date', tone: 'bad' },
   };
 }

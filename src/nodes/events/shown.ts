@@ -37,8 +37,8 @@ export type ShownEvent = {
   written: string;
   command: number;
   /** The change of the balance with its sign, empty for none; and the balance after the event. */
- change: string;
- balance: string;
+  change: string;
+  balance: string;
 };
 
 /** The state at a version. `before` is the value of each field one event earlier. */

@@ -13,7 +13,9 @@ export function withoutConsumer({ gone, nodes, count }: Absence): string | null 
   if (group.members.some(({ id }) => id === gone.id)) {
     const owned = ownedBy(group, gone.id).map((partition) => `p${String(partition)}`);
     const sec = String(Number(coordinator.params.sessionTimeoutMs) / 1000);
-    return owned.length > 0 ? `nobody reads ${listed(owned)}. The group notices that after ${sec} s without a heartbeat` : null;
+    return owned.length > 0
+      ? `nobody reads ${listed(owned)}. The group notices that after ${sec} s without a heartbeat`
+      : null;
   }
   const results = nodes.find(({ kind }) => kind === RESULTS);
   const repeats = results ? count(results, 'repeats') : 0;

@@ -46,4 +46,7 @@ export type ConsumerPicture = {
 };
 
 /** For each partition that has some, the last run of offsets that took effect again. */
-export type ResultsPicture = { role: 'results'; again: readonly { partition: number; from: number; to: number }[] };
+export type ResultsPicture = {
+  role: 'results';
+  again: readonly { partition: number; from: number; to: number }[];
+};

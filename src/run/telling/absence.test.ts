@@ -23,7 +23,12 @@ it.each([
   ['saga', 24, '11s..16s crash orchestrator', /It found \d open orders in its log/],
   ['saga', 16, '10s crash payments', /stuck at its step\. The orchestrator tries to undo \d+/],
   ['partitioned-log', 11.5, '10.8s crash c2', /Nobody reads p2 and p3/],
-  ['partitioned-log', 16, '10.8s crash c2', /c1 and c3 took over its partitions\. \d records were read twice/],
+  [
+    'partitioned-log',
+    16,
+    '10.8s crash c2',
+    /c1 and c3 took over its partitions\. \d records were read twice/,
+  ],
   ['two-phase-commit', 16, '10s crash car', /without its vote: coordinator has aborted \d+/],
   ['event-sourcing', 26, '10s..16s crash service-1', /It has rebuilt 6 accounts/],
 ])('the line tells the state of %s at %d s after %s', async (id, seconds, input, says) => {
@@ -33,7 +38,9 @@ it.each([
 it('line and card agree on how far a read model is behind without its bus', async () => {
   const lab = await labOf('cqrs');
   const { sim, playheadUs } = runFor(lab, 16, { inputs: ['10s crash bus'] });
-  const behind = sim.world.nodes.map((node) => showFace(sim, node, playheadUs)).find(({ id }) => id === 'names')?.headline.value;
+  const behind = sim.world.nodes
+    .map((node) => showFace(sim, node, playheadUs))
+    .find(({ id }) => id === 'names')?.headline.value;
   expect(behind).toBeGreaterThan(30);
   expect(lineOf(lab, 16, '10s crash bus')).toContain(`are ${String(behind)} events behind`);
 });

@@ -13,5 +13,8 @@ export function absenceWords(look: Look, when: 'whileGone' | 'whenBack'): ToldPa
     count: ({ id }, metric) => Math.round(look.count(`${id}.${metric}`, atUs)),
   });
   if (!says) return null;
-  return says.split(/[{}]/).map((text, i) => (i % 2 === 1 ? node(text) : { text })).filter(({ text }) => text !== '');
+  return says
+    .split(/[{}]/)
+    .map((text, i) => (i % 2 === 1 ? node(text) : { text }))
+    .filter(({ text }) => text !== '');
 }

@@ -38,7 +38,9 @@ export function View() {
   const readers = readersOf(glances ?? NONE, part.stream);
   return (
     <section className={styles.view} aria-label="Event stream" data-plain={!isDetailed || undefined}>
-      <Tools isDetailed={isDetailed} onDetailed={setDetailed}
+      <Tools
+        isDetailed={isDetailed}
+        onDetailed={setDetailed}
         part={part}
         at={at}
         onStream={(id) => {
@@ -54,7 +56,8 @@ export function View() {
           <EventList
             part={part}
             readers={readers}
-            isDetailed={isDetailed} pinned={at !== null}
+            isDetailed={isDetailed}
+            pinned={at !== null}
             follows={at === null && from === null}
             onChoose={choose}
             onWindow={setWindow}
@@ -76,10 +79,14 @@ function Nothing({ children }: { children: string }) {
 }
 
 function Head({ isDetailed }: { isDetailed: boolean }) {
- const titles = isDetailed ? ['version', 'time', 'event', '', 'schema'] : ['event', 'what happened', 'change', 'sum so far'];
+  const titles = isDetailed
+    ? ['version', 'time', 'event', '', 'schema']
+    : ['event', 'what happened', 'change', 'sum so far'];
   return (
     <div className={styles.head} aria-hidden="true">
-{titles.map((title) => <span key={title}>{title}</span>)}
+      {titles.map((title) => (
+        <span key={title}>{title}</span>
+      ))}
     </div>
   );
 }

@@ -21,7 +21,7 @@ export function EventList({
 }: {
   part: StreamPicture;
   readers: readonly Reader[];
-isDetailed: boolean;
+  isDetailed: boolean;
   /** The user has selected a version, so the list scrolls to it once. */
   pinned: boolean;
   /** The list stays at the end of the stream while the stream grows. */
@@ -76,7 +76,8 @@ isDetailed: boolean;
             event={event}
             newestSchema={part.newestSchema}
             last={lastVersion}
-            chosen={chosen} isDetailed={isDetailed}
+            chosen={chosen}
+            isDetailed={isDetailed}
             isSnapshot={snapshots.has(event.version)}
             readers={readers
               .filter(({ version }) => version === event.version)

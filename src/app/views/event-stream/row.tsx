@@ -20,7 +20,7 @@ export const Row = memo(function Row({
   last,
   chosen,
   isSnapshot,
- isDetailed,
+  isDetailed,
   readers,
   onChoose,
 }: {
@@ -31,7 +31,7 @@ export const Row = memo(function Row({
   /** The selected version, whose state is shown. */
   chosen: number;
   isSnapshot: boolean;
- isDetailed: boolean;
+  isDetailed: boolean;
   /** The ids of the readers that have read exactly up to this event, separated by spaces. */
   readers: string;
   onChoose: (version: number) => void;
@@ -59,23 +59,31 @@ export const Row = memo(function Row({
       }}
     >
       <span className={styles.version}>{version}</span>
-{isDetailed ? <>
-      <span className={styles.time}>{sayTime(atUs)}</span>
-      <span className={styles.what} title={`${type} ${text}`}>
-        <strong data-type={type}>{type}</strong> {text}
-      </span>
-      <span className={styles.marks}>
-        {isSnapshot && <span className={styles.snapshot}>snapshot</span>}
-        {(here.length > NAMED ? [`${String(here.length)} nodes`] : here).map((id) => (
-          <span key={id} className={styles.reader}>
-            {id}
+      {isDetailed ? (
+        <>
+          <span className={styles.time}>{sayTime(atUs)}</span>
+          <span className={styles.what} title={`${type} ${text}`}>
+            <strong data-type={type}>{type}</strong> {text}
           </span>
-        ))}
-      </span>
-      <span className={styles.schema}>{saySchema(event, newestSchema)}</span></> : <>
-<span className={styles.what}><strong>{type}</strong></span>
-<span className={styles.change}>{change || text}</span>
-<span className={styles.balance}>{balance}</span></>}
+          <span className={styles.marks}>
+            {isSnapshot && <span className={styles.snapshot}>snapshot</span>}
+            {(here.length > NAMED ? [`${String(here.length)} nodes`] : here).map((id) => (
+              <span key={id} className={styles.reader}>
+                {id}
+              </span>
+            ))}
+          </span>
+          <span className={styles.schema}>{saySchema(event, newestSchema)}</span>
+        </>
+      ) : (
+        <>
+          <span className={styles.what}>
+            <strong>{type}</strong>
+          </span>
+          <span className={styles.change}>{change || text}</span>
+          <span className={styles.balance}>{balance}</span>
+        </>
+      )}
     </div>
   );
 });

@@ -3,7 +3,13 @@ import styles from './event-stream.module.css';
 import type { Reader } from './words';
 
 /** The balance as the sum of the events above it, and the nodes that keep a copy of it. */
-export function Sum({ part: { state, lastVersion }, readers }: { part: StreamPicture; readers: readonly Reader[] }) {
+export function Sum({
+  part: { state, lastVersion },
+  readers,
+}: {
+  part: StreamPicture;
+  readers: readonly Reader[];
+}) {
   return (
     <section className={styles.sum} aria-label="State at this version">
       <p>
@@ -11,7 +17,11 @@ export function Sum({ part: { state, lastVersion }, readers }: { part: StreamPic
         <strong>{state.fields.find(({ name }) => name === 'balance')?.value}</strong>
       </p>
       <ul aria-label="Progress of the read models">
-        {readers.map(({ id, version }) => <li key={id}><b>{id}</b> has read {version}</li>)}
+        {readers.map(({ id, version }) => (
+          <li key={id}>
+            <b>{id}</b> has read {version}
+          </li>
+        ))}
       </ul>
     </section>
   );

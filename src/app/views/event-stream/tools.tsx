@@ -11,15 +11,15 @@ export type At = { version: number } | { us: number } | null;
 export function Tools({
   part,
   at,
- isDetailed,
- onDetailed,
+  isDetailed,
+  onDetailed,
   onStream,
   onAt,
 }: {
   part: StreamPicture;
   at: At;
- isDetailed: boolean;
- onDetailed: (isOn: boolean) => void;
+  isDetailed: boolean;
+  onDetailed: (isOn: boolean) => void;
   onStream: (stream: string) => void;
   onAt: (at: At) => void;
 }) {
@@ -28,8 +28,9 @@ export function Tools({
   return (
     <div className={styles.tools}>
       <label>
-Events of
-        <select aria-label="Stream"
+        Events of
+        <select
+          aria-label="Stream"
           value={part.stream}
           onChange={({ target }) => {
             onStream(target.value);
@@ -42,49 +43,54 @@ Events of
           ))}
         </select>
       </label>
-{(isDetailed || at !== null) && <span className={styles.steps}>
-        <IconButton
-          label="Version before"
-          size="small"
-          icon={<ChevronUp size={14} />}
-          refusal={version === 0 ? 'There is no event before the first.' : null}
-          onClick={() => {
-            onAt({ version: version - 1 });
-          }}
-        />
-        <IconButton
-          label="Next version"
-          size="small"
-          icon={<ChevronDown size={14} />}
-          refusal={version >= part.lastVersion ? 'This is the newest version.' : null}
-          onClick={() => {
-            onAt({ version: version + 1 });
-          }}
-        />
-        <IconButton
-          label="Follow the newest"
-          size="small"
-          look={at === null ? 'chosen' : 'plain'}
-          icon={<SkipForward size={14} />}
-          onClick={() => {
-            onAt(null);
-          }}
-        />
-</span>}
-{isDetailed && <label>
-        As of
-        <input
-          type="number"
-          step="any"
-          value={asOf}
-          placeholder="now"
-          onChange={({ target }) => {
-            const sec = target.valueAsNumber;
-            onAt(Number.isFinite(sec) ? { us: Math.round(sec * 1_000_000) } : null);
-          }}
-        />
-s</label>}
-<DetailsSwitch isOn={isDetailed} onChange={onDetailed} />
+      {(isDetailed || at !== null) && (
+        <span className={styles.steps}>
+          <IconButton
+            label="Version before"
+            size="small"
+            icon={<ChevronUp size={14} />}
+            refusal={version === 0 ? 'There is no event before the first.' : null}
+            onClick={() => {
+              onAt({ version: version - 1 });
+            }}
+          />
+          <IconButton
+            label="Next version"
+            size="small"
+            icon={<ChevronDown size={14} />}
+            refusal={version >= part.lastVersion ? 'This is the newest version.' : null}
+            onClick={() => {
+              onAt({ version: version + 1 });
+            }}
+          />
+          <IconButton
+            label="Follow the newest"
+            size="small"
+            look={at === null ? 'chosen' : 'plain'}
+            icon={<SkipForward size={14} />}
+            onClick={() => {
+              onAt(null);
+            }}
+          />
+        </span>
+      )}
+      {isDetailed && (
+        <label>
+          As of
+          <input
+            type="number"
+            step="any"
+            value={asOf}
+            placeholder="now"
+            onChange={({ target }) => {
+              const sec = target.valueAsNumber;
+              onAt(Number.isFinite(sec) ? { us: Math.round(sec * 1_000_000) } : null);
+            }}
+          />
+          s
+        </label>
+      )}
+      <DetailsSwitch isOn={isDetailed} onChange={onDetailed} />
     </div>
   );
 }

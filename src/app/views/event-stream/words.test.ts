@@ -12,7 +12,8 @@ const event = {
   text: 'cents 1200, channel unknown',
   written: 'euros 12',
   command: 0,
- change: '+12.00 €', balance: '30.00 €',
+  change: '+12.00 €',
+  balance: '30.00 €',
 };
 const fresh = { ...event, atUs: 2_314_000, schema: 3, written: '' };
 

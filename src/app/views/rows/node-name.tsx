@@ -9,10 +9,22 @@ export function NodeName({ id }: { id: string }) {
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
   const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
   return (
-    <button type="button" className={styles.node} aria-pressed={isSelected} data-fault={fault || undefined} data-pointed={isPointed || undefined}
-      onClick={() => { select(isSelected ? null : { kind: 'node', id }); }}
-      onContextMenu={(event) => { event.preventDefault(); openActionMenu({ kind: 'node', id }, event.clientX, event.clientY); }}>
-      {id}{fault && ` ${fault}`}
+    <button
+      type="button"
+      className={styles.node}
+      aria-pressed={isSelected}
+      data-fault={fault || undefined}
+      data-pointed={isPointed || undefined}
+      onClick={() => {
+        select(isSelected ? null : { kind: 'node', id });
+      }}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        openActionMenu({ kind: 'node', id }, event.clientX, event.clientY);
+      }}
+    >
+      {id}
+      {fault && ` ${fault}`}
     </button>
   );
 }

@@ -5,7 +5,7 @@ import styles from './sagas.module.css';
 const MARKS: Readonly<Record<CellState, string>> = {
   waiting: '',
   running: '',
- still: 'M-2 -3.5v7M2 -3.5v7',
+  still: 'M-2 -3.5v7M2 -3.5v7',
   done: '',
   refused: 'M-2.8 -2.8l5.6 5.6M2.8 -2.8l-5.6 5.6',
   unknown: 'M-2 -1.6a2 2 0 1 1 2.6 1.9q-.6.3-.6 1.3M0 3.6v.1',
@@ -14,13 +14,23 @@ const MARKS: Readonly<Record<CellState, string>> = {
   stuck: 'M0 -3.6v4.4M0 3.5v.1',
 };
 
-const WORDS: Readonly<Partial<Record<CellState, string>>> = { refused: 'refused', unknown: 'no reply', undoing: 'undoing', undone: 'undone', stuck: 'failed' };
+const WORDS: Readonly<Partial<Record<CellState, string>>> = {
+  refused: 'refused',
+  unknown: 'no reply',
+  undoing: 'undoing',
+  undone: 'undone',
+  stuck: 'failed',
+};
 
 /** A step of a saga: empty, outlined while it runs, filled when it is done. All other states have a mark. */
 export function CellMark({ state }: { state: CellState }) {
   return (
     <span className={styles.mark} data-state={state} aria-hidden="true">
-      {MARKS[state] !== '' && <svg viewBox="-6 -6 12 12"><path d={MARKS[state]} /></svg>}
+      {MARKS[state] !== '' && (
+        <svg viewBox="-6 -6 12 12">
+          <path d={MARKS[state]} />
+        </svg>
+      )}
       {WORDS[state] !== undefined && <span>{WORDS[state]}</span>}
     </span>
   );

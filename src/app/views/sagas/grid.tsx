@@ -23,11 +23,11 @@ interface Place {
  */
 export function Grid({
   label,
- plan,
+  plan,
   rows,
   onHold,
 }: {
- label: string;
+  label: string;
   plan: readonly ShownStep[];
   rows: readonly SagaRow[];
   /** No rows may be added while the user has the focus in them, or has scrolled down. */
@@ -67,7 +67,8 @@ export function Grid({
       showRow(
         box.current,
         rows.findIndex(({ id }) => id === next.saga),
- rowHeight,      );
+        rowHeight,
+      );
     }
     event.preventDefault();
     event.stopPropagation();
@@ -83,10 +84,15 @@ export function Grid({
       aria-rowcount={rows.length}
       aria-colcount={plan.length + 2}
       onScroll={(event) => {
-setScrollTop(event.currentTarget.scrollTop);
- onHold(event.currentTarget.scrollTop > 0);
+        setScrollTop(event.currentTarget.scrollTop);
+        onHold(event.currentTarget.scrollTop > 0);
       }}
-onFocus={({ target }) => { if (target.matches(':focus-visible')) onHold(true); }} onBlur={() => { onHold(false); }}
+      onFocus={({ target }) => {
+        if (target.matches(':focus-visible')) onHold(true);
+      }}
+      onBlur={() => {
+        onHold(false);
+      }}
       onClick={(event) => {
         goTo(event.target);
       }}
@@ -134,4 +140,3 @@ function showRow(box: HTMLDivElement | null, row: number, rowHeight: number): vo
   if (top < box.scrollTop) box.scrollTop = top;
   else if (top > box.scrollTop + room) box.scrollTop = top - room;
 }
-

@@ -18,7 +18,10 @@ export function View() {
     [opened],
   );
   const glances = usePictures<Shown>('sagas', null, nodes);
-  const sagas = useMemo(() => (glances === null ? null : sagasOf(glances, useLab.getState().position.us)), [glances]);
+  const sagas = useMemo(
+    () => (glances === null ? null : sagasOf(glances, useLab.getState().position.us)),
+    [glances],
+  );
   if (opened && nodes.length === 0) return <Nothing>No node of this lab takes part in sagas.</Nothing>;
   if (glances === null) return <Loading />;
   if (sagas === null) return <Nothing>All nodes that know of sagas are down.</Nothing>;
@@ -41,7 +44,12 @@ const FILTERS: readonly { id: Filter; title: string }[] = [
 ];
 
 /** The object of each step, after its verb. */
-const OBJECTS: Readonly<Record<string, string>> = { orders: 'order', payments: 'money', inventory: 'goods', shipping: 'delivery' };
+const OBJECTS: Readonly<Record<string, string>> = {
+  orders: 'order',
+  payments: 'money',
+  inventory: 'goods',
+  shipping: 'delivery',
+};
 
 function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
   const [filter, setFilter] = useState<Filter>('all');
@@ -53,18 +61,34 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
         <span className={styles.what}>service</span>
         {plan.map(({ id, at }) => (
           <div key={id} className={styles.step}>
-            <strong>{id} <span>{OBJECTS[at]}</span></strong>
+            <strong>
+              {id} <span>{OBJECTS[at]}</span>
+            </strong>
             <NodeName id={at} />
           </div>
         ))}
-        <select aria-label="Which sagas" value={filter} onChange={({ target }) => { setFilter(target.value as Filter); }}>
+        <select
+          aria-label="Which sagas"
+          value={filter}
+          onChange={({ target }) => {
+            setFilter(target.value as Filter);
+          }}
+        >
           {FILTERS.map(({ id, title }) => (
-            <option key={id} value={id}>{id === 'all' ? title : `${title}: ${String(shownRows(rows, id, null).length)}`}</option>
+            <option key={id} value={id}>
+              {id === 'all' ? title : `${title}: ${String(shownRows(rows, id, null).length)}`}
+            </option>
           ))}
         </select>
       </div>
       {[false, true].map((isChoreographed) => (
-        <Orders key={String(isChoreographed)} isChoreographed={isChoreographed} plan={plan} filter={filter} rows={rows.filter(({ choreographed }) => choreographed === isChoreographed)} />
+        <Orders
+          key={String(isChoreographed)}
+          isChoreographed={isChoreographed}
+          plan={plan}
+          filter={filter}
+          rows={rows.filter(({ choreographed }) => choreographed === isChoreographed)}
+        />
       ))}
       <p className={styles.foot}>
         <span style={{ gridColumn: `${String(afterPivot)} / -1` }}>from here on there is no way back</span>
@@ -77,12 +101,19 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
 function useClientsOf(kind: string): string {
   return useLab(({ lab }) => {
     const nodes = lab?.scenario.nodes ?? [];
-    const clients = nodes.filter(({ params }) => nodes.some((to) => to.id === params?.to && to.kind === kind));
+    const clients = nodes.filter(({ params }) =>
+      nodes.some((to) => to.id === params?.to && to.kind === kind),
+    );
     return clients.map(({ id }) => id).join(', ') || 'clients';
   });
 }
 
-function Orders({ plan, rows, filter, isChoreographed }: Sagas & { filter: Filter; isChoreographed: boolean }) {
+function Orders({
+  plan,
+  rows,
+  filter,
+  isChoreographed,
+}: Sagas & { filter: Filter; isChoreographed: boolean }) {
   const [pinned, setPinned] = useState<ReadonlySet<number> | null>(null);
   const title = `Orders from ${useClientsOf(isChoreographed ? 'saga-participant' : 'saga-orchestrator')}`;
   const shown = shownRows(rows, filter, pinned);
@@ -92,12 +123,32 @@ function Orders({ plan, rows, filter, isChoreographed }: Sagas & { filter: Filte
     <>
       <p className={styles.title}>
         <strong>{title}</strong>
-        {isChoreographed ? 'no orchestrator: each service tells the next' : 'the orchestrator calls each step'}
+        {isChoreographed
+          ? 'no orchestrator: each service tells the next'
+          : 'the orchestrator calls each step'}
         {stuck > 0 && <em>{stuck} stuck</em>}
-        {hidden > 0 && <button type="button" onClick={() => { setPinned(null); }}>Show {hidden} new</button>}
+        {hidden > 0 && (
+          <button
+            type="button"
+            onClick={() => {
+              setPinned(null);
+            }}
+          >
+            Show {hidden} new
+          </button>
+        )}
       </p>
-      {shown.length === 0 ? <p className={styles.none}>None.</p> : (
-        <Grid label={title} plan={plan} rows={shown} onHold={(held) => { setPinned(held ? (pinned ?? new Set(rows.map(({ id }) => id))) : null); }} />
+      {shown.length === 0 ? (
+        <p className={styles.none}>None.</p>
+      ) : (
+        <Grid
+          label={title}
+          plan={plan}
+          rows={shown}
+          onHold={(held) => {
+            setPinned(held ? (pinned ?? new Set(rows.map(({ id }) => id))) : null);
+          }}
+        />
       )}
     </>
   );

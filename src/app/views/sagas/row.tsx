@@ -37,23 +37,38 @@ export const Row = memo(
         className={styles.row}
         style={{ transform: `translateY(${String(top)}px)` }}
         data-saga={row.id}
-        data-state={row.state} data-stuck={isStuck(row) || undefined}
+        data-state={row.state}
+        data-stuck={isStuck(row) || undefined}
       >
         <div {...at(0)} className={styles.name} aria-label={`${name}, ${sayKind(row)}`} title={sayKind(row)}>
-#{row.id}
+          #{row.id}
         </div>
         {plan.map(({ id, nature }, step) => {
           const { state, atUs } = row.cells[step] ?? { state: 'waiting' as const, atUs: -1 };
           const when = state === 'waiting' || atUs < 0 ? '' : `, ${formatMoment(atUs)}`;
           const words = `${id}: ${sayCell(state)}${when}`;
           return (
-            <div key={id} {...at(step + 1)} className={styles.cell} data-nature={nature} aria-label={words} title={words}>
+            <div
+              key={id}
+              {...at(step + 1)}
+              className={styles.cell}
+              data-nature={nature}
+              aria-label={words}
+              title={words}
+            >
               <CellMark state={state} />
             </div>
           );
         })}
         <div {...at(plan.length + 1)} className={styles.state} aria-label={sayRow(row)} title={sayRow(row)}>
-          {row.still ? <><Waited sinceUs={row.still.sinceUs}>stuck</Waited><span className={styles.holds}>{row.still.holds}</span></> : sayRow(row)}
+          {row.still ? (
+            <>
+              <Waited sinceUs={row.still.sinceUs}>stuck</Waited>
+              <span className={styles.holds}>{row.still.holds}</span>
+            </>
+          ) : (
+            sayRow(row)
+          )}
         </div>
       </div>
     );

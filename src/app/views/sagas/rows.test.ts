@@ -31,7 +31,16 @@ function part(
   holdings: readonly ShownHolding[],
   more: Partial<ParticipantPicture> = {},
 ): Glance<Sagas> {
-  const picture = { role: 'participant', plan, service, holdings, held: [], outbox: [], parked: [], ...more } as const;
+  const picture = {
+    role: 'participant',
+    plan,
+    service,
+    holdings,
+    held: [],
+    outbox: [],
+    parked: [],
+    ...more,
+  } as const;
   return glance<Sagas>(service, picture);
 }
 
@@ -58,19 +67,24 @@ describe('orchestrated sagas', () => {
 
 describe('choreographed sagas', () => {
   it('are put together from what each participant did', () => {
-    const found = sagasOf([
-      part('orders', [
-        holding(1, 'taken', [10, 90, -1]),
-        holding(2, 'held', [20, -1, -1]),
-        holding(4, 'back', [5, -1, 60]),
-      ]),
-      part('payments', [
-        holding(1, 'taken', [30, 80, -1]),
-        holding(2, 'held', [40, -1, -1]),
-        holding(4, 'refused', [50, -1, -1]),
-      ]),
-      part('shipping', [holding(1, 'taken', [60, -1, -1])], { outbox: [{ saga: 2, step: 2, undo: false }] }),
-    ], 100);
+    const found = sagasOf(
+      [
+        part('orders', [
+          holding(1, 'taken', [10, 90, -1]),
+          holding(2, 'held', [20, -1, -1]),
+          holding(4, 'back', [5, -1, 60]),
+        ]),
+        part('payments', [
+          holding(1, 'taken', [30, 80, -1]),
+          holding(2, 'held', [40, -1, -1]),
+          holding(4, 'refused', [50, -1, -1]),
+        ]),
+        part('shipping', [holding(1, 'taken', [60, -1, -1])], {
+          outbox: [{ saga: 2, step: 2, undo: false }],
+        }),
+      ],
+      100,
+    );
     expect(found?.rows.map(({ id, state }) => [id, state])).toEqual([
       [2, 'running'],
       [1, 'done'],
@@ -130,9 +144,24 @@ it('rows can be filtered and held still', () => {
 });
 
 it('sagas stand still on top, at once without their orchestrator and else after a second', () => {
-  const saga: ShownSaga = { id: 3, mode: 'forward', steps: ['done', 'done', 'waiting', 'waiting'], stepAtUs: [10, 20, 0, 0], beganAtUs: 0, endedAtUs: -1, left: [] };
+  const saga: ShownSaga = {
+    id: 3,
+    mode: 'forward',
+    steps: ['done', 'done', 'waiting', 'waiting'],
+    stepAtUs: [10, 20, 0, 0],
+    beganAtUs: 0,
+    endedAtUs: -1,
+    left: [],
+  };
   const first = (up: boolean, nowUs: number) =>
-    sagasOf([glance<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] }, { up }), part('orders', [holding(4, 'taken', [30, 90, -1])], { held: [3] }), part('payments', [], { held: [3] })], nowUs)?.rows[0];
+    sagasOf(
+      [
+        glance<Sagas>('lead', { role: 'orchestrator', plan, sagas: [saga] }, { up }),
+        part('orders', [holding(4, 'taken', [30, 90, -1])], { held: [3] }),
+        part('payments', [], { held: [3] }),
+      ],
+      nowUs,
+    )?.rows[0];
   expect(first(true, 100)?.id).toBe(4);
   expect(first(false, 100)).toMatchObject({ id: 3, still: { sinceUs: 20, holds: 'money held' } });
   expect(states(first(true, 2_000_000))).toEqual(['done', 'done', 'still', 'waiting']);

@@ -197,8 +197,8 @@ const ROW_WORDS: Readonly<Record<RowState, string>> = {
 
 /** The state of a saga in words. */
 export function sayRow({ state, left, still, beganAtUs, endedAtUs }: SagaRow): string {
- if (still) return still.holds === '' ? 'stands still' : `stands still, ${still.holds}`;
- if (state === 'done') return `done in ${((endedAtUs - beganAtUs) / 1_000_000).toFixed(1)} s`;
+  if (still) return still.holds === '' ? 'stands still' : `stands still, ${still.holds}`;
+  if (state === 'done') return `done in ${((endedAtUs - beganAtUs) / 1_000_000).toFixed(1)} s`;
   return left.length > 0 ? `${ROW_WORDS[state]}: ${left.join(', ')}` : ROW_WORDS[state];
 }
 
@@ -210,7 +210,7 @@ const CELL_WORDS: Readonly<Record<CellState, string>> = {
   unknown: 'no answer: outcome unknown',
   undoing: 'being undone',
   undone: 'undone',
- still: 'stands still',
+  still: 'stands still',
   stuck: 'needs a person',
 };
 

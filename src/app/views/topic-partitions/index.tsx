@@ -32,7 +32,9 @@ export function View() {
     () => new Map(consumers.map((id, place) => [id, `var(--r${String(COLOURS[place % COLOURS.length])})`])),
     [consumers],
   );
-  const wanted = [controller, group, ...brokers, ...consumers, ...ofKind('results')].filter((id) => id !== '');
+  const wanted = [controller, group, ...brokers, ...consumers, ...ofKind('results')].filter(
+    (id) => id !== '',
+  );
   const glances = usePictures<TopicPartitions>('topic-partitions', null, controller === '' ? NONE : wanted);
   if (nodes && controller === '') return <Nothing>No node of this lab keeps topic partitions.</Nothing>;
   if (glances === null) return <Loading />;
@@ -44,14 +46,36 @@ export function View() {
   const down = new Set(glances.flatMap(({ id, up }) => (up ? [] : [id])));
   return (
     <section className={styles.view} aria-label="Topic partitions" data-detailed={isDetailed || undefined}>
-<p className={styles.says}>{isDetailed ? sayGroup(members, strips) : 'Each row is a partition, each box a record. New records come in at the right.'} <em>{members?.joining === true ? '' : sayZombies(strips)}</em></p>
-<div className={styles.body} tabIndex={0} role="group" aria-label={`The last ${String(span)} offsets of each partition`}>
-<ol className={styles.strips}>
-{strips.map((strip) => (<Strip key={strip.partition} strip={strip} span={span} colours={colours} down={down} isDetailed={isDetailed} />))}
-</ol>
-<Wires strips={strips} colours={colours} />
-</div>
-<div className={styles.foot}><Key isDetailed={isDetailed} /><DetailsSwitch isOn={isDetailed} onChange={setDetailed} /></div>
+      <p className={styles.says}>
+        {isDetailed
+          ? sayGroup(members, strips)
+          : 'Each row is a partition, each box a record. New records come in at the right.'}{' '}
+        <em>{members?.joining === true ? '' : sayZombies(strips)}</em>
+      </p>
+      <div
+        className={styles.body}
+        tabIndex={0}
+        role="group"
+        aria-label={`The last ${String(span)} offsets of each partition`}
+      >
+        <ol className={styles.strips}>
+          {strips.map((strip) => (
+            <Strip
+              key={strip.partition}
+              strip={strip}
+              span={span}
+              colours={colours}
+              down={down}
+              isDetailed={isDetailed}
+            />
+          ))}
+        </ol>
+        <Wires strips={strips} colours={colours} />
+      </div>
+      <div className={styles.foot}>
+        <Key isDetailed={isDetailed} />
+        <DetailsSwitch isOn={isDetailed} onChange={setDetailed} />
+      </div>
     </section>
   );
 }
@@ -78,9 +102,21 @@ function Key({ isDetailed }: { isDetailed: boolean }) {
   return (
     <KeyList>
       {[...FATES, ...(isDetailed ? DETAILS : [])].map(([fate, text]) => (
-        <li key={fate}><span className={styles.swatch} data-fate={fate} aria-hidden="true"><i /></span>{text}</li>
+        <li key={fate}>
+          <span className={styles.swatch} data-fate={fate} aria-hidden="true">
+            <i />
+          </span>
+          {text}
+        </li>
       ))}
-      {isDetailed && <li><span className={styles.copyKey} aria-hidden="true">b2</span>has the log up to here</li>}
+      {isDetailed && (
+        <li>
+          <span className={styles.copyKey} aria-hidden="true">
+            b2
+          </span>
+          has the log up to here
+        </li>
+      )}
     </KeyList>
   );
 }

@@ -16,12 +16,12 @@ export function Strip({
   span,
   colours,
   down,
- isDetailed,
+  isDetailed,
 }: {
   strip: StripData;
   span: number;
   colours: ReadonlyMap<string, string>;
-isDetailed: boolean;
+  isDetailed: boolean;
   /** The nodes that are not running. */
   down: ReadonlySet<string>;
 }) {
@@ -33,10 +33,22 @@ isDetailed: boolean;
   const again = stretches.findLast(({ fate }) => fate === 'again');
   const isUnread = readers.length === 0;
   return (
-    <li className={styles.row} aria-label={inWords(strip)} data-late={isUnread || lag > span / 2 || undefined} style={{ ['--who' as string]: colours.get(readers[0]?.id ?? '') }}>
+    <li
+      className={styles.row}
+      aria-label={inWords(strip)}
+      data-late={isUnread || lag > span / 2 || undefined}
+      style={{ ['--who' as string]: colours.get(readers[0]?.id ?? '') }}
+    >
       <div className={styles.who}>
         <strong>{name}</strong>
-        {leader === '' ? <span className={styles.none}>no leader</span> : <span><span className={styles.on}>on broker </span><NodeName id={leader} /></span>}
+        {leader === '' ? (
+          <span className={styles.none}>no leader</span>
+        ) : (
+          <span>
+            <span className={styles.on}>on broker </span>
+            <NodeName id={leader} />
+          </span>
+        )}
       </div>
       <div className={styles.strip}>
         {readers.map(({ id, position, works }, i) => (
@@ -51,23 +63,40 @@ isDetailed: boolean;
             crowd={crowds[i] ?? 0}
           />
         ))}
-{stretches.map(({ fate, left, width }, i) => (
-  <span key={i} className={styles.stretch} data-fate={fate} style={{ left: percent(left), width: percent(width) }}>
-    {Array.from({ length: span <= CELLS ? Math.round(width * span) : 1 }, (_, cell) => <i key={cell} />)}
-  </span>
-))}
-{isUnread && <span className={styles.unread}>nobody reads {name}</span>}
-{again && !isUnread && <span className={styles.again} style={{ right: percent(1 - again.left - again.width) }}>read twice</span>}
-{isDetailed && (<>
-  <Mark kind="committed" at={placeOf(committed, strip, span)} />
-  <Mark kind="water" at={placeOf(mark, strip, span)} />
-  <Copies strip={strip} span={span} down={down} />
-  <span className={styles.first}>offsets {formatNumber(Math.max(start, end - span))} to {formatNumber(end)}</span>
-</>)}
-</div>
-<p className={styles.lag}><strong>{formatNumber(lag)}</strong> behind</p>
-</li>
-);
+        {stretches.map(({ fate, left, width }, i) => (
+          <span
+            key={i}
+            className={styles.stretch}
+            data-fate={fate}
+            style={{ left: percent(left), width: percent(width) }}
+          >
+            {Array.from({ length: span <= CELLS ? Math.round(width * span) : 1 }, (_, cell) => (
+              <i key={cell} />
+            ))}
+          </span>
+        ))}
+        {isUnread && <span className={styles.unread}>nobody reads {name}</span>}
+        {again && !isUnread && (
+          <span className={styles.again} style={{ right: percent(1 - again.left - again.width) }}>
+            read twice
+          </span>
+        )}
+        {isDetailed && (
+          <>
+            <Mark kind="committed" at={placeOf(committed, strip, span)} />
+            <Mark kind="water" at={placeOf(mark, strip, span)} />
+            <Copies strip={strip} span={span} down={down} />
+            <span className={styles.first}>
+              offsets {formatNumber(Math.max(start, end - span))} to {formatNumber(end)}
+            </span>
+          </>
+        )}
+      </div>
+      <p className={styles.lag}>
+        <strong>{formatNumber(lag)}</strong> behind
+      </p>
+    </li>
+  );
 }
 
 /** The position of a consumer. The name of a consumer that still reads but has left the group is struck out. */

@@ -115,7 +115,12 @@ describe('a strip', () => {
 
   it('marks the records that were read again', () => {
     const shown = stretchesOf({ ...strip, again: { from: 15, to: 19 } }, 20).slice(0, 4);
-    expect(shown.map(({ fate, width }) => `${String(width * 20)} ${fate}`)).toEqual(['5 committed', '4 again', '1 committed', '2 done']);
+    expect(shown.map(({ fate, width }) => `${String(width * 20)} ${fate}`)).toEqual([
+      '5 committed',
+      '4 again',
+      '1 committed',
+      '2 done',
+    ]);
   });
 
   it('begins where the log does, and has no place for what lies before it', () => {

@@ -23,7 +23,7 @@ export interface Strip {
   owner: string;
   committed: number;
   /** The last run of offsets that were read again. */
- again?: { from: number; to: number };
+  again?: { from: number; to: number };
   /**
    * The consumers that read the partition, with the next offset to take effect and the next offset to fetch. A zombie
    * is a reader that has left the group.

@@ -11,24 +11,36 @@ function cardsBeside(element: Element, canvas: Element): Record<string, number> 
   const found: Record<string, number> = {};
   for (const card of canvas.querySelectorAll<HTMLElement>('.react-flow__node')) {
     const box = card.getBoundingClientRect();
-    if (height > 0 && Math.abs(box.left - right) < NEAR_PX) found[card.dataset.id ?? ''] = (100 * (box.top + box.height / 2 - top)) / height;
+    if (height > 0 && Math.abs(box.left - right) < NEAR_PX)
+      found[card.dataset.id ?? ''] = (100 * (box.top + box.height / 2 - top)) / height;
   }
   return found;
 }
 
 /** A line from each strip to the card of its owner, dotted while the owner does not read. */
-export function Wires({ strips, colours }: { strips: readonly Strip[]; colours: ReadonlyMap<string, string> }) {
+export function Wires({
+  strips,
+  colours,
+}: {
+  strips: readonly Strip[];
+  colours: ReadonlyMap<string, string>;
+}) {
   const box = useRef<HTMLDivElement>(null);
   const [cards, setCards] = useState<Record<string, number>>({});
   useEffect(() => {
     const element = box.current;
     const canvas = element?.closest('main')?.querySelector('.react-flow__viewport');
     if (!element || !canvas) return;
-    const measure = (): void => { setCards(cardsBeside(element, canvas)); };
+    const measure = (): void => {
+      setCards(cardsBeside(element, canvas));
+    };
     const [moves, sizes] = [new MutationObserver(measure), new ResizeObserver(measure)];
     moves.observe(canvas, { subtree: true, attributeFilter: ['style'] });
     sizes.observe(element);
-    return () => { moves.disconnect(); sizes.disconnect(); };
+    return () => {
+      moves.disconnect();
+      sizes.disconnect();
+    };
   }, []);
   return (
     <div ref={box} className={styles.wires} data-wired={Object.keys(cards).length > 0 || undefined}>
@@ -40,7 +52,14 @@ export function Wires({ strips, colours }: { strips: readonly Strip[]; colours: 
           // Lines to one card end a little apart.
           const to = card + (from - card) / 6;
           const reads = readers.some(({ id }) => id === owner);
-          return <path key={partition} d={['M0', from, 'C50', from, 50, to, 100, to].join(' ')} stroke={colours.get(owner)} data-idle={!reads || undefined} />;
+          return (
+            <path
+              key={partition}
+              d={['M0', from, 'C50', from, 50, to, 100, to].join(' ')}
+              stroke={colours.get(owner)}
+              data-idle={!reads || undefined}
+            />
+          );
         })}
       </svg>
     </div>

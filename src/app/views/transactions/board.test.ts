@@ -43,11 +43,15 @@ describe('the board', () => {
     ]);
     expect(board?.locks[2]?.cells[0]?.map(({ count }) => count)).toEqual([1, 2, 1, 1]);
     expect(board?.locks[2]?.cells[0]?.[0]?.standing).toBe('blocked');
-const queue = board?.locks[2].cells[0] ?? [];
-expect([queue.slice(1, 2), queue.slice(2, 3), queue.slice(1)].map(sayWaiting)).toEqual(['2 guests wait', '1 trip waits', '4 requests wait']);
+    const queue = board?.locks[2].cells[0] ?? [];
+    expect([queue.slice(1, 2), queue.slice(2, 3), queue.slice(1)].map(sayWaiting)).toEqual([
+      '2 guests wait',
+      '1 trip waits',
+      '4 requests wait',
+    ]);
     expect(board?.transactions.map(({ id, cells }) => [id, ...cells.map(({ says }) => says)])).toEqual([
-[3, 'no decision', 'voted yes, waits'],
-[5, 'asks for votes', 'waits for lock'],
+      [3, 'no decision', 'voted yes, waits'],
+      [5, 'asks for votes', 'waits for lock'],
     ]);
   });
 
@@ -60,7 +64,7 @@ expect([queue.slice(1, 2), queue.slice(2, 3), queue.slice(1)].map(sayWaiting)).t
     const board = boardOf([
       glance<Transactions>('car', { ...nothing, role: 'participant', ended, log }, { up: false }),
     ]);
-expect(board?.transactions.map(endOf)).toEqual(['under way', 'all booked']);
+    expect(board?.transactions.map(endOf)).toEqual(['under way', 'all booked']);
     expect(board?.participants).toEqual([{ id: 'car', up: false }]);
     expect(board?.transactions).toEqual([
       { id: 2, row: 3, atUs: 60, blockedSinceUs: 60, cells: [{ standing: 'blocked', says: 'voted yes' }] },

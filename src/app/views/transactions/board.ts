@@ -21,7 +21,7 @@ export interface TransactionRow {
   /** The time at which it ended or began; −1 when unknown. */
   atUs: number;
   /** Only while a participant is blocked: the time of the first yes. */
- blockedSinceUs?: number;
+  blockedSinceUs?: number;
   /** One cell per node, in the order of the board. */
   cells: readonly Cell[];
 }
@@ -108,11 +108,20 @@ function transactionsOf(told: readonly Told[]): TransactionRow[] {
   const isLeadDown = told.some(({ role, up }) => role === 'coordinator' && !up);
   const all = [...rows].map(([id, { row, atUs }]): TransactionRow => {
     const cells = known.map((states) => states.get(id) ?? NONE);
-    const isBlocked = cells.some(({ standing }) => standing === 'blocked' || (isLeadDown && standing === 'doubt'));
+    const isBlocked = cells.some(
+      ({ standing }) => standing === 'blocked' || (isLeadDown && standing === 'doubt'),
+    );
     if (!isBlocked) return { id, row, atUs, cells };
-    const votes = told.flatMap(({ log }) => log.filter((one) => one.transaction === id && one.record === 'prepared'));
-    return { id, row, atUs, blockedSinceUs: Math.min(atUs, ...votes.map((vote) => vote.atUs)),
-      cells: cells.map((cell, i) => (cell === NONE && told[i]?.role === 'coordinator' ? UNDECIDED : cell)) };
+    const votes = told.flatMap(({ log }) =>
+      log.filter((one) => one.transaction === id && one.record === 'prepared'),
+    );
+    return {
+      id,
+      row,
+      atUs,
+      blockedSinceUs: Math.min(atUs, ...votes.map((vote) => vote.atUs)),
+      cells: cells.map((cell, i) => (cell === NONE && told[i]?.role === 'coordinator' ? UNDECIDED : cell)),
+    };
   });
   const rank = ({ blockedSinceUs }: TransactionRow): number => (blockedSinceUs === undefined ? 1 : 0);
   return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, SHOWN);
@@ -177,12 +186,18 @@ function together(waiting: readonly Claimant[]): Claimant[] {
 export function sayWaiting(waiting: readonly Claimant[]): string {
   const count = waiting.reduce((sum, one) => sum + one.count, 0);
   if (count === 0) return '';
-  const who = waiting.every(({ isGuest }) => isGuest) ? GUEST : waiting.some(({ isGuest }) => isGuest) ? 'request' : 'trip';
+  const who = waiting.every(({ isGuest }) => isGuest)
+    ? GUEST
+    : waiting.some(({ isGuest }) => isGuest)
+      ? 'request'
+      : 'trip';
   return count === 1 ? `1 ${who} waits` : `${String(count)} ${who}s wait`;
 }
 
 /** The end of a transaction over all nodes. */
-export function endOf({ cells }: TransactionRow): 'all booked' | 'none booked' | 'partly booked' | 'under way' {
+export function endOf({
+  cells,
+}: TransactionRow): 'all booked' | 'none booked' | 'partly booked' | 'under way' {
   const standings = new Set(cells.map(({ standing }) => standing));
   standings.delete('none');
   if (standings.has('aborted')) return standings.has('committed') ? 'partly booked' : 'none booked';

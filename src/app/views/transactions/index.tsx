@@ -32,23 +32,39 @@ export function View() {
   if (board === null) return <Loading />;
   return (
     <section className={styles.view} aria-label="Transactions">
-<Transactions board={board} />
-<Locks board={board} />
-</section>
-);
+      <Transactions board={board} />
+      <Locks board={board} />
+    </section>
+  );
 }
 
 /** The rows of each participant's database. */
 function Locks({ board: { participants, locks } }: { board: Board }) {
   return (
     <table className={styles.locks} aria-label="Locks">
-      <caption><strong>Locks</strong> A trip locks one row in each database until the decision. Guests need the same rows at the hotel.</caption>
-      <thead><tr><td />{locks.map(({ row }) => <th key={row} scope="col">row {row}</th>)}</tr></thead>
+      <caption>
+        <strong>Locks</strong> A trip locks one row in each database until the decision. Guests need the same
+        rows at the hotel.
+      </caption>
+      <thead>
+        <tr>
+          <td />
+          {locks.map(({ row }) => (
+            <th key={row} scope="col">
+              row {row}
+            </th>
+          ))}
+        </tr>
+      </thead>
       <tbody>
         {participants.map(({ id, up }, i) => (
           <tr key={id}>
             <th scope="row">{id}</th>
-            {locks.map(({ row, cells }) => <td key={row}>{up ? <Queue claimants={cells[i] ?? []} /> : <span className={styles.pill}>down</span>}</td>)}
+            {locks.map(({ row, cells }) => (
+              <td key={row}>
+                {up ? <Queue claimants={cells[i] ?? []} /> : <span className={styles.pill}>down</span>}
+              </td>
+            ))}
           </tr>
         ))}
       </tbody>
@@ -61,9 +77,16 @@ function Queue({ claimants }: { claimants: readonly Claimant[] }) {
   const [holder, ...waiting] = claimants;
   if (holder === undefined) return <span className={styles.pill}>free</span>;
   return (
-    <span className={styles.pill} data-standing={holder.standing} title={claimants.map(({ name }) => name).join(', then ')}>
+    <span
+      className={styles.pill}
+      data-standing={holder.standing}
+      title={claimants.map(({ name }) => name).join(', then ')}
+    >
       <Lock size={12} aria-hidden="true" />
-      <span>{holder.name}{waiting.length > 0 && <strong>{sayWaiting(waiting)}</strong>}</span>
+      <span>
+        {holder.name}
+        {waiting.length > 0 && <strong>{sayWaiting(waiting)}</strong>}
+      </span>
     </span>
   );
 }
@@ -72,8 +95,22 @@ function Transactions({ board: { nodes, transactions } }: { board: Board }) {
   return (
     <div className={styles.scroller}>
       <table className={styles.transactions} aria-label="Transactions">
-        <thead><tr><td />{nodes.map(({ id }) => <th key={id} scope="col"><NodeName id={id} /></th>)}<td className={styles.end} /></tr></thead>
-        <tbody>{transactions.map((one) => <Row key={one.id} transaction={one} nodes={nodes} />)}</tbody>
+        <thead>
+          <tr>
+            <td />
+            {nodes.map(({ id }) => (
+              <th key={id} scope="col">
+                <NodeName id={id} />
+              </th>
+            ))}
+            <td className={styles.end} />
+          </tr>
+        </thead>
+        <tbody>
+          {transactions.map((one) => (
+            <Row key={one.id} transaction={one} nodes={nodes} />
+          ))}
+        </tbody>
       </table>
     </div>
   );
@@ -85,13 +122,27 @@ function Row({ transaction, nodes }: { transaction: TransactionRow; nodes: Board
   return (
     <tr data-bad={blockedSinceUs !== undefined || end === 'partly booked' || undefined}>
       <th scope="row">
-        <button type="button" title={`T${String(id)}, row ${String(row)}. Go to ${formatMoment(atUs)}`} onClick={() => void controller.seek(atUs)}>trip {id}</button>
+        <button
+          type="button"
+          title={`T${String(id)}, row ${String(row)}. Go to ${formatMoment(atUs)}`}
+          onClick={() => void controller.seek(atUs)}
+        >
+          trip {id}
+        </button>
       </th>
       {cells.map(({ standing, says }, i) => (
-        <td key={nodes[i]?.id}><span className={styles.pill} data-standing={standing}>{says}</span></td>
+        <td key={nodes[i]?.id}>
+          <span className={styles.pill} data-standing={standing}>
+            {says}
+          </span>
+        </td>
       ))}
       <td className={styles.end}>
-        {blockedSinceUs === undefined ? end : <Waited sinceUs={blockedSinceUs}>{`blocked, locks row ${String(row)}`}</Waited>}
+        {blockedSinceUs === undefined ? (
+          end
+        ) : (
+          <Waited sinceUs={blockedSinceUs}>{`blocked, locks row ${String(row)}`}</Waited>
+        )}
       </td>
     </tr>
   );

@@ -39,7 +39,9 @@ export function face(state: CoordinatorState, params: CoordinatorContext['params
   const chip = (): Face['chip'] => {
     if (params.majority) return { text: 'majority', tone: 'warn' };
     if (!params.logsFirst) return { text: 'tells before logging', tone: 'warn' };
-    return params.protocol === 'threePhase' ? { text: 'three-phase', tone: 'calm' } : { text: 'decides for all', tone: 'muted' };
+    return params.protocol === 'threePhase'
+      ? { text: 'three-phase', tone: 'calm' }
+      : { text: 'decides for all', tone: 'muted' };
   };
   return {
     headline: {

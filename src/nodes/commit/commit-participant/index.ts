@@ -388,6 +388,9 @@ export const kind = defineNodeKind({
   pictures: [picture],
   machines,
   noteMeaning,
-  tells: { whileGone: withoutParticipant, harm: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }] },
+  tells: {
+    whileGone: withoutParticipant,
+    harm: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }],
+  },
   unaffectedBy: { skew: 'compares no clocks' },
 });

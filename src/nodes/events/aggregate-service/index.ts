@@ -318,8 +318,12 @@ function answerPast(
 
 function face(state: AggregateServiceState): Face {
   return {
-    headline: { value: state.live.size, unit: 'accounts', help: 'accounts that it has rebuilt from their events, and keeps in memory' },
- chip: { text: 'in memory', tone: 'muted' },
+    headline: {
+      value: state.live.size,
+      unit: 'accounts',
+      help: 'accounts that it has rebuilt from their events, and keeps in memory',
+    },
+    chip: { text: 'in memory', tone: 'muted' },
     meters: [
       { label: 'changes a second', text: { metric: 'accepted', stat: 'rate' } },
       { label: 'waiting', text: String(state.waiting), tone: state.waiting > 10 ? 'warn' : 'calm' },

@@ -265,7 +265,7 @@ export const kind = defineNodeKind({
   inspect,
   noteMeaning: () => 'news',
   tells: {
- whileGone: withoutBus,
+    whileGone: withoutBus,
     harm: [{ metric: 'waiting', one: 'event waits for its reader', many: 'events wait for their readers' }],
   },
   unaffectedBy: { skew: 'uses positions, not time', slow: 'does no processing of its own' },

@@ -92,7 +92,10 @@ export function streamPart({ durable: store }: Disk, ask: StreamAsk): StreamPict
     stream: id,
     lastVersion,
     newestSchema: NEWEST_SCHEMA,
-    events: events.map((event) => { replay(account, [event]); return shown(event, account); }),
+    events: events.map((event) => {
+      replay(account, [event]);
+      return shown(event, account);
+    }),
     snapshots: stream?.snapshots.items.slice(0, stream.snapshots.length).map(({ version }) => version) ?? [],
     state: stateAt(store, id, stream === undefined ? 0 : versionAsked(stream, ask.at)),
   };
@@ -108,8 +111,19 @@ function shown(event: StoredEvent, after: Account): ShownEvent {
   const { version, position, atUs, type, schema, data, command } = event;
   const read = upcast(event);
   const [text, written] = [dataText(read.data), dataText(data)];
-const cents = movementCents(read);
-  return { version, position, atUs, type, schema, text, written: text === written ? '' : written, command, change: cents === 0 ? '' : `${cents > 0 ? '+' : ''}${euros(cents)}`, balance: euros(after.balanceCents) };
+  const cents = movementCents(read);
+  return {
+    version,
+    position,
+    atUs,
+    type,
+    schema,
+    text,
+    written: text === written ? '' : written,
+    command,
+    change: cents === 0 ? '' : `${cents > 0 ? '+' : ''}${euros(cents)}`,
+    balance: euros(after.balanceCents),
+  };
 }
 
 /**

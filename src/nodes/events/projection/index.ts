@@ -160,11 +160,17 @@ function rebuild(ctx: ProjectionContext, state: ProjectionState): null {
   return null;
 }
 
-function face({ durable, head, rebuilding }: ProjectionState, _params: unknown, _policies: unknown, nodes: readonly SeenNode[] = []): Face {
+function face(
+  { durable, head, rebuilding }: ProjectionState,
+  _params: unknown,
+  _policies: unknown,
+  nodes: readonly SeenNode[] = [],
+): Face {
   const { position } = durable.balances;
-const { headline, chip } = behindFace(Math.max(head, storedIn(nodes)) - position);
-return {
- headline, chip: rebuilding ? { text: 'rebuilding', tone: 'warn' } : chip,
+  const { headline, chip } = behindFace(Math.max(head, storedIn(nodes)) - position);
+  return {
+    headline,
+    chip: rebuilding ? { text: 'rebuilding', tone: 'warn' } : chip,
     meters: [
       { label: 'position', text: String(position), ratio: head > 0 ? position / head : 1 },
       { label: 'applied', text: { metric: 'applied', stat: 'rate' }, unit: '/s' },

@@ -9,11 +9,17 @@ import { behindFace, storedIn } from '../behind';
 /** Fewer readers than this wait at any normal time. */
 const SOME = 10;
 
-export function face(state: ReadModelState, _params: unknown, _policies: unknown, nodes: readonly SeenNode[] = []): Face {
+export function face(
+  state: ReadModelState,
+  _params: unknown,
+  _policies: unknown,
+  nodes: readonly SeenNode[] = [],
+): Face {
   const { durable, waiting } = state;
-const { headline, chip } = behindFace(Math.max(state.newest, storedIn(nodes)) - durable.model.taken);
- return {
- headline, chip: chipOf(state) ?? chip,
+  const { headline, chip } = behindFace(Math.max(state.newest, storedIn(nodes)) - durable.model.taken);
+  return {
+    headline,
+    chip: chipOf(state) ?? chip,
     meters: [
       { label: 'delay', text: { metric: 'lagMs', stat: 'mean' }, unit: 'ms' },
       { label: 'reads', text: { metric: 'queries', stat: 'rate' }, unit: '/s' },
@@ -24,7 +30,7 @@ const { headline, chip } = behindFace(Math.max(state.newest, storedIn(nodes)) - 
 
 function chipOf({ durable: { model, rebuilding } }: ReadModelState): Face['chip'] {
   if (rebuilding) return { text: 'rebuilding', tone: 'warn' };
-return model.early.size > 0 ? { text: 'gap', tone: 'warn' } : undefined;
+  return model.early.size > 0 ? { text: 'gap', tone: 'warn' } : undefined;
 }
 
 /** Accounts shown by the inspector. */

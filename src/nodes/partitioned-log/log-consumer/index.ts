@@ -126,12 +126,19 @@ function face({ readings, generation, hangs, givesUp }: LogConsumerState): Face 
   const held = readings.reduce((sum, { buffered }) => sum + buffered, 0);
   const idle = generation < 0 || givesUp ? 'joining' : 'idle';
   return {
-    headline: { value: { metric: 'handled', stat: 'rate' }, unit: 'records a second', help: 'records handled per second' },
+    headline: {
+      value: { metric: 'handled', stat: 'rate' },
+      unit: 'records a second',
+      help: 'records handled per second',
+    },
     chip: hangs
       ? { text: 'hangs', tone: 'bad' }
       : names.length === 0
         ? { text: idle, tone: idle === 'joining' ? 'warn' : 'muted' }
-        : { text: names.length > 4 ? `${String(names.length)} partitions` : `reads ${names.join(', ')}`, tone: 'calm' },
+        : {
+            text: names.length > 4 ? `${String(names.length)} partitions` : `reads ${names.join(', ')}`,
+            tone: 'calm',
+          },
     meters: [{ label: 'fetched, not handled', text: String(held), unit: 'records' }],
   };
 }

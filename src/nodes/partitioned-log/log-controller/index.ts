@@ -242,7 +242,7 @@ function face({ durable, alive, note }: ControllerState): Face {
   return {
     headline: {
       value: led,
- unit: 'leaders',
+      unit: 'leaders',
       help: 'topic partitions that have a leader',
     },
     chip: led < partitions.length ? { text: 'no leader', tone: 'bad' } : undefined,

@@ -44,7 +44,7 @@ export type ResultsState = {
     /** For each topic partition, the offset after the last record with an effect. */
     passed: number[];
     /** For each topic partition, the last run of offsets that took effect again. */
- again: Map<number, { from: number; to: number }>;
+    again: Map<number, { from: number; to: number }>;
     /** Number of records that took effect after a newer one with the same key. */
     outOfOrder: number;
   };
@@ -78,14 +78,18 @@ function onWork(ctx: ResultsContext, state: ResultsState, { data }: Work): void 
   }
   if (repeats > 0) {
     ctx.count('repeats', repeats);
- if (effect.from < before) noteAgain(state, effect, before);
+    if (effect.from < before) noteAgain(state, effect, before);
     state.note = `p${String(effect.partition)}: ${String(repeats)} repeated from offset ${String(effect.from)}`;
   }
   ctx.stateChanged();
   ctx.reply(message, 'completed');
 }
 
-function noteAgain({ durable: { again } }: ResultsState, { partition, from, to }: EffectBody, passed: number): void {
+function noteAgain(
+  { durable: { again } }: ResultsState,
+  { partition, from, to }: EffectBody,
+  passed: number,
+): void {
   const last = again.get(partition);
   again.set(partition, { from: last?.to === from ? last.from : from, to: Math.min(to, passed) });
 }
@@ -147,7 +151,10 @@ function face({ durable, note }: ResultsState): Face {
 
 const picture: Picture<TopicPartitions, Pick<ResultsState, 'durable'>> = {
   name: 'topic-partitions',
-  draw: ({ durable }) => ({ role: 'results', again: [...durable.again].map(([partition, run]) => ({ partition, ...run })) }),
+  draw: ({ durable }) => ({
+    role: 'results',
+    again: [...durable.again].map(([partition, run]) => ({ partition, ...run })),
+  }),
 };
 
 export const kind = defineNodeKind({
@@ -182,7 +189,10 @@ export const kind = defineNodeKind({
       better: 'less',
     },
   },
-  boot: (): ResultsState => ({ durable: { producers: new Map(), passed: [], again: new Map(), outOfOrder: 0 }, note: '' }),
+  boot: (): ResultsState => ({
+    durable: { producers: new Map(), passed: [], again: new Map(), outOfOrder: 0 },
+    note: '',
+  }),
   restart: (_ctx, durable) => ({ durable: durable as ResultsState['durable'], note: '' }),
   onMessage: (ctx, _state, message: Received<LogMessages>) => {
     if (message.type === 'effect') ctx.work('writing', ctx.params.writeTimeMs * US_PER_MS, message);
@@ -201,6 +211,6 @@ export const kind = defineNodeKind({
     outOfOrder: durable.outOfOrder,
   }),
   pictures: [picture],
- tells: { harm: [{ metric: 'repeats', one: 'record was read twice', many: 'records were read twice' }] },
+  tells: { harm: [{ metric: 'repeats', one: 'record was read twice', many: 'records were read twice' }] },
   unaffectedBy: { skew: 'compares no clocks' },
 });

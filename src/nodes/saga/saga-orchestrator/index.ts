@@ -288,7 +288,8 @@ export const kind = defineNodeKind({
   pictures: [picture],
   machines,
   tells: {
- whileGone: withoutOrchestrator, whenBack: orchestratorIsBack,
+    whileGone: withoutOrchestrator,
+    whenBack: orchestratorIsBack,
     harm: [
       { metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' },
       { metric: 'underway', one: 'order is open', many: 'orders are open' },

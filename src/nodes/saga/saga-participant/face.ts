@@ -115,7 +115,7 @@ function drawPart({ durable }: Disk, { role }: ParticipantContext['params']): Pa
     role: 'participant',
     plan: ORDER_SAGA.map((step) => ({ ...step })),
     service: role,
- held: [...books.held],
+    held: [...books.held],
     holdings: own.slice(-TOLD).map(({ saga, state, reservedAtUs, settledAtUs, undoneAtUs }) => ({
       saga,
       state,

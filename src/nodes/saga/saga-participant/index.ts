@@ -238,6 +238,9 @@ export const kind = defineNodeKind({
   face,
   inspect,
   pictures: [picture],
-  tells: { whileGone: withoutService, harm: [{ metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' }] },
+  tells: {
+    whileGone: withoutService,
+    harm: [{ metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' }],
+  },
   unaffectedBy: { skew: 'compares no clocks' },
 });
