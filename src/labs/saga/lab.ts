@@ -204,7 +204,7 @@ export const lab: Lab = {
     'participants.failureRatio',
     'web.ratePerSec',
   ],
-  figure: { chart: 'ends', title: 'Web orders done' },
+  figure: { chart: 'ends', title: 'Orders from web done' },
   opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
   views: ['sagas', 'statechart', 'space-time'],
   invariants: [

@@ -10,6 +10,8 @@ import styles from './sagas.module.css';
 const LEAST_ROW = 30;
 /** The number of additional rows before and after the visible ones. */
 const BEYOND = 3;
+/** Rows wait for so long after the pointer has moved. A pointer that only lies there does not stop them. */
+const AIMING_MS = 1200;
 
 /** The focused cell: a saga and a column. */
 interface Place {
@@ -30,7 +32,7 @@ export function Grid({
   label: string;
   plan: readonly ShownStep[];
   rows: readonly SagaRow[];
-  /** No rows may be added while the user has the focus in them, or has scrolled down. */
+  /** No rows may be added while the user aims at one, has the focus in them, or has scrolled down. */
   onHold: (held: boolean) => void;
 }) {
   const box = useRef<HTMLDivElement>(null);
@@ -38,6 +40,7 @@ export function Grid({
   const rowHeight = Math.max(LEAST_ROW, Math.floor(height / Math.max(1, Math.floor(height / LEAST_ROW))));
   const [scrollTop, setScrollTop] = useState(0);
   const [place, setPlace] = useState<Place | null>(null);
+  const release = useRef<ReturnType<typeof setTimeout>>(undefined);
   const wanted = useRef(false);
   useEffect(() => {
     if (!wanted.current || place === null) return;
@@ -87,6 +90,7 @@ export function Grid({
         setScrollTop(event.currentTarget.scrollTop);
         onHold(event.currentTarget.scrollTop > 0);
       }}
+onPointerMove={() => { onHold(true); clearTimeout(release.current); release.current = setTimeout(() => { if (box.current?.scrollTop === 0) onHold(false); }, AIMING_MS); }}
       onFocus={({ target }) => {
         if (target.matches(':focus-visible')) onHold(true);
       }}

@@ -85,7 +85,7 @@ function stopped(row: SagaRow, parts: readonly ParticipantPicture[]): SagaRow {
   return {
     ...row,
     cells: row.cells.map((cell, i) => (i === next ? { state: 'still', atUs: sinceUs } : cell)),
-    still: { sinceUs, holds: held.length > 0 ? `${held.join(' and ')} held` : '' },
+    still: { sinceUs, holds: held.length > 0 ? `${held.includes('money') ? 'money' : 'goods'} held` : '' },
   };
 }
 
