@@ -254,3 +254,20 @@ describe('any system', () => {
     );
   });
 });
+
+it.each([
+  ['saga', ['web', 'orchestrator', 'app']],
+  ['two-phase-commit', ['trips', 'coordinator', 'guests']],
+])('in a room of one lane the cards of %s stand below one another, in its order', (id, lane) => {
+  const scenario = scenarios.get(id);
+  if (!scenario) throw new Error(`There is no lab called ${id}.`);
+  const nodes = nodesOf(scenario, (node) => lane.includes(node));
+  const { cards, pans } = placePicture(nodes, linksOf(scenario), {
+    width: 246,
+    height: 336,
+    isPhone: false,
+    lane,
+  });
+  expect(cards.toSorted((a, b) => a.y - b.y).map((card) => card.id)).toEqual(lane);
+  expect([new Set(cards.map(({ x }) => x)).size, pans]).toEqual([1, false]);
+});

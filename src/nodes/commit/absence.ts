@@ -10,13 +10,14 @@ export function withoutCoordinator({ nodes, count }: Absence): string {
     const state = stateOf(node, COMMIT_PARTICIPANT);
     return state !== null && countsOf(state).inDoubt > 0;
   });
-  if (blocked.length === 0)
-    return 'no transaction can start, but no participant waits for a decision now';
+  if (blocked.length === 0) return 'no transaction can start, but no participant waits for a decision now';
   const wait = `${linked(blocked.map(({ id }) => id))} voted yes and must wait for its decision`;
   if (blocked.some(({ params }) => params.keepsLocks === false)) return wait;
-const refusing = blocked.filter((node) => count(node, 'lockTimeouts') > 0);
-const clients = nodes.filter(({ params }) => refusing.some(({ id }) => id === params.to)).map(({ id }) => id);
-return clients.length > 0 ? `${wait}. Their locks keep ${linked(clients)} out` : `${wait}, with locks held`;
+  const refusing = blocked.filter((node) => count(node, 'lockTimeouts') > 0);
+  const clients = nodes
+    .filter(({ params }) => refusing.some(({ id }) => id === params.to))
+    .map(({ id }) => id);
+  return clients.length > 0 ? `${wait}. Their locks keep ${linked(clients)} out` : `${wait}, with locks held`;
 }
 
 export function withoutParticipant({ nodes, count }: Absence): string | null {

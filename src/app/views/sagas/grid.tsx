@@ -90,7 +90,13 @@ export function Grid({
         setScrollTop(event.currentTarget.scrollTop);
         onHold(event.currentTarget.scrollTop > 0);
       }}
-onPointerMove={() => { onHold(true); clearTimeout(release.current); release.current = setTimeout(() => { if (box.current?.scrollTop === 0) onHold(false); }, AIMING_MS); }}
+      onPointerMove={() => {
+        onHold(true);
+        clearTimeout(release.current);
+        release.current = setTimeout(() => {
+          if (box.current?.scrollTop === 0) onHold(false);
+        }, AIMING_MS);
+      }}
       onFocus={({ target }) => {
         if (target.matches(':focus-visible')) onHold(true);
       }}

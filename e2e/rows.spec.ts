@@ -1,0 +1,40 @@
+/** The first pictures that are rows: orders, partitions, transactions and events. */
+import { barriers, expect, openAt, openLab, test } from './support';
+
+test('a service is crashed from the head of its column, and orders get stuck', async ({ page }) => {
+  await openLab(page, 'saga');
+  const view = page.getByRole('region', { name: 'Sagas' });
+  await view.getByRole('button', { name: 'shipping' }).click();
+  await page.getByRole('button', { name: /^Crash( shipping)?$/ }).click();
+  await expect(view.getByRole('button', { name: 'shipping crashed' })).toBeVisible();
+  await expect(view.getByRole('row').first()).toContainText('money held');
+  await page.keyboard.press('k');
+  expect(await barriers(page, 'main')).toEqual([]);
+});
+
+test('the first break of two-phase commit blocks a trip', async ({ page }) => {
+  await openLab(page, 'two-phase-commit');
+  await page.getByRole('button', { name: 'Crash coordinator' }).click();
+  await expect(page.getByRole('table', { name: 'Transactions' })).toContainText(/[3-9]\.\d s blocked/);
+  await page.keyboard.press('k');
+  expect(await barriers(page, 'main')).toEqual([]);
+});
+
+test('partitions show what was read twice, and lead to their owners', async ({ page }) => {
+  await openAt(page, 'partitioned-log', 15, [10_800_000, 'crash', 'c2']);
+  const view = page.getByRole('region', { name: 'Topic partitions' });
+  await expect(view.getByRole('listitem', { name: /^Partition 3/ })).toContainText('read twice');
+  await expect(view.locator('[data-wired] path')).toHaveCount(6);
+  await view.getByRole('button', { name: 'Details' }).click();
+  await expect(view).toContainText('2 consumers read 6 partitions');
+  expect(await barriers(page, 'main')).toEqual([]);
+});
+
+test('the sum in the row of an event is the balance at its version', async ({ page }) => {
+  await openAt(page, 'event-sourcing', 5);
+  const view = page.getByRole('region', { name: 'Event stream' });
+  const row = view.getByRole('option', { name: /^160:/ });
+  await row.click();
+  await expect(view).toContainText(`the first 160 events${await row.locator('span').last().innerText()}`);
+  expect(await barriers(page, 'main')).toEqual([]);
+});
