@@ -182,7 +182,7 @@ export function findLanes(
 export function oneLane(nodes: readonly PictureNode[], order: readonly string[]): Lanes {
   const spots = nodes.map(({ id, group, at }): [string, Spot] => [
     id,
-    { lane: 0, order: Math.max(order.indexOf(id), order.indexOf(group)) + at[1] * TIE },
+    { lane: 0, order: Math.max(order.indexOf(id), order.indexOf(group ?? id)) + at[1] * TIE },
   ]);
   return { spots: new Map(spots), isTurned: false };
 }
