@@ -14,7 +14,7 @@ export const AWAITED_WORDS: Readonly<Record<Awaited, string>> = {
   input: 'your next input',
 };
 
-export type UntilKind = Exclude<Until['kind'], 'meaningful'>;
+export type UntilKind = Exclude<Until['kind'], 'meaningful' | 'gauge'>;
 
 /** The values of all fields, including hidden ones. */
 export interface UntilAnswers {
