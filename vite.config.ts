@@ -255,8 +255,15 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
           rolldownOptions: {
             // Components of packages that nobody uses are left out.
             treeshake: { manualPureFunctions: ['memo', 'forwardRef', 'createContext'] },
-            // What the page starts with is one file: together it is compressed better.
-            output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } },
+            // What the gallery starts with is one file, and what a run needs is another: together it is compressed better.
+            output: {
+              codeSplitting: {
+                groups: [
+                  { name: 'start', tags: ['$initial'] },
+                  { name: 'running', test: /app[\\/]running\.ts$/ },
+                ],
+              },
+            },
           },
         },
   test: {

@@ -28,9 +28,7 @@ for (const id of labs) {
     page,
   }) => {
     await page.goto('/#/');
-    const card = page.getByRole('main').locator(`a[href="#/${id}"]`);
-    await expect(card.locator('rect').first()).toBeVisible();
-    await card.click();
+    await page.getByRole('navigation', { name: 'All labs' }).locator(`a[href="#/${id}"]`).click();
     await isAlive(page);
     await goTo(page, 30);
     const first = page

@@ -1,9 +1,11 @@
 import { Route, Router, Switch } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
-import { TipProvider } from '../ui/tip';
+import { labEntries } from '../labs/index';
 import { Gallery } from './gallery/gallery';
+import { part } from './loading/part';
 import { pathOf } from './share/address';
-import { LabPage } from './shell/lab-page';
+
+const LabPage = part('The lab', async () => (await import('./running')).LabPage);
 
 /** The path in the fragment of the address. It is correct even if another program has escaped the link. */
 function useAddress(): ReturnType<typeof useHashLocation> {
@@ -15,15 +17,21 @@ useAddress.hrefs = (href: string) => `#${href}`;
 /** The whole application: a gallery of labs, and the page of one lab. The address of a page is in the fragment. */
 export function App() {
   return (
-    <TipProvider>
-      <Router hook={useAddress}>
-        <Switch>
-          <Route path="/">
-            <Gallery />
-          </Route>
-          <Route path="/:lab/*?">{({ lab }) => <LabPage key={lab} labId={lab} />}</Route>
-        </Switch>
-      </Router>
-    </TipProvider>
+    <Router hook={useAddress}>
+      <Switch>
+        <Route path="/">
+          <Gallery />
+        </Route>
+        <Route path="/:lab/*?">
+          {({ lab }) =>
+            labEntries.some(({ id }) => id === lab) ? (
+              <LabPage key={lab} labId={lab} />
+            ) : (
+              <Gallery notice={`There is no lab called “${lab.slice(0, 60)}”. Pick one from the list.`} />
+            )
+          }
+        </Route>
+      </Switch>
+    </Router>
   );
 }

@@ -7,10 +7,9 @@ import { App } from './app';
 import { Guard } from './loading/guard';
 import { workOffline } from './offline';
 import { followTheme } from './prefs';
-import { answerScripts } from './run/report';
 
 followTheme();
-answerScripts();
+window.faultline = { run: async () => (await import('./running')).reportRun() };
 workOffline();
 const root = document.getElementById('root');
 if (root) {

@@ -1,18 +1,24 @@
+import { Search } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { Link } from 'wouter';
 import { labEntries } from '../../labs/index';
-import { Boundary } from '../../ui/boundary';
-import { searchLabs } from '../shell/lab-search';
-import { Notices } from '../shell/notices';
+import { classes } from '../../ui/classes';
+import { part } from '../loading/part';
 import { BrandMark } from '../shell/brand-mark';
+import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './gallery.module.css';
-import { Sketch } from './sketch';
+import { LabIndex } from './lab-index';
+import { FIRST_LAB, Still } from './still';
 
-/** All labs by family, with a live search. */
+const Playing = part('The running system', async () => (await import('../running')).Playing, {
+  waiting: <Still />,
+  frame: (trouble) => <Still>{trouble}</Still>,
+});
+
+/** The front page: one running system to break, and the index of all labs. */
 export function Gallery({ notice }: { notice?: string }) {
-  const [text, setText] = useState('');
-  const families = searchLabs(text);
+  const [search, setSearch] = useState('');
+  const [labId, setLabId] = useState(FIRST_LAB);
   useEffect(() => {
     document.title = 'Faultline';
   }, []);
@@ -21,6 +27,18 @@ export function Gallery({ notice }: { notice?: string }) {
       <header className={styles.head}>
         <BrandMark />
         <span className={styles.brand}>Faultline</span>
+        <label className={styles.search}>
+          <Search size={16} aria-hidden="true" />
+          <input
+            type="search"
+            placeholder={`Search ${String(labEntries.length)} labs`}
+            aria-label="Search labs"
+            value={search}
+            onChange={(event) => {
+              setSearch(event.target.value);
+            }}
+          />
+        </label>
         <ThemeButton />
       </header>
       <main className={styles.main}>
@@ -29,42 +47,11 @@ export function Gallery({ notice }: { notice?: string }) {
             {notice}
           </p>
         )}
-        <h1>Break distributed systems on purpose</h1>
-        <p className={styles.lead}>
-          Every lab is a running system. Kill a node, cut a link, send ten times the traffic, and watch what
-          really happens, message by message.
-        </p>
-        <input
-          type="search"
-          className={styles.search}
-          placeholder={`Search ${String(labEntries.length)} labs: pattern, fault, idea`}
-          aria-label="Search labs"
-          value={text}
-          onChange={(event) => {
-            setText(event.target.value);
-          }}
-        />
-        {families.map(({ title, labs }) => (
-          <section key={title} className={styles.family}>
-            <h2>{title}</h2>
-            <ul className={styles.cards}>
-              {labs.map((lab) => (
-                <li key={lab.id}>
-                  <Link href={`/${lab.id}`} className={styles.card}>
-                    <strong>{lab.title}</strong>
-                    <span>{lab.summary}</span>
-                    <Boundary fallback={() => null}>
-                      <Sketch labId={lab.id} />
-                    </Boundary>
-                  </Link>
-                </li>
-              ))}
-            </ul>
-          </section>
-        ))}
-        {families.length === 0 && (
-          <p className={styles.nothing}>No lab matches “{text}”. Try a shorter word.</p>
-        )}
+        <div className={classes(styles.front, search !== '' && styles.searching)}>
+          <h1>Break distributed systems on purpose</h1>
+          <Playing labId={labId} />
+        </div>
+        <LabIndex search={search} playing={labId} onPlay={setLabId} />
       </main>
       <Notices />
     </div>

@@ -86,6 +86,8 @@ export class RunController {
   leave(): void {
     this.life.send({ type: 'pause' });
     rememberLeaving(this.place());
+    this.stopOpening();
+    this.opening = null;
     if (this.run > 0) this.closeBeside(this.run);
     this.run = 0;
     this.breaks = [];

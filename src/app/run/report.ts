@@ -22,7 +22,7 @@ declare global {
 }
 
 /** @returns null while no run is open */
-async function run(): Promise<RunReport | null> {
+export async function reportRun(): Promise<RunReport | null> {
   const summary = await controller.look('summary', {});
   if (!summary) return null;
   const { seed, untilUs, events, traceHash, nodes } = summary;
@@ -35,9 +35,4 @@ async function run(): Promise<RunReport | null> {
     hash: traceHash,
     modes: Object.fromEntries(modes) as Record<string, string>,
   };
-}
-
-/** Makes `window.faultline.run()` available. */
-export function answerScripts(): void {
-  window.faultline = { run };
 }

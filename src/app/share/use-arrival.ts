@@ -1,12 +1,15 @@
 import { useEffect, useState } from 'react';
 import { loadLab } from '../../labs/index';
+import { beforeReload } from '../loading/reload';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { untilThere } from '../run/until-there';
 import { keepDrafts } from './keep';
 import { offerRun } from './kept';
+import { linkOf } from './link';
 import { enterLab, followAddress } from './open';
 import { useShare } from './state';
+import { momentAt } from './take';
 
 /**
  * Opens a lab at the moment of the address. It also follows later changes of the address, and stores drafts of the
@@ -44,8 +47,19 @@ export function useArrival(labId: string): string | null {
       controller.leave();
     };
   }, [labId]);
+  useEffect(() => beforeReload(linkAddress), []);
   useForgottenArrival();
   return problem;
+}
+
+/**
+ * Makes the address a link to the current moment. A link cannot contain the scenario of a file, so such a run is offered
+ * as a draft.
+ */
+async function linkAddress(): Promise<void> {
+  const place = controller.place();
+  const moment = place && momentAt(place, null);
+  if (moment?.scenario === null) history.replaceState(null, '', await linkOf(moment, location.href));
 }
 
 /** The notice about the opened moment disappears when the run continues. */

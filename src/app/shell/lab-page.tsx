@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { labEntries } from '../../labs/index';
+import { TipProvider } from '../../ui/tip-provider';
 import { Dialogs } from '../commands/dialog-host';
-import { Gallery } from '../gallery/gallery';
 import { Guard } from '../loading/guard';
 import { useLab } from '../run/store';
 import { MomentBar } from '../share/moment-bar';
@@ -20,30 +20,29 @@ import { Workbench } from './workbench';
 /** The page of one lab. */
 export function LabPage({ labId }: { labId: string }) {
   const problem = useArrival(labId);
-  const known = labEntries.some((entry) => entry.id === labId);
   const wide = useMedia(WIDE);
   const title = labEntries.find((entry) => entry.id === labId)?.title ?? labId;
   useEffect(() => {
-    document.title = known ? `${title} · Faultline` : 'Faultline';
-  }, [title, known]);
-  if (!known)
-    return <Gallery notice={`There is no lab called “${labId.slice(0, 60)}”. Pick one from the list.`} />;
+    document.title = `${title} · Faultline`;
+  }, [title]);
   return (
-    <div className={styles.page}>
-      <div>
-        <Guard what="The bar at the top">
-          <TopBar labId={labId} />
-          <RunLines />
-          <MomentBar />
+    <TipProvider>
+      <div className={styles.page}>
+        <div>
+          <Guard what="The bar at the top">
+            <TopBar labId={labId} />
+            <RunLines />
+            <MomentBar />
+          </Guard>
+        </div>
+        <Guard what="The lab">{problem !== null ? <Failure text={problem} /> : <Main wide={wide} />}</Guard>
+        <Guard what="The dialog">
+          <Notices />
+          <LiveRegion />
+          <Dialogs />
         </Guard>
       </div>
-      <Guard what="The lab">{problem !== null ? <Failure text={problem} /> : <Main wide={wide} />}</Guard>
-      <Guard what="The dialog">
-        <Notices />
-        <LiveRegion />
-        <Dialogs />
-      </Guard>
-    </div>
+    </TipProvider>
   );
 }
 

@@ -1,0 +1,42 @@
+import type { ReactNode } from 'react';
+import styles from './gallery.module.css';
+
+/** The lab that plays first. The still picture shows its system. */
+export const FIRST_LAB = 'load-balancing';
+
+/** The middle of each card, and its height, in percent of the picture. */
+const SERVERS = [14, 38, 62, 86].map((y, i) => ({ id: `s${String(i + 1)}`, x: 87, y, height: 19 }));
+const CARDS = [
+  { id: 'clients', x: 13, y: 50, height: 32 },
+  { id: 'lb', x: 50, y: 50, height: 19 },
+  ...SERVERS,
+];
+const LINKS = ['M26 50H37', ...SERVERS.map(({ y }) => ['M63 50C69 50 68', y, 74, y].join(' '))].join('');
+
+const percent = (share: number): string => `${String(share)}%`;
+
+/**
+ * Words and a picture until a system runs. The picture has no numbers, because nothing has been measured yet.
+ * @param children what stands in place of the words
+ */
+export function Still({ children }: { children?: ReactNode }) {
+  return (
+    <>
+      <div className={styles.says}>
+        {children ?? <p>Every lab is a running system. Take a server away and see who notices.</p>}
+      </div>
+      <div className={styles.picture}>
+        <div className={styles.still} role="img" aria-label="Clients, a load balancer and four servers">
+          <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+            <path d={LINKS} />
+          </svg>
+          {CARDS.map(({ id, x, y, height }) => (
+            <b key={id} style={{ left: percent(x), top: percent(y), height: percent(height) }}>
+              {id}
+            </b>
+          ))}
+        </div>
+      </div>
+    </>
+  );
+}

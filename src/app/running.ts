@@ -1,0 +1,4 @@
+/** All of the page that needs a run. It is one file of the build, which the gallery loads after its first words. */
+export { Playing } from './gallery/playing';
+export { reportRun } from './run/report';
+export { LabPage } from './shell/lab-page';
