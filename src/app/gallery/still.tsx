@@ -5,10 +5,10 @@ import styles from './gallery.module.css';
 export const FIRST_LAB = 'load-balancing';
 
 /** The middle of each card, and its height, in percent of the picture. */
-const SERVERS = [14, 38, 62, 86].map((y, i) => ({ id: `s${String(i + 1)}`, x: 87, y, height: 19 }));
+const SERVERS = [11, 37, 63, 89].map((y, i) => ({ id: `s${String(i + 1)}`, x: 87, y, height: 17 }));
 const CARDS = [
-  { id: 'clients', x: 13, y: 50, height: 32 },
-  { id: 'lb', x: 50, y: 50, height: 19 },
+  { id: 'clients', x: 13, y: 50, height: 28 },
+  { id: 'lb', x: 50, y: 50, height: 17 },
   ...SERVERS,
 ];
 const LINKS = ['M26 50H37', ...SERVERS.map(({ y }) => ['M63 50C69 50 68', y, 74, y].join(' '))].join('');

@@ -1,0 +1,69 @@
+/** The front page: quick to appear, alive, and without effect on the user's own runs. */
+import { gzipSync } from 'node:zlib';
+import { test as plain, type Page } from '@playwright/test';
+import { barriers, command, expect, isAlive, labs, node, openLab, press, test } from './support';
+
+const index = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
+const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+
+plain('words, a still picture and the index need at most 130 KiB and 8 requests', async ({ page }) => {
+  const sizes: number[] = [];
+  await page.route('**/*', async (route) => {
+    // The page must not wait for its font, nor for the code that it fetches later.
+    if (['font', 'fetch'].includes(route.request().resourceType())) return;
+    const response = await route.fetch();
+    sizes.push(gzipSync(await response.body()).length);
+    await route.fulfill({ response });
+  });
+  await page.goto('/', { waitUntil: 'commit' });
+  await expect(page.getByText('Take a server away')).toBeVisible();
+  await expect(page.getByRole('img', { name: /four servers/ })).toBeVisible();
+  await expect(index(page).getByRole('link')).toHaveCount(labs.length);
+  expect(sizes.length).toBeLessThanOrEqual(8);
+  expect(sizes.reduce((sum, size) => sum + size) / 1024).toBeLessThanOrEqual(130);
+});
+
+plain('a running system that does not come can be tried again', async ({ page }) => {
+  await page.route(/\/running-[\w-]+\.js$/, (route) => route.abort());
+  await page.goto('/');
+  await expect(page.getByRole('alert')).toContainText('The running system could not be loaded.');
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(node(page, 's2')).toBeVisible();
+});
+
+test('pointer and focus play a lab, its button breaks it, and the line leads into it', async ({ page }) => {
+  await page.goto('/#/');
+  await expect(line(page).getByRole('button', { name: 'Crash s2' })).toBeVisible();
+  expect(await barriers(page)).toEqual([]);
+  await index(page).getByRole('link', { name: 'Saga' }).focus();
+  await expect(line(page).getByRole('button', { name: 'Crash orchestrator' })).toBeVisible();
+  await index(page).getByRole('link', { name: 'Circuit breaker' }).hover();
+  await line(page).getByRole('button', { name: 'Crash dependency' }).click();
+  await expect(line(page)).toContainText('dependency crashed');
+  await expect(line(page).getByRole('link', { name: 'Open this lab' })).toBeFocused();
+  await page.setViewportSize({ width: 375, height: 812 });
+  await expect(node(page, 'dependency')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: 'Dark theme' }).click();
+  expect(await barriers(page)).toEqual([]);
+  await line(page).getByRole('link').click();
+  await expect(page).toHaveTitle(/^Circuit breaker/);
+  await isAlive(page);
+});
+
+test('a run of the gallery is not kept, and undo still leads to the own run', async ({ page }) => {
+  await openLab(page, 'load-balancing');
+  await command(page, 'crash s3');
+  await expect(node(page, 's3')).toContainText('crashed');
+  await page.goto('/#/');
+  await expect(index(page)).toBeVisible();
+  await line(page).getByRole('button', { name: 'Crash s2' }).click();
+  await line(page).getByRole('link', { name: 'Open this lab' }).click();
+  await isAlive(page);
+  await command(page, 'your kept runs');
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/s3 crash/]);
+  await page.keyboard.press('Escape');
+  await press(page, 'ControlOrMeta+z');
+  await expect(node(page, 's3')).toContainText('crashed');
+  await expect(node(page, 's2')).not.toContainText('crashed');
+});
