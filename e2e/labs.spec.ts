@@ -32,7 +32,7 @@ for (const id of labs) {
     await isAlive(page);
     await goTo(page, 30);
     const first = page
-      .locator('.react-flow__node')
+      .locator('.react-flow__node, div:has(> [data-node] + dl)')
       .filter({ hasText: /answered|failed/ })
       .first();
     await expect(first).not.toContainText('–');

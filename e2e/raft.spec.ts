@@ -64,7 +64,6 @@ test('a split vote by the button of the story, to a verdict that stands there, a
 
 test('a leader that is cut off: two leaders of different terms, and no lost write', async ({ page }) => {
   await openAt(page, 'raft', 2);
-  await openView(page, 'Ring');
   await expect.poll(() => leaders(page)).toHaveLength(1);
   const [first] = await leaders(page);
   await command(page, `isolate ${first.id}`);
@@ -80,4 +79,30 @@ test('a leader that is cut off: two leaders of different terms, and no lost writ
   const labs = await openLabs(page);
   await expect(labs.getByText('Committed entries survive')).toBeVisible();
   await expect(labs.getByText(/^broken at/)).toHaveCount(0);
+});
+
+test('on the ring a partition is drawn, the leader is crashed, and other views are remembered', async ({
+  page,
+}) => {
+  await openAt(page, 'raft', 2);
+  const top = await node(page, 's1').boundingBox();
+  if (!top) throw new Error('s1 is not on the ring.');
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.mouse.move(top.x - 100, top.y + top.height / 2 + 10);
+  await page.mouse.down();
+  await page.mouse.move(top.x + 200, top.y + top.height / 2 + 10);
+  await page.mouse.up();
+  await expect(page.getByRole('button', { name: /^Heal the partition .*\| ?s1$/ })).toBeAttached();
+  await page.keyboard.press('Control+z');
+  const [leader] = await leaders(page);
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(node(page, leader.id)).toContainText('crashed');
+  await expect(
+    page.getByRole('region', { name: 'Ring' }).getByRole('button', { name: /^Restart/ }),
+  ).toBeVisible();
+  const grid = await openView(page, 'Log grid');
+  await page.reload();
+  await expect(grid).toBeVisible();
+  await page.getByRole('button', { name: 'First picture' }).click();
+  await expect(grid).toBeHidden();
 });

@@ -91,7 +91,7 @@ export async function openLab(page: Page, id: string): Promise<void> {
 
 /** Waits until a lab that is being opened runs. */
 export async function isAlive(page: Page): Promise<void> {
-  await expect(page.locator('.react-flow__node').first()).toBeVisible();
+  await expect(page.locator('.react-flow__node, [data-node]').first()).toBeVisible();
   await clock(page).toBeGreaterThan(0);
 }
 
@@ -224,7 +224,7 @@ export async function setSpeed(page: Page, title: string): Promise<void> {
 
 /** The card of a node on the canvas. */
 export function node(page: Page, id: string): Locator {
-  return page.locator(`.react-flow__node[data-id="${id}"]`);
+  return page.locator(`:is(.react-flow__node, [data-node])[data-id="${id}"]`);
 }
 
 /** The place of a thing on screen, once it moves no more. */

@@ -24,7 +24,7 @@ async function openLab(stage: Stage, lab: string): Promise<Page> {
   const page = await stage.newPage();
   await page.addInitScript(watch, MESSAGE_STRIDE);
   await page.goto(`${address}#/${lab}`);
-  await page.locator('.react-flow__node').first().waitFor();
+  await page.locator('.react-flow__node, [data-node]').first().waitFor();
   await page.waitForTimeout(SETTLE_MS);
   return page;
 }

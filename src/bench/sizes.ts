@@ -58,7 +58,7 @@ async function visit(stage: Stage, lab: string): Promise<Visit> {
     if (pathname.endsWith('.js')) loaded.add(pathname.slice(1));
   });
   await page.goto(`${address}#/${lab}`);
-  await page.locator('.react-flow__node').first().waitFor();
+  await page.locator('.react-flow__node, [data-node]').first().waitFor();
   await page.waitForTimeout(SETTLE_MS);
   await page.context().close();
   // The manifest lists all scripts of the page except the first. The others belong to its worker.

@@ -197,6 +197,8 @@ export interface Lab {
   firstBreak?: string;
   /** For a first break that needs the right moment: the run first goes on until this gauge is above the value. */
   firstBreakWhen?: { gauge: string; above: number };
+  /** The button aims the first break at the node whose card shows this role at that moment: `leader`. */
+  firstBreakRole?: string;
   /** The simulated time at which the page opens the lab, 10 s when left out. */
   opensAtSec?: number;
   knobs: readonly LabKnob[];

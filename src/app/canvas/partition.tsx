@@ -1,5 +1,5 @@
 /** Network partitions on the canvas: the user draws a line, sees both sides, and heals the partition with a click. */
-import { useReactFlow, useStore } from '@xyflow/react';
+import { useStore } from '@xyflow/react';
 import { useState, type PointerEvent } from 'react';
 import { partition } from '../commands/actions';
 import { controller } from '../run/controller';
@@ -19,8 +19,8 @@ function middleOf(box: Box): Point {
  */
 export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   const armed = usePartitionTool((tool) => tool.armed);
-  const { screenToFlowPosition } = useReactFlow();
-  const [line, setLine] = useState<{ from: Point; to: Point; origin: Point } | null>(null);
+  const [panX, panY, zoom] = useStore((store) => store.transform);
+  const [line, setLine] = useState<{ from: Point; to: Point } | null>(null);
   if (!armed) return null;
 
   const local = (event: PointerEvent): Point => {
@@ -31,8 +31,8 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
     setLine(null);
     disarmPartition();
     if (!line) return;
-    const a = screenToFlowPosition(line.origin);
-    const b = screenToFlowPosition({ x: event.clientX, y: event.clientY });
+    const inPicture = ({ x, y }: Point): Point => ({ x: (x - panX) / zoom, y: (y - panY) / zoom });
+    const [a, b] = [inPicture(line.from), inPicture(local(event))];
     const [left, right] = split(boxes, a, b);
     if (Math.hypot(b.x - a.x, b.y - a.y) < 20 || left.length === 0 || right.length === 0) {
       notify('A partition needs nodes on both sides of its line.', 'warn');
@@ -44,7 +44,7 @@ export function PartitionTool({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         const at = local(event);
-        setLine({ from: at, to: at, origin: { x: event.clientX, y: event.clientY } });
+        setLine({ from: at, to: at });
       }}
       onPointerMove={(event) => {
         if (line) setLine({ ...line, to: local(event) });

@@ -18,16 +18,25 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   const breaks = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
   const done = new Set(clips.map(({ input }) => nameOf(input)));
   const next = isFirst ? breaks[0] : breaks.find((one) => !done.has(nameOf(one)));
-  useAimAt(next?.target ?? null);
+  const role = next === breaks[0] ? lab?.firstBreakRole : undefined;
+  const target = useLab(({ faces }) =>
+    role === undefined
+      ? next?.target
+      : Object.values(faces).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
+  );
+  useAimAt(target ?? null);
   if (!next) return null;
   return (
     <Button
       className={styles.break}
+      refusal={target === undefined ? `There is no ${role ?? 'target'} yet.` : null}
       onClick={() => {
-        void doBreak(next, next === breaks[0] ? lab?.firstBreakWhen : undefined);
+        if (target !== undefined)
+          void doBreak({ ...next, target }, next === breaks[0] ? lab?.firstBreakWhen : undefined);
       }}
     >
-      <Zap size={18} aria-hidden="true" /> {titleOf(next)}
+      <Zap size={18} aria-hidden="true" />{' '}
+      {titleOf(role === undefined ? next : { ...next, target: `the ${role}` })}
     </Button>
   );
 }

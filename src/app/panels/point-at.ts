@@ -40,7 +40,7 @@ export function pointAtNode(id: string): void {
   showCanvas();
   select({ kind: 'node', id });
   whenThere(
-    `.react-flow__node[data-id="${CSS.escape(id)}"]`,
+    `:is(.react-flow__node, [data-node])[data-id="${CSS.escape(id)}"]`,
     flash,
     `The topology with ${id} is not shown now.`,
   );

@@ -64,7 +64,7 @@ function SkipLink() {
       onClick={() => {
         showCanvas();
         const find = (what: string) => document.querySelector<HTMLElement>(`main ${what}`);
-        (find('.react-flow__node') ?? find('[tabindex="0"]'))?.focus();
+        (find('.react-flow__node, [data-node]') ?? find('[tabindex="0"]'))?.focus();
       }}
     >
       Skip to the system

@@ -15,6 +15,16 @@ export function Loading() {
   return <p className={styles.empty}>Loading…</p>;
 }
 
+/** A view that stands beside the cards of a first picture: a title, and little else. */
+export function Aside({ label, title, children }: { label: string; title: string; children: ReactNode }) {
+  return (
+    <section className={styles.aside} aria-label={label} tabIndex={0}>
+      <h2>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
 /** The meaning of the marks, as list items. */
 export function KeyList({ children }: { children: ReactNode }) {
   return (

@@ -2,8 +2,8 @@ import type { Lab } from '../../scenario/types';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Forty times a second caller has to ask dependency.',
-    try: 'Crash dependency and see when caller stops asking.',
+    is: 'The caller asks its dependency for every request, through a circuit breaker.',
+    try: 'Crash the dependency and see the breaker open.',
   },
   firstBreak: 'crash dependency',
   scenario: {
@@ -87,6 +87,13 @@ export const lab: Lab = {
     { target: 'dependency.queueCapacity', range: [0, 10_000], section: 'Dependency' },
     { target: 'clients.ratePerSec', range: [1, 400], section: 'Traffic' },
     { target: 'clients.timeoutMs', section: 'Traffic' },
+  ],
+  mainKnobs: [
+    'caller.breaker',
+    'caller.breakerFailureRatio',
+    'caller.breakerOpenTimeMs',
+    'caller.downstreamTimeoutMs',
+    'caller.fallback',
   ],
   presets: [
     {
@@ -198,8 +205,17 @@ export const lab: Lab = {
         { label: 'dependency', metric: 'dependency.busyWorkers', stat: 'mean', colour: 'muted' },
       ],
     },
+    {
+      id: 'refused',
+      title: 'Refused by breaker',
+      unit: '/s',
+      help: 'Calls that the breaker refuses at once, without asking the dependency.',
+      series: [{ label: 'refused', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'warn' }],
+    },
   ],
-  views: ['statechart', 'space-time'],
+  figure: 'refused',
+  opening: { view: { id: 'breaker', share: 0.27 } },
+  views: ['breaker', 'statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],
   outcomes: [
     {

@@ -13,9 +13,10 @@ const nodes: ScenarioNode[] = Array.from({ length: 11 }, (_, i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Five caches share 200 keys, and each key has its place on a ring.',
-    try: 'Crash one and see whose keys are gone.',
+    is: 'Five caches share 200 keys. A ring decides which cache owns which key.',
+    try: 'Crash node-2 and see which keys are out of reach.',
   },
+  firstBreak: 'crash node-2',
   scenario: {
     version: 1,
     title: 'Consistent hashing',
@@ -77,6 +78,7 @@ export const lab: Lab = {
     { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read time' },
     { target: 'db.queueCapacity', range: [0, 1000], section: 'Database' },
   ],
+  mainKnobs: ['router.scheme', 'nodes.present', 'router.virtualNodes', 'router.ejectAfter'],
   presets: [
     {
       id: 'hundred-thousand',
@@ -169,7 +171,16 @@ export const lab: Lab = {
         { label: 'database', metric: 'db.reads', stat: 'rate', colour: 'warn' },
       ],
     },
+    {
+      id: 'waiting',
+      title: 'Requests waiting',
+      unit: '',
+      help: 'Requests for which the router waits for a cache.',
+      series: [{ label: 'waiting', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
+    },
   ],
+  figure: 'waiting',
+  opening: { cards: ['clients', 'router', 'nodes'], view: { id: 'hash-ring', share: 0.37 } },
   views: ['hash-ring', 'space-time'],
   invariants: ['only-needed-keys-move', 'copies-on-distinct-nodes', 'bounded-load'],
   outcomes: [

@@ -109,8 +109,8 @@ function all(metric: string): string[] {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each key has three copies, and two of them are enough for an answer.',
-    try: 'Crash one of the five nodes and see who notices.',
+    is: 'Each key has copies on three of five servers. Two copies are enough for an answer.',
+    try: 'Crash s3 and see which keys have no copy to spare.',
   },
   firstBreak: 'crash s3',
   scenario: {
@@ -122,6 +122,7 @@ export const lab: Lab = {
     links,
   },
   knobs,
+  mainKnobs: ['nodes.replicas', 'nodes.readLevel', 'nodes.writeLevel', 'nodes.handoff'],
   presets: [
     {
       id: 'dynamo',
@@ -182,9 +183,9 @@ export const lab: Lab = {
     },
     {
       id: 'hints',
-      title: 'Hints',
-      unit: 'hints',
-      help: 'Versions that each node stores for a replica that it could not reach.',
+      title: 'Writes kept for others',
+      unit: '',
+      help: 'Hints: versions that each node stores for a replica that it could not reach.',
       series: [{ label: '', metric: 'hintsWaiting', of: 'nodes', stat: 'last' }],
     },
     {
@@ -220,7 +221,9 @@ export const lab: Lab = {
       series: [{ label: 'returned', metric: all('revived'), stat: 'count', colour: 'bad' }],
     },
   ],
-  views: ['operation-timeline', 'space-time'],
+  figure: 'hints',
+  opening: { view: { id: 'copies', share: 0.28 } },
+  views: ['copies', 'operation-timeline', 'space-time'],
   invariants: ['linearizable', 'no-stale-quorum-read', 'acknowledged-writes-kept'],
   outcomes: [
     {

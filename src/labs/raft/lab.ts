@@ -121,10 +121,11 @@ const knobs: readonly LabKnob[] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'Five servers write the same log, and one of them leads.',
-    try: 'Crash a server and see who leads then.',
+    is: 'Five servers elect a leader, and the leader answers the clients.',
+    try: 'Crash the leader and see who takes over.',
   },
   firstBreak: 'crash s5',
+  firstBreakRole: 'leader',
   scenario: {
     version: 1,
     title: 'Raft',
@@ -134,6 +135,13 @@ export const lab: Lab = {
     links,
   },
   knobs,
+  mainKnobs: [
+    'servers.present',
+    'servers.electionTimeoutMinMs',
+    'servers.electionTimeoutMaxMs',
+    'servers.heartbeatIntervalMs',
+    'links.latencyMs',
+  ],
   presets: [
     {
       id: 'paper',
@@ -198,7 +206,7 @@ export const lab: Lab = {
   charts: [
     {
       id: 'terms',
-      title: 'Terms',
+      title: 'Election term',
       unit: '',
       help: 'The term of each server. When all terms rise together, there was an election. A server whose term rises alone has lost contact.',
       series: [{ label: '', metric: 'term', of: 'servers', stat: 'last' }],
@@ -262,6 +270,8 @@ export const lab: Lab = {
       series: [{ label: '', metric: 'logEntries', of: 'servers', stat: 'last' }],
     },
   ],
+  figure: 'terms',
+  opening: { view: { id: 'ring', share: 1 } },
   views: ['ring', 'log-grid', 'role-timeline', 'statechart', 'space-time'],
   opensAtSec: 0,
   invariants: [...SAFETY, 'raft-leader-in-time'],

@@ -26,8 +26,8 @@ function source(id: string, y: number, params: ScenarioNode['params']): Scenario
 
 export const lab: Lab = {
   invitation: {
-    is: 'Four servers share all rows, and each has its own part.',
-    try: 'Crash one and see whose rows are gone.',
+    is: 'A database is split into four shards. Each key is on one shard only.',
+    try: 'Crash s1 and see which keys are out of reach.',
   },
   firstBreak: 'crash s1',
   scenario: {
@@ -81,6 +81,7 @@ export const lab: Lab = {
     { target: 'router.shardTimeoutMs', range: [100, 10_000], section: 'Router' },
     { target: 'router.tries', range: [1, 50], section: 'Router' },
   ],
+  mainKnobs: ['planner.scheme', 'app.keySkew', 'app.ratePerSec', 'planner.splitsAbove'],
   presets: [
     {
       id: 'by-hash',
@@ -148,7 +149,16 @@ export const lab: Lab = {
         { label: 'half written', metric: 'router.halfWrites', stat: 'rate', colour: 'bad' },
       ],
     },
+    {
+      id: 'waiting',
+      title: 'Requests waiting',
+      unit: '',
+      help: 'Requests for which the router waits for a shard.',
+      series: [{ label: 'waiting', metric: 'router.inFlight', stat: 'mean', colour: 'calm' }],
+    },
   ],
+  figure: 'waiting',
+  opening: { cards: ['app', 'reports', 'pairs', 'router', 'shards'], view: { id: 'shard-map', share: 0.34 } },
   views: ['shard-map', 'statechart', 'space-time'],
   invariants: ['one-owner-a-key', 'owner-has-acknowledged-writes', 'no-stale-read'],
   outcomes: [

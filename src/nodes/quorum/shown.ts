@@ -1,4 +1,4 @@
-/** The types that views and claims read of stores that get the same requests. Types only. */
+/** The types that views and claims read of quorum stores. Types only. */
 
 export type Scoreboard = { name: 'scoreboard'; ask: null; picture: readonly StoreScore[] };
 
@@ -28,4 +28,17 @@ export type SideScore = {
   /** Operations during a partition of the store. */
   askedSplit: number;
   answeredSplit: number;
+};
+
+/** The replicas of the first so many keys. */
+export type Copies = { name: 'copies'; ask: { keys: number }; picture: CopiesPicture };
+
+export type CopiesPicture = {
+  /** By key, in the order of the ring. */
+  replicas: readonly (readonly string[])[];
+  /** The number of replicas that a read and a write wait for. */
+  read: number;
+  write: number;
+  /** Other nodes may stand in for replicas. */
+  isSloppy: boolean;
 };

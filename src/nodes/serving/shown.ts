@@ -40,3 +40,6 @@ export type MemberPicture = {
 
 /** The vote of another node, as this one knows it: granted, refused, or requested without an answer. */
 export type MemberVote = { voter: string; vote: 'granted' | 'refused' | 'asked' };
+
+/** The state of a circuit breaker, as its policy gives it to the inspector. */
+export type { BreakerView } from '../../patterns/circuit-breaker/index';

@@ -100,7 +100,9 @@ export function ended(facts: Facts): Said | null {
   const lost = lossWords(facts);
   const by = endedBy(answers, since.lastUs);
   if (!by && (quietUs < ENDED_US || fate.silent)) return null;
-  const addition = harmOf(look) ?? slowness(look) ?? say`since then all are answered`;
+  const spare = by && look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.spare : undefined;
+  const why = spare === undefined ? slowness(look) : say`since then all are answered: ${spare}`;
+  const addition = harmOf(look) ?? why ?? say`since then all are answered`;
   return by
     ? { rule: 'until', tone: 'warn', parts: say`${lost} until ${by.parts}`, addition }
     : { rule: 'over', tone: 'warn', parts: lost, addition };

@@ -3,6 +3,8 @@ import type { HashRing, RingPicture } from '../../../nodes/placement/shown';
 import { NONE, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
+import { useShownViews } from '../use-shown-views';
+import { Overview } from './overview';
 import styles from './hash-ring.module.css';
 import { Lookup } from './lookup';
 import { lookupSteps } from './lookup-steps';
@@ -19,10 +21,12 @@ export function View() {
   const router = opened?.nodes.find(({ kind }) => kind === 'hash-router')?.id ?? '';
   const glances = usePictures<HashRing>('hash-ring', null, router === '' ? NONE : [router]);
   const looks = useLooks();
+  const { opening } = useShownViews();
   if (opened && router === '') return <Nothing>No node of this lab places keys by their hash.</Nothing>;
   if (!glances) return <Loading />;
   const picture = glances[0]?.picture;
   if (!picture) return <Nothing>{`${router} is down, so the owners of the keys are unknown.`}</Nothing>;
+  if (opening) return <Overview picture={picture} looks={looks} router={router} />;
   return <Placed picture={picture} looks={looks} />;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RingPicture } from '../../../nodes/placement/shown';
-import { hex, lookOf, movedFrom, ownerOf, sayModulo, sayMove, saySpread } from './picture';
+import { headlineOf, hex, lookOf, movedFrom, ownerOf, sayModulo, sayMove, saySpread } from './picture';
 
 const picture: RingPicture = {
   scheme: 'ring',
@@ -53,4 +53,12 @@ it('spread and positions are written out', () => {
 it('no two of sixteen nodes look alike', () => {
   const looks = Array.from({ length: 16 }, (_, i) => JSON.stringify(lookOf(i)));
   expect(new Set(looks).size).toBe(16);
+});
+
+describe('the number in the ring', () => {
+  it('counts the keys out of reach, else those that moved, else all', () => {
+    expect(headlineOf(picture, ['a', 'c'])).toMatchObject({ count: 2, isBad: true });
+    expect(headlineOf(picture, ['db'])).toMatchObject({ count: 1, isBad: false });
+    expect(headlineOf({ ...picture, last: null }, [])).toMatchObject({ count: 3, lines: ['keys'] });
+  });
 });

@@ -66,3 +66,22 @@ export function lookOf(place: number): NodeLook {
   if (place < 0) return { colour: 'var(--ink3)', second: false };
   return { colour: `var(--r${String((place % COLOURS) + 1)})`, second: place >= COLOURS };
 }
+
+/**
+ * The one number of the ring: the keys whose owners cannot be asked, else those that moved last, else all.
+ * @param out nodes that cannot be asked
+ */
+export function headlineOf(
+  { ids, keys, shares, last }: RingPicture,
+  out: readonly string[],
+): { count: number; lines: string[]; isBad: boolean } {
+  const gone = ids.filter((id) => out.includes(id));
+  const ofAll = `of ${formatNumber(keys)} keys`;
+  if (gone.length > 0) {
+    const count = gone.reduce((sum, id) => sum + (shares.counts[ids.indexOf(id)] ?? 0), 0);
+    const whose = gone.length === 1 ? gone.join() : `${String(gone.length)} nodes`;
+    return { count, lines: [ofAll, `are on ${whose},`, 'out of reach'], isBad: true };
+  }
+  if (last) return { count: last.moved, lines: [ofAll, 'got a new owner'], isBad: false };
+  return { count: keys, lines: ['keys'], isBad: false };
+}

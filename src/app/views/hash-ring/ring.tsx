@@ -55,7 +55,7 @@ function inWords({ title, ids, keys, shares }: RingPicture): string {
 }
 
 /** The parts of every node. All parts of one node are one shape. */
-const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPicture; looks: Looks }) {
+export const Arcs = memo(function Arcs({ picture, looks }: { picture: RingPicture; looks: Looks }) {
   // The data arrive again at intervals. The shapes are made again only when the data have changed.
   const points = picture.points?.join() ?? '';
   const owners = picture.pointOwners?.join() ?? '';

@@ -8,15 +8,17 @@ import { useSize } from '../../charts/use-size';
 import { isThere } from '../../commands/actions';
 import { NONE, select, useLab } from '../../run/store';
 import { epochToken } from '../cluster/epochs';
-import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';
+import { groupOf, largestGroup, memberOf, type Member } from '../cluster/members';
 import { usePictures } from '../cluster/use-pictures';
-import { Key } from './key';
-import { layoutRing } from './layout';
+import { Client } from './client';
+import { Notes } from './notes';
+import { layoutStage } from './stage';
+import { Tools } from './tools';
 import { Moving } from './moving';
 import type { RingPicture, Spot } from './painter';
 import { Empty, Loading } from '../frame';
 import styles from './ring.module.css';
-import { ringScene } from './scene';
+import { linkAt, ringScene } from './scene';
 import { Server } from './server';
 
 /**
@@ -25,7 +27,7 @@ import { Server } from './server';
  */
 const OFTEN_MS = 50;
 
-/** A click selects a message within this distance. */
+/** A click selects a message or a link within this distance. */
 const REACH_PX = 14;
 
 /** The nodes of a cluster on a ring, with their roles, terms, timers and votes, and the messages between them. */
@@ -71,13 +73,12 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   const hands = useHands(stage, picture);
   return (
     <section className={styles.view} aria-label="Ring">
-      <p className={styles.says}>{sayLeaders(members)}</p>
       <div ref={stage} className={styles.stage} {...hands}>
         {layout && (
           <>
             <Moving picture={picture} />
             {members.map((member, i) => {
-              const centre = layout.centres[i];
+              const centre = layout.centres.get(member.id);
               const dial = glances[i]?.dial ?? null;
               const firesInUs = paused && dial ? Math.max(0, dial.dueUs - us) : null;
               return (
@@ -92,10 +93,14 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
                 )
               );
             })}
+            {[...layout.boxes].map(
+              ([id, box]) => layout.sockets.has(id) && <Client key={id} id={id} box={box} />,
+            )}
           </>
         )}
       </div>
-      <Key members={members} />
+      {layout && <Notes members={members} stage={layout} />}
+      {layout && <Tools stage={layout} />}
     </section>
   );
 }
@@ -106,38 +111,57 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
   const [width, height] = [size?.width ?? 0, size?.height ?? 0];
   const ids = members.map(({ id }) => id).join(' ');
   const looks = members.map(({ epoch, mode }) => `${String(epoch ?? 0)} ${mode?.id ?? ''}`).join('\n');
-  const layout = useMemo(
-    () => (width > 0 ? layoutRing(ids.split(' ').length, width, height) : null),
-    [ids, width, height],
+  const layout = useMemo(() => {
+    const clients = (opened?.nodes ?? NONE).filter(({ isSource }) => isSource).map(({ id }) => id);
+    return width > 0 ? layoutStage(ids.split(' '), clients, width, height) : null;
+  }, [ids, opened, width, height]);
+  const scene = useMemo(
+    () => ringScene(opened?.links ?? NONE, layout?.centres ?? new Map(), layout?.nodeR ?? 0, layout?.sockets),
+    [layout, opened],
   );
-  const scene = useMemo(() => {
-    const centres = new Map(ids.split(' ').map((id, i) => [id, layout?.centres[i] ?? { x: 0, y: 0 }]));
-    return ringScene(layout ? (opened?.links ?? NONE) : NONE, centres, layout?.nodeR ?? 0);
-  }, [ids, layout, opened]);
   const picture = useMemo((): RingPicture => {
     const all = opened?.nodes ?? NONE;
     const tokens = looks.split('\n').map((look) => look.split(' '));
     const spots = ids.split(' ').flatMap((id, i): [number, Spot][] => {
-      const centre = layout?.centres[i];
+      const centre = layout?.centres.get(id);
       const [epoch, mode] = tokens[i] ?? [];
       if (!centre) return [];
       const at = all.findIndex((node) => node.id === id);
       return [[at, { centre, token: epochToken(Number(epoch)), leads: mode === 'leader' }]];
     });
-    return { scene, nodeR: layout?.nodeR ?? 0, spots: new Map(spots) };
+    const inMode = (mode: string) => new Set(ids.split(' ').filter((_, i) => tokens[i]?.[1] === mode));
+    const leaders = inMode('leader');
+    // Clients talk to the leader. Their rare messages to other servers travel without a line. Links between
+    // followers are idle, and so faint.
+    const cables = scene.cables
+      .filter(({ a, b }) => leaders.has(a) || leaders.has(b) || [a, b].every((id) => layout?.centres.has(id)))
+      .map((cable) => ({
+        ...cable,
+        isInMesh: !leaders.has(cable.a) && !leaders.has(cable.b) && leaders.size > 0,
+      }));
+    return {
+      scene: { ...scene, cables },
+      nodeR: layout?.nodeR ?? 0,
+      spots: new Map(spots),
+      down: inMode(''),
+    };
   }, [ids, looks, layout, scene, opened]);
   return { layout, picture };
 }
 
-/** Handles clicks on messages and on the background, and opens the menu of the element under the pointer. */
+/** Handles clicks on messages, on links and on the background, and opens the menu of the element under the pointer. */
 function useHands(stage: RefObject<HTMLDivElement | null>, { scene }: RingPicture) {
-  const messageAt = (x: number, y: number) => {
+  const thingAt = (x: number, y: number) => {
     const box = stage.current?.getBoundingClientRect();
-    return box ? nearestMessage(scene, { x: x - box.left, y: y - box.top }, REACH_PX) : null;
+    if (!box) return null;
+    const at = { x: x - box.left, y: y - box.top };
+    // Nobody can aim at a message that moves: while the run goes on, its link is meant.
+    const message = useLab.getState().life === 'running' ? null : nearestMessage(scene, at, REACH_PX);
+    return message ?? linkAt(scene, at, REACH_PX);
   };
   const menuAt = (target: Element, x: number, y: number): boolean => {
     const id = target.closest('[data-id]')?.getAttribute('data-id');
-    const about = typeof id === 'string' ? ({ kind: 'node', id } as const) : messageAt(x, y);
+    const about = typeof id === 'string' ? ({ kind: 'node', id } as const) : thingAt(x, y);
     if (about) openActionMenu(about, x, y);
     return about !== null;
   };
@@ -147,7 +171,7 @@ function useHands(stage: RefObject<HTMLDivElement | null>, { scene }: RingPictur
   return {
     ...longPress,
     onClick: (event: MouseEvent) => {
-      select(messageAt(event.clientX, event.clientY));
+      select(thingAt(event.clientX, event.clientY));
     },
     onContextMenu: (event: MouseEvent) => {
       event.preventDefault();

@@ -13,12 +13,14 @@ export interface RingLayout {
   centres: readonly Point[];
 }
 
-const LARGEST_NODE = 46;
+const LARGEST_NODE = 54;
 const SMALLEST_NODE = 26;
 /** The space around a node for its timer and the votes above it. */
 const AROUND_NODE = 24;
 /** The minimum space between two neighbours, as a share of a node's diameter. */
 const BETWEEN = 0.55;
+/** In a wide room the ring is up to so many times as wide as high. */
+const STRETCH = 1.3;
 
 /** The layout for a number of nodes in the available space. */
 export function layoutRing(count: number, width: number, height: number): RingLayout {
@@ -28,16 +30,22 @@ export function layoutRing(count: number, width: number, height: number): RingLa
   const sin = count > 1 ? Math.sin(Math.PI / count) : 1;
   const wanted = count > 1 ? (room * sin) / (1 + BETWEEN + sin) : room;
   const nodeR = Math.round(Math.min(LARGEST_NODE, Math.max(SMALLEST_NODE, wanted)));
-  const ringR = count > 1 ? Math.max(0, room - nodeR) : 0;
+  const edge = AROUND_NODE + nodeR;
+  // With an odd number no node stands at the very bottom, so the ring can be larger.
+  const lowest = count % 2 === 1 && count > 1 ? Math.cos(Math.PI / count) : 1;
+  const widest = count > 1 ? Math.max(0, width / 2 - edge) : 0;
+  const down = Math.min(widest, Math.max(0, height - 2 * edge) / (1 + lowest));
+  const across = Math.min(widest, STRETCH * down);
+  const middleY = (height + down * (1 - lowest)) / 2;
   const centres = Array.from({ length: count }, (_, i): Point => {
     const angle = (2 * Math.PI * i) / count - Math.PI / 2;
-    return { x: width / 2 + ringR * Math.cos(angle), y: height / 2 + ringR * Math.sin(angle) };
+    return { x: width / 2 + across * Math.cos(angle), y: middleY + down * Math.sin(angle) };
   });
   return { width, height, nodeR, centres };
 }
 
 /** The distance from a node to the start of its links, outside the timer. */
-const SOCKET = 12;
+export const SOCKET = 12;
 
 /** The straight path of a link between two nodes, in the format of the canvas. */
 export function chord(a: Point, b: Point, nodeR: number): Curve {

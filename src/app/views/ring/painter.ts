@@ -22,18 +22,18 @@ export interface RingPicture {
   scene: Scene;
   nodeR: number;
   spots: ReadonlyMap<number, Spot>;
+  /** Ids of the servers that are not running. */
+  down: ReadonlySet<string>;
 }
 
 const FLASH_MS = 700;
 /** Smaller nodes have no space for the remaining time of their timers. */
 const ROOMY_PX = 36;
 const TAU = 2 * Math.PI;
-/** Servers that are down are drawn so on the ring itself. */
-const NO_NODES: ReadonlySet<string> = new Set();
 const NO_RATES = new Float64Array(0);
 
 export class RingPainter {
-  picture: RingPicture = { scene: { cables: [], tracks: [] }, nodeR: 0, spots: new Map() };
+  picture: RingPicture = { scene: { cables: [], tracks: [] }, nodeR: 0, spots: new Map(), down: new Set() };
   private readonly canvas: HTMLCanvasElement;
   private palette: Palette = readPalette();
   private colours = new Map<string, string>();
@@ -93,7 +93,7 @@ export class RingPainter {
       rates: NO_RATES,
       paused: life !== 'running',
       chosen: selection?.kind === 'message' ? selection : null,
-      down: NO_NODES,
+      down: this.picture.down,
       zoom: 1,
       lit: useWhy.getState().lit,
     };
@@ -112,7 +112,7 @@ export class RingPainter {
       const left = flows ? 1 : leftOfDial(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
       const { x, y } = spot.centre;
       const radius = nodeR + 7;
-      context.lineWidth = spot.leads ? 2 : 5;
+      context.lineWidth = spot.leads ? 2 : 6;
       context.strokeStyle = this.palette.line;
       context.beginPath();
       context.arc(x, y, radius, 0, TAU);
@@ -124,7 +124,7 @@ export class RingPainter {
       if (left > 0.002) context.stroke();
       context.lineCap = 'butt';
       if (paused && nodeR >= ROOMY_PX)
-        this.write(context, formatSpan(Math.max(0, dueUs - frame.position.us)), x, y + nodeR + 20);
+        this.write(context, formatSpan(Math.max(0, dueUs - frame.position.us)), x, y + nodeR + 18);
     }
   }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { placeOnTrack } from '../../canvas/geometry';
-import { ringScene } from './scene';
+import { linkAt, ringScene } from './scene';
 
 const centres = new Map([
   ['s1', { x: 0, y: 0 }],
@@ -29,5 +29,18 @@ describe('the links of a ring', () => {
     expect(at(0, 1)?.x).toBeCloseTo(348);
     expect(at(2, 0)?.x).toBeCloseTo(348);
     expect((at(0, 0.5)?.y ?? 0) * (at(2, 0.5)?.y ?? 0)).toBeLessThan(0);
+  });
+});
+
+describe('the link of a client', () => {
+  const servers = new Map([
+    ['near', { x: 200, y: 0 }],
+    ['far', { x: 500, y: 0 }],
+  ]);
+  const scene = ringScene([{ from: 'c', to: 'far' }], servers, 40, new Map([['c', { x: 0, y: 0 }]]));
+
+  it('begins at its card, and bends around a server in its way', () => {
+    expect(linkAt(scene, { x: 2, y: 2 }, 14)).toEqual({ kind: 'link', from: 'c', to: 'far' });
+    expect(linkAt(scene, { x: 200, y: 0 }, 50)).toBeNull();
   });
 });

@@ -1,18 +1,67 @@
 /** The links between the nodes of a ring, as the canvas draws links. Pure. */
 
-import type { Point } from '../../canvas/geometry';
+import { curvePoint, type Curve, type Point } from '../../canvas/geometry';
 import { makeScene, type Scene } from '../../canvas/scene';
-import { chord } from './layout';
+import { chord, SOCKET } from './layout';
 
-/** Links to nodes that are not on the ring are not drawn. */
+/** How far the link of a client may bend to pass other servers, the straightest first. */
+const BENDS = [0, 40, -40, 80, -80, 120, -120, 170, -170, 230, -230];
+const SAMPLES = Array.from({ length: 40 }, (_, i) => i / 40);
+
+function between(a: Point, b: Point, share: number): Point {
+  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+}
+
+function apart(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y) || 1;
+}
+
+/** The way from a client to a server, around the other servers where that is possible. */
+function approach(from: Point, server: Point, all: readonly Point[], r: number): Curve {
+  const bent = (by: number): Curve => {
+    const { x, y } = between(from, server, 0.5);
+    const share = by / apart(from, server);
+    const pull = { x: x - (server.y - from.y) * share, y: y + (server.x - from.x) * share };
+    const to = between(server, pull, r / apart(server, pull));
+    return { from, controlA: between(from, pull, 2 / 3), controlB: between(to, pull, 2 / 3), to };
+  };
+  const isClear = (curve: Curve): boolean =>
+    all.every(
+      (other) => other === server || SAMPLES.every((t) => apart(curvePoint(curve, t), other) > r + 4),
+    );
+  return BENDS.map(bent).find(isClear) ?? bent(0);
+}
+
+/**
+ * Links to nodes that are neither on the ring nor its clients are not drawn.
+ * @param sockets where the links of each client begin
+ */
 export function ringScene(
   links: readonly { from: string; to: string }[],
   centres: ReadonlyMap<string, Point>,
   nodeR: number,
+  sockets: ReadonlyMap<string, Point> = new Map(),
 ): Scene {
   const ways = links.map(({ from, to }) => {
     const [a, b] = [centres.get(from), centres.get(to)];
-    return a && b ? [chord(a, b, nodeR)] : null;
+    if (a && b) return [chord(a, b, nodeR)];
+    const [socket, server] = [sockets.get(a ? to : from), a ?? b];
+    if (!socket || !server) return null;
+    const way = approach(socket, server, [...centres.values()], nodeR + SOCKET);
+    return [b ? way : { from: way.to, controlA: way.controlB, controlB: way.controlA, to: way.from }];
   });
   return makeScene([...links], ways);
+}
+
+/** The drawn link that is nearest to a point; null when none is within reach. */
+export function linkAt({ cables }: Scene, at: Point, reach: number) {
+  let found: { kind: 'link'; from: string; to: string } | null = null;
+  let least = reach;
+  for (const { a, b, curves } of cables) {
+    const distance = Math.min(
+      ...curves.flatMap((curve) => SAMPLES.map((t) => apart(curvePoint(curve, t), at))),
+    );
+    if (distance < least) [found, least] = [{ kind: 'link', from: a, to: b }, distance];
+  }
+  return found;
 }

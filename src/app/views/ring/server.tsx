@@ -1,21 +1,24 @@
 import { Crown, Megaphone, Vote as Ballot } from 'lucide-react';
 import { memo, type CSSProperties, type ReactNode } from 'react';
-import type { ShownFace } from '../../../protocol/messages';
 import type { Point } from '../../canvas/geometry';
-import { formatNumber, formatSpan } from '../../format';
-import { select, useLab } from '../../run/store';
+import { formatSpan } from '../../format';
+import { useLab } from '../../run/store';
 import { epochColour } from '../cluster/epochs';
 import { sayVotes, type Member } from '../cluster/members';
+import { faultOn } from './words';
 import { voteDots } from './layout';
+import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';
 
-/** From this radius on, a node has space for its role in words. */
+/** From this radius on, a node has space for its term. */
 const ROOMY = 36;
+/** From this radius on, its words are larger. */
+const LARGE = 48;
 
 const MARKS: Readonly<Record<string, ReactNode>> = {
-  leader: <Crown size={13} />,
-  candidate: <Megaphone size={13} />,
-  preCandidate: <Ballot size={13} />,
+  leader: <Crown size="0.85em" />,
+  candidate: <Megaphone size="0.85em" />,
+  preCandidate: <Ballot size="0.85em" />,
 };
 
 /** One node of the ring: its name, role and term, and the votes of the election in which it is a candidate. */
@@ -33,7 +36,7 @@ export const Server = memo(function Server({
 }) {
   const { id, mode, epoch } = member;
   const face = useLab((state) => state.faces[id]);
-  const selected = useLab((state) => state.selection?.kind === 'node' && state.selection.id === id);
+  const button = useNodeButton(id);
   const next = useLab((state) => state.life !== 'running' && state.next?.node === id);
   const down = face?.life === 'down';
   const fault = faultOn(face);
@@ -50,35 +53,23 @@ export const Server = memo(function Server({
       type="button"
       className={styles.server}
       style={style}
-      data-id={id}
+      {...button}
+      data-large={nodeR >= LARGE || undefined}
       data-mode={down || mode === null ? 'down' : mode.id}
       data-next={next || undefined}
       data-fault={fault !== '' || undefined}
-      aria-pressed={selected}
       aria-label={inWords(member, role, fault, firesInUs)}
-      onClick={(event) => {
-        event.stopPropagation();
-        select({ kind: 'node', id });
-      }}
     >
       <span className={styles.name}>
         {id}
         {!down && mode !== null && MARKS[mode.id]}
       </span>
-      {(nodeR >= ROOMY || down) && <span className={styles.role}>{fault === '' ? role : fault}</span>}
-      {epoch !== null && !down && <span className={styles.term}>term {epoch}</span>}
+      <span className={styles.role}>{fault === '' ? role : fault}</span>
+      {epoch !== null && !down && nodeR >= ROOMY && <span className={styles.term}>term {epoch}</span>}
       {member.votes.length > 0 && !down && <Votes member={member} nodeR={nodeR} />}
     </button>
   );
 });
-
-/** The effect of a fault on a node that is up. */
-function faultOn(face: ShownFace | undefined): string {
-  if (!face || face.life === 'down') return '';
-  if (face.paused) return 'paused';
-  if (face.isolated) return 'isolated';
-  return face.slow > 1 ? `slow ×${formatNumber(face.slow)}` : '';
-}
 
 function inWords(member: Member, role: string, fault: string, firesInUs: number | null): string {
   const { id, epoch } = member;

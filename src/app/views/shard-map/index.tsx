@@ -1,13 +1,14 @@
 import { useMemo } from 'react';
 import type { ShardMap } from '../../../nodes/sharding/shown';
 import { NONE, useLab } from '../../run/store';
+import { useOutOfReach } from '../cluster/use-out-of-reach';
 import { usePictures } from '../cluster/use-pictures';
-import { Empty, KeyList, Loading } from '../frame';
+import { Aside, Empty, Loading } from '../frame';
 import { lookOf } from '../hash-ring/picture';
+import { useShownViews } from '../use-shown-views';
 import { MoveSteps } from './move-steps';
 import { recentOf, rowsOf, sayBusiest, sayMap, stretchesOf } from './picture';
 import { ShardTable } from './shard-table';
-import styles from './shard-map.module.css';
 import { Strip } from './strip';
 
 /**
@@ -15,6 +16,7 @@ import { Strip } from './strip';
  */
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
+  const { opening } = useShownViews();
   const nowUs = useLab((state) => state.position.us);
   const planner = nodes?.find(({ kind }) => kind === 'shard-planner')?.id ?? '';
   const shards = useMemo(
@@ -23,6 +25,7 @@ export function View() {
   );
   const colours = useMemo(() => new Map(shards.map((id, place) => [id, lookOf(place).colour])), [shards]);
   const glances = usePictures<ShardMap>('shard-map', null, planner === '' ? NONE : [planner, ...shards]);
+  const out = useOutOfReach(nodes?.find(({ kind }) => kind === 'shard-router')?.id ?? null);
   if (nodes && planner === '') return <Nothing>No node of this lab keeps a map of shards.</Nothing>;
   if (glances === null) return <Loading />;
   const [told, ...others] = glances;
@@ -31,20 +34,20 @@ export function View() {
     return <Nothing>{`The map is unknown, because ${planner} has left.`}</Nothing>;
   const rows = rowsOf(picture, others);
   return (
-    <section className={styles.view} aria-label="Shard map">
-      <p className={styles.says}>
-        <strong>{sayMap(picture)}</strong> {sayBusiest(rows)}
+    <Aside label="Shard map" title="Which shard has which keys">
+      <p>
+        {sayMap(picture)} A stroke is a request.{!opening && ` ${sayBusiest(rows)}`}
       </p>
       <Strip
         keys={picture.keys}
         stretches={stretchesOf(picture)}
         recent={recentOf(others, picture.keys, nowUs)}
         colours={colours}
+        out={out}
       />
       <MoveSteps move={picture.move} note={picture.note} colours={colours} />
-      <ShardTable rows={rows} colours={colours} />
-      <Key />
-    </section>
+      <ShardTable rows={rows} out={out} colours={colours} />
+    </Aside>
   );
 }
 
@@ -53,22 +56,5 @@ function Nothing({ children }: { children: string }) {
     <Empty label="Shard map">
       <p>{children}</p>
     </Empty>
-  );
-}
-
-function Key() {
-  return (
-    <KeyList>
-      <li>
-        <svg width="12" height="12" aria-hidden="true">
-          <line x1="6" y1="0" x2="6" y2="12" stroke="var(--ink2)" strokeWidth="2" />
-        </svg>
-        a request, at its key
-      </li>
-      <li>
-        <span className={styles.hatch} aria-hidden="true" />
-        moving
-      </li>
-    </KeyList>
   );
 }

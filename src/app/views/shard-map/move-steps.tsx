@@ -12,7 +12,7 @@ export function MoveSteps({
   note: string;
   colours: ReadonlyMap<string, string>;
 }) {
-  if (move === null) return <p className={styles.quiet}>{note === '' ? 'No keys have moved yet.' : note}</p>;
+  if (move === null) return note !== '' && <p>{note}</p>;
   const swatch = (id: string) => (
     <strong>
       <span className={styles.swatch} style={{ background: colours.get(id) }} />

@@ -86,7 +86,7 @@ describe('a move', () => {
   });
 
   it('stands beside the map in words', () => {
-    expect(sayMap(picture)).toBe('Map 2: 100 keys by range on 2 shards.');
+    expect(sayMap(picture)).toBe('100 keys by range on 2 shards.');
     expect(sayMap({ ...picture, parts: { s1: 'all' } })).toMatch(/on 1 shard\.$/);
   });
 });

@@ -90,11 +90,11 @@ const BY: Readonly<Record<string, string>> = {
   directory: 'a directory',
 };
 
-/** `Map 2: 4000 keys by range on 5 shards.` */
-export function sayMap({ scheme, version, keys, parts }: ShardMapPicture): string {
+/** `4000 keys by range on 5 shards.` */
+export function sayMap({ scheme, keys, parts }: ShardMapPicture): string {
   const having = Object.values(parts).filter((part) => part !== '').length;
   const shards = having === 1 ? '1 shard' : `${String(having)} shards`;
-  return `Map ${String(version)}: ${formatNumber(keys)} keys by ${BY[scheme] ?? scheme} on ${shards}.`;
+  return `${formatNumber(keys)} keys by ${BY[scheme] ?? scheme} on ${shards}.`;
 }
 
 /** `The busiest, s1, has 1.5 times the mean.`; empty without requests. */

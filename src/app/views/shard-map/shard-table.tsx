@@ -7,55 +7,61 @@ import styles from './shard-map.module.css';
 export function ShardTable({
   rows,
   colours,
+  out,
 }: {
   rows: readonly ShardRow[];
   colours: ReadonlyMap<string, string>;
+  /** Shards that the router cannot ask. */
+  out: readonly string[];
 }) {
   const selected = useLab((state) => (state.selection?.kind === 'node' ? state.selection.id : ''));
+  const total = rows.reduce((sum, { perSec }) => sum + perSec, 0);
   const most = Math.max(1, ...rows.map(({ byMean }) => byMean));
   return (
-    <div className={styles.scroller} tabIndex={0} role="region" aria-label="Shards">
-      <table className={styles.table}>
-        <thead>
-          <tr>
-            <th scope="col">shard</th>
-            <th scope="col">has</th>
-            <th scope="col" className={styles.number}>
-              keys
+    <table aria-label="Shards" className={styles.table}>
+      <thead>
+        <tr>
+          <th scope="col">shard</th>
+          <th scope="col">keys</th>
+          <th scope="col" className={styles.number}>
+            rows
+          </th>
+          <th scope="col">share of requests</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ id, part, rows: held, perSec, byMean }) => (
+          <tr key={id} data-out={out.includes(id) || undefined} data-selected={id === selected || undefined}>
+            <th scope="row">
+              <button
+                type="button"
+                onClick={() => {
+                  select({ kind: 'node', id });
+                }}
+              >
+                <span className={styles.swatch} style={{ background: colours.get(id) }} />
+                {id}
+              </button>
             </th>
-            <th scope="col">requests</th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ id, part, rows: held, perSec, byMean }) => (
-            <tr key={id} data-selected={id === selected || undefined}>
-              <th scope="row">
-                <button
-                  type="button"
-                  onClick={() => {
-                    select({ kind: 'node', id });
-                  }}
-                >
-                  <span className={styles.swatch} style={{ background: colours.get(id) }} />
-                  {id}
-                </button>
-              </th>
-              <td className={styles.part}>{part === '' ? 'nothing yet' : part}</td>
-              <td className={styles.number}>{held === null ? 'down' : formatNumber(held)}</td>
+            <td className={styles.part}>{part === '' ? 'nothing yet' : part}</td>
+            <td className={styles.number}>{held === null ? '' : formatNumber(held)}</td>
+            {out.includes(id) ? (
+              <td className={styles.load}>out of reach</td>
+            ) : (
               <td className={styles.load}>
                 <span
                   className={styles.bar}
-                  style={{ width: `${((50 * byMean) / most).toFixed(1)}%`, background: colours.get(id) }}
+                  style={{ width: `${((40 * byMean) / most).toFixed(1)}%`, background: colours.get(id) }}
                 />
                 <span data-hot={byMean >= HOT || undefined}>
-                  {`${perSec.toFixed(1)}/s`}
-                  {byMean >= HOT && ' hot'}
+                  {`${(total > 0 ? (100 * perSec) / total : 0).toFixed(0)} %`}
+                  {byMean >= HOT && ', hot'}
                 </span>
               </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }

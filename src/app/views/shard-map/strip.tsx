@@ -15,11 +15,14 @@ export function Strip({
   stretches,
   recent,
   colours,
+  out,
 }: {
   keys: number;
   stretches: readonly Stretch[];
   recent: readonly Recent[];
   colours: ReadonlyMap<string, string>;
+  /** Shards that the router cannot ask. */
+  out: readonly string[];
 }) {
   const named = stretches.filter(({ from, to }) => to - from >= NAMED);
   const says = named.map(({ owner, from, to }) => `${owner} ${percentInWords(from, to)}`).join(', ');
@@ -47,19 +50,20 @@ export function Strip({
             key={from}
             className={styles.stretch}
             data-moving={isMoving || undefined}
+            data-out={out.includes(owner) || undefined}
             data-wide={to - from >= NAMED || undefined}
             // Each part is drawn slightly wider, so that there is no gap between neighbours.
             style={{
               left: percent(from),
               width: `calc(${percent(to - from)} + 1px)`,
-              backgroundColor: colours.get(owner),
+              backgroundColor: out.includes(owner) ? 'var(--bad)' : colours.get(owner),
             }}
             title={`${owner}, epoch ${String(epoch)}`}
           >
             {to - from >= NAMED && (
               <span>
                 {owner}
-                <small>{`epoch ${String(epoch)}`}</small>
+                {isMoving ? <small>moving</small> : epoch > 1 && <small>{`epoch ${String(epoch)}`}</small>}
               </span>
             )}
           </div>
@@ -67,7 +71,7 @@ export function Strip({
       </div>
       <figcaption>
         <span>key 0</span>
-        <span>{formatNumber(keys - 1)}</span>
+        <span>key {formatNumber(keys - 1)}</span>
       </figcaption>
     </figure>
   );

@@ -24,10 +24,10 @@ export function face({ nodes, layout, last }: HashRouterState, params: Params): 
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: '/s',
+      unit: 'requests/s',
       help: 'requests forwarded per second',
     },
-    chip: { text: titleOf(params.scheme), tone: 'muted' },
+    chip: { text: `by ${titleOf(params.scheme)}`, tone: 'muted' },
     meters: [
       {
         label: 'in service',

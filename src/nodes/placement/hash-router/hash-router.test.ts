@@ -248,7 +248,7 @@ describe('what it shows', () => {
       seconds: 4,
     });
     const shown = showFace(sim, node, sim.world.nowUs);
-    expect(shown.chip?.text).toBe('ring');
+    expect(shown.chip?.text).toBe('by ring');
     expect(shown.meters[0]).toMatchObject({ text: '4 of 5', tone: 'warn' });
     expect(shown.meters[2].text).toMatch(/^\d+ %$/);
   });

@@ -119,5 +119,11 @@ export const kind = defineNodeKind({
   face,
   inspect,
   pictures: [picture],
+  tells: {
+    explains: ({ state, params, it, isGone }) =>
+      isGone && params.ejectAfter === 0 && params.copies === 1 && state?.nodes.some(({ id }) => id === it)
+        ? 'their keys belong to {it}, and {me} still sends them there'
+        : null,
+  },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
 });

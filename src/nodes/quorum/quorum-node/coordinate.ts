@@ -36,7 +36,7 @@ export function isSuspect(ctx: QuorumContext, { suspects }: QuorumNodeState, nod
 export function suspect(ctx: QuorumContext, state: QuorumNodeState, node: string): void {
   if (!state.silent.has(node)) state.silent.set(node, { sinceUs: ctx.nowUs, givenUp: false });
   if (ctx.params.suspectForMs === 0) return;
-  if (!isSuspect(ctx, state, node)) ctx.log(`treats ${node} as down`, { about: node });
+  if (!isSuspect(ctx, state, node)) ctx.log(`stopped asking ${node}`, { about: node });
   state.suspects.set(node, ctx.nowUs + ctx.params.suspectForMs * US_PER_MS);
 }
 

@@ -1,9 +1,17 @@
-import type { Face, Tone } from '../../../kernel/contract';
+import type { Face, Picture, Tone } from '../../../kernel/contract';
 import type { Plain } from '../../../kernel/plain';
 import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
 import type { Taken } from '../../../patterns/partition-detector/index';
+import type { Copies } from '../shown';
 import { takenNow } from './splitting';
-import { needsOf, replicaCount, type QuorumNodeState, type QuorumParams } from './state';
+import {
+  createNode,
+  needsOf,
+  replicaCount,
+  replicasOf,
+  type QuorumNodeState,
+  type QuorumParams,
+} from './state';
 
 export function face(state: QuorumNodeState, params: QuorumParams): Face {
   const { durable, suspects, siblings, tombstones, split } = state;
@@ -13,11 +21,14 @@ export function face(state: QuorumNodeState, params: QuorumParams): Face {
   return {
     headline: {
       value: { metric: 'coordinated', stat: 'rate' },
-      unit: '/s',
+      unit: 'requests/s',
       help: 'reads and writes coordinated per second',
     },
     chip: splitChip(state, params) ?? {
-      text: `N ${String(n)} R ${String(read)} W ${String(write)}`,
+      text:
+        read === write
+          ? `needs ${String(read)} ${read === 1 ? 'copy' : 'copies'}`
+          : `reads ${String(read)}, writes ${String(write)}`,
       tone: read + write > n || split !== null ? 'muted' : 'warn',
     },
     meters: [
@@ -85,3 +96,16 @@ export function inspect(
     keys: Object.fromEntries(keys.map(([key, versions]) => [`key ${String(key)}`, versions.map(shown)])),
   };
 }
+
+/** The replicas of keys. They follow from the members on the disk, so a node that is down has this picture too. */
+export const copies: Picture<Copies, QuorumNodeState | Pick<QuorumNodeState, 'durable'>, QuorumParams> = {
+  name: 'copies',
+  draw(kept, params, { keys }) {
+    const state = 'ring' in kept ? kept : createNode(kept.durable);
+    return {
+      replicas: Array.from({ length: keys }, (_, key) => replicasOf(state, params, key)),
+      ...needsOf(params, replicaCount(state, params)),
+      isSloppy: params.handoff === 'sloppy',
+    };
+  },
+};

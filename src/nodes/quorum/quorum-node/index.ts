@@ -13,7 +13,7 @@ import type { QuorumMessages } from '../messages';
 import { beginCompare, onCompare, onCompareEnd, onExchange, onExchangeEnd } from './anti-entropy';
 import { hasHeard, REPLICA, trust } from './coordinate';
 import { forgetDeletes, planAnew, planToForget } from './deletes';
-import { face, inspect } from './face';
+import { copies, face, inspect } from './face';
 import { handOver, onHandOffEnd } from './handoff';
 import { quorumNodeParams } from './params';
 import { beginRead, noteOwnRepair, onGetEnd, onRepairEnd } from './reading';
@@ -239,6 +239,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  pictures: [copies],
   tells: {
     spare: 'enough copies are left',
     harm: [
@@ -246,11 +247,6 @@ export const kind = defineNodeKind({
         metric: 'conflictsWaiting',
         one: 'key has two values that contradict each other',
         many: 'keys have values that contradict each other',
-      },
-      {
-        metric: 'hintsWaiting',
-        one: 'write is kept for another node',
-        many: 'writes are kept for other nodes',
       },
     ],
   },

@@ -73,8 +73,8 @@ export function face({ durable, note }: PlannerState): Face {
         ];
   return {
     headline: {
-      value: `map ${String(map.version)}`,
-      unit: '',
+      value: String(map.version),
+      unit: 'map version',
       help: 'the version increases with every move',
     },
     chip: { text: TITLES[mode], tone: TONES[mode] },

@@ -58,10 +58,18 @@ function face({ map, note }: RouterState): Face {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: '/s',
+      unit: 'requests/s',
       help: 'requests forwarded per second',
     },
-    chip: { text: map === null ? 'knows no map' : `map ${String(map.version)}`, tone: 'muted' },
+    chip: {
+      text:
+        map === null
+          ? 'knows no map'
+          : map.version === 1
+            ? 'routes by key'
+            : `map version ${String(map.version)}`,
+      tone: 'muted',
+    },
     meters: [
       { label: 'redirected', text: { metric: 'redirected', stat: 'rate' }, unit: '/s' },
       { label: 'shards per scan', text: { metric: 'shardsAScan', stat: 'mean' } },

@@ -23,7 +23,7 @@ export function face(state: ShardState, params: ShardContext['params']): Face {
   return {
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
-      unit: '/s',
+      unit: 'requests/s',
       help: 'requests for keys',
     },
     chip: chipOf(state),

@@ -128,5 +128,9 @@ export const kind = defineNodeKind({
   face,
   inspect,
   pictures: [picture],
+  tells: {
+    explains: ({ me, it, isGone }) =>
+      isGone && me === it ? 'their keys are on {it}, and no other shard has a copy' : null,
+  },
   unaffectedBy: { skew: 'compares no clocks', drift: 'has no timers' },
 });

@@ -1,0 +1,47 @@
+import { ArrowDown } from 'lucide-react';
+import type { BreakerView } from '../../../nodes/serving/shown';
+import { knobValue, useLab } from '../../run/store';
+import { useLook } from '../cluster/use-look';
+import { Aside } from '../frame';
+import styles from './breaker.module.css';
+import { sayNow, stateOf, STATES } from './words';
+
+const EVERY_MS = 100;
+
+/** The three states of the lab's first circuit breaker. The present one is lit. */
+export function View() {
+  const node = useLab(
+    (state) => state.opened?.nodes.find(({ id }) => knobValue(state, `${id}.breaker`) === true)?.id,
+  );
+  const nowUs = useLab((state) => state.position.us);
+  const details = useLook('inspect', node === undefined ? null : { node }, EVERY_MS);
+  const policy =
+    details?.id === node ? details?.policies.find(({ id }) => id === 'circuit-breaker') : undefined;
+  // The policy of this name describes itself in this type.
+  const breaker = policy?.state as BreakerView | undefined;
+  return (
+    <Aside
+      label="Breaker"
+      title={node === undefined ? 'The circuit breaker is switched off' : `The circuit breaker in ${node}`}
+    >
+      <ol className={styles.states}>
+        {STATES.map(({ id, title, means, next }) => {
+          const isNow = breaker !== undefined && stateOf(breaker.mode) === id;
+          return (
+            <li key={id}>
+              <p className={styles.state} data-state={id} aria-current={isNow}>
+                <b>{title}</b> <em>{isNow && sayNow(breaker, nowUs)}</em> <span>{means}</span>
+              </p>
+              {next !== '' && (
+                <p className={styles.next}>
+                  <ArrowDown size={16} aria-hidden="true" /> {next}
+                </p>
+              )}
+            </li>
+          );
+        })}
+      </ol>
+      <p>If the trial calls succeed, the breaker closes. If they fail, it opens again.</p>
+    </Aside>
+  );
+}

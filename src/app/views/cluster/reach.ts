@@ -1,0 +1,33 @@
+/** The nodes that cannot be asked now. Pure. */
+import type { Clip, ShownFace } from '../../../protocol/messages';
+
+type Fault = Pick<Clip['input'], 'action' | 'target'>;
+type Condition = Pick<ShownFace, 'id' | 'life' | 'paused' | 'isolated'>;
+
+/** @param from the node that asks; with null, the largest side of a partition asks */
+export function outOfReach(
+  nodes: readonly Condition[],
+  faults: readonly Fault[],
+  from: string | null,
+): string[] {
+  const beyond = new Set(faults.flatMap((fault) => cutOffBy(fault, from)));
+  const isAlone = nodes.some(({ id, isolated }) => id === from && isolated);
+  return nodes
+    .filter(
+      ({ id, life, paused, isolated }) => isAlone || life !== 'up' || paused || isolated || beyond.has(id),
+    )
+    .map(({ id }) => id);
+}
+
+function cutOffBy({ action, target }: Fault, from: string | null): string[] {
+  if (action === 'cut') {
+    const ends = target.split(/<?->/);
+    return from !== null && ends.includes(from) ? ends.filter((id) => id !== from) : [];
+  }
+  if (action !== 'partition') return [];
+  const sides = target.split('|').map((side) => side.split(',').map((id) => id.trim()));
+  const own = sides
+    .toSorted((a, b) => b.length - a.length)
+    .find((side) => from === null || side.includes(from));
+  return own ? sides.filter((side) => side !== own).flat() : [];
+}

@@ -1,0 +1,43 @@
+import { sayLeaders, type Member } from '../cluster/members';
+import { SOCKET } from './layout';
+import styles from './ring.module.css';
+import type { Stage } from './stage';
+import { sayElection } from './words';
+
+/** The note on timers stays below the one on the leader, and needs so much height itself. */
+const NOTE_PX = 100;
+
+/** Says who leads, and explains the arcs at a server that has one. */
+export function Notes({ members, stage }: { members: readonly Member[]; stage: Stage }) {
+  const { notesX, centres, nodeR, width, height } = stage;
+  const leaders = sayLeaders(members) || 'No leader';
+  if (notesX === null) {
+    return (
+      <p className={styles.caption}>
+        <b>{leaders}.</b> When the arc of a follower runs out, it starts an election.
+      </p>
+    );
+  }
+  const [at] = members
+    .flatMap(({ id, mode }) => (mode && mode.id !== 'leader' ? (centres.get(id) ?? []) : []))
+    .filter(({ x, y }) => x > width / 2 && y > NOTE_PX)
+    .sort((a, b) => b.x - a.x);
+  const left = (at?.x ?? 0) + nodeR + SOCKET + 4;
+  return (
+    <>
+      <p className={styles.note} style={{ left: notesX, top: 16 }}>
+        <strong data-bad={!members.some(({ mode }) => mode?.id === 'leader') || undefined}>{leaders}</strong>
+        {sayElection(members)}
+      </p>
+      {at && <i className={styles.pointer} style={{ left, top: at.y, width: notesX - left - 10 }} />}
+      <p
+        className={styles.note}
+        style={{ left: notesX, top: Math.min((at?.y ?? height / 2) - 11, height - NOTE_PX) }}
+      >
+        <b>The arc is the election timeout</b>
+        Each message from the leader fills it again. When it runs out, the server asks the others to vote for
+        it.
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+import { ReactFlowProvider } from '@xyflow/react';
+import { memo, useEffect } from 'react';
+import { ActionButtons } from '../../canvas/action-buttons';
+import { useBarPlace } from '../../canvas/bar-place';
+import { PartitionTool, PartitionVeils } from '../../canvas/partition';
+import { useLab } from '../../run/store';
+import { TOPOLOGY } from '../choice';
+import { useShownViews } from '../use-shown-views';
+import styles from './ring.module.css';
+import { barAt, type Stage } from './stage';
+
+/** Partitions and the action bar, as on the canvas. Beside the canvas the ring leaves the bar to it. */
+export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
+  const { open } = useShownViews();
+  return (
+    // The parts of the canvas read its pan and zoom. Here there is neither.
+    <ReactFlowProvider>
+      {!open.includes(TOPOLOGY) && <Bar stage={stage} />}
+      <PartitionVeils boxes={stage.boxes} />
+      <PartitionTool boxes={stage.boxes} />
+    </ReactFlowProvider>
+  );
+});
+
+function Bar({ stage }: { stage: Stage }) {
+  const node = useLab(({ selection }) => (selection?.kind === 'node' ? selection : null));
+  const place = node && barAt(stage, node.id);
+  const isAtThing = place !== null;
+  useEffect(() => {
+    useBarPlace.setState({ isAtThing });
+    return () => {
+      useBarPlace.setState({ isAtThing: false });
+    };
+  }, [isAtThing]);
+  if (!node || !place) return null;
+  return (
+    <div className={styles.bar} style={{ left: place.x, top: place.y, width: place.width }}>
+      <ActionButtons about={node} />
+    </div>
+  );
+}
