@@ -64,7 +64,9 @@ function faultsOf({ scenario }: Lab): string[] {
 /** The state of each node, its mean response time, and the number of messages on its links. */
 function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, unknown> {
   const tookMs = (id: string): number =>
-    meanOf(model, world.metrics, `${id}.responseTimeMs`, 0, playheadUs, playheadUs);
+    model.catalog.places.has(`${id}.responseTimeMs`)
+      ? meanOf(model, world.metrics, `${id}.responseTimeMs`, 0, playheadUs, playheadUs)
+      : 0;
   const sentBy = (index: number): number[] =>
     world.links.filter(({ from, to }) => [from, to].includes(index)).map(({ sent }) => sent);
   return new Map(
