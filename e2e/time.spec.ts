@@ -234,7 +234,8 @@ test('steps forwards and backwards lead to equal states', async ({ page }) => {
   const { x, y } = await timelineAt(page, 2 / 20);
   await page.mouse.click(x, y);
   await clock(page).toBeGreaterThan(1.8);
-  await expect(page.getByText(/^next:/).locator('..')).toContainText(/in .*(sent it|after|comes by itself)/);
+  await page.keyboard.press('n');
+  await expect(page.getByText(/^Next in/)).toContainText(/in .*(sent it|after|comes by itself)/);
 });
 
 test('adaptive pace is off until it is wanted, and says so', async ({ page }) => {
@@ -249,7 +250,7 @@ test('adaptive pace is off until it is wanted, and says so', async ({ page }) =>
   const { height } = await placeOf(transport);
   await page.keyboard.press('Escape');
   await press(page, 'k');
-  await expect(page.getByText(/^now /)).toBeVisible();
+  await expect(page.getByText('adaptive pace', { exact: true })).toBeVisible();
   // Words that come and go move nothing else.
   expect((await placeOf(transport)).height).toBe(height);
 });

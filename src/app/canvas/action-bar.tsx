@@ -2,6 +2,8 @@ import { ViewportPortal } from '@xyflow/react';
 import { useEffect } from 'react';
 import type { Picture } from '../picture/types';
 import { useLab } from '../run/store';
+import { THUMB } from '../shell/sheet';
+import { useMedia } from '../shell/use-media';
 import { ActionButtons } from './action-buttons';
 import styles from './action-bar.module.css';
 import { useBarPlace } from './bar-place';
@@ -13,7 +15,7 @@ const LINK_BAR = { width: 264, height: 36 };
 /** The actions for the selected thing, beside it. The bar never moves the picture. */
 export function ActionBar({ picture, cables }: { picture: Picture; cables: readonly Cable[] }) {
   const selection = useLab((state) => state.selection);
-  const place = placeFor(selection, picture, cables);
+  const place = useMedia(THUMB) ? null : placeFor(selection, picture, cables);
   const isAtThing = place !== null;
   useEffect(() => {
     useBarPlace.setState({ isAtThing });

@@ -156,7 +156,7 @@ interface BarProps {
 
 function Bar({ about, choices, asks, onMore, onBack }: BarProps) {
   return (
-    <div className={styles.bar} role="toolbar" aria-label={about}>
+    <div className={styles.bar} data-action-bar role="toolbar" aria-label={about}>
       {onBack && (
         <button type="button" className={styles.icon} aria-label="Back" onClick={onBack}>
           <ChevronLeft size={16} aria-hidden="true" />
@@ -167,18 +167,22 @@ function Bar({ about, choices, asks, onMore, onBack }: BarProps) {
         const refused = typeof refusal === 'string';
         const button = (
           <button
-            key={title}
+            // By place, so that the focus stays when Crash becomes Restart.
+            key={i}
             type="button"
             className={classes(i === 0 && !onBack && styles.first)}
             aria-disabled={refused || undefined}
             onClick={refused ? undefined : run}
           >
             <Icon size={20} aria-hidden="true" />
-            {title}
+            <span>
+              {title}
+              {i === 0 && !onBack && <span className={styles.named}> {about}</span>}
+            </span>
           </button>
         );
         return refused ? (
-          <Tip key={title} text={refusal}>
+          <Tip key={i} text={refusal}>
             {button}
           </Tip>
         ) : (
@@ -194,6 +198,7 @@ function Bar({ about, choices, asks, onMore, onBack }: BarProps) {
           onClick={onMore}
         >
           <Ellipsis size={20} aria-hidden="true" />
+          <span className={styles.named}>More</span>
         </button>
       )}
     </div>

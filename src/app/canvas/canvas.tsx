@@ -13,6 +13,8 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Clip } from '../../protocol/messages';
 import { openClips } from '../run/open-clips';
 import { select, useLab } from '../run/store';
+import { WIDE } from '../shell/sheet';
+import { useMedia } from '../shell/use-media';
 import styles from './canvas.module.css';
 import { useFitRequests } from './fit';
 import type { Picture } from '../picture/types';
@@ -74,6 +76,8 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
   }, [onHeight, picture.height]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
+  // On a narrow screen, fingers and the wheel scroll the page.
+  const wide = useMedia(WIDE);
   useWholePicture(room, size);
   useBlaming(own);
   const { scene, nodes, edges } = useGraph(picture, dragged);

@@ -220,7 +220,7 @@ function drawMark(context: Pen, at: Point, look: number, count: number, palette:
   } else if (look === LOOK.reply) disc(context, at, radius, palette.ground, palette.acc);
   else disc(context, at, radius, palette.acc, null);
   if (count > 1) {
-    context.font = `650 10px ${palette.sans}`;
+    context.font = `650 12px ${palette.sans}`;
     context.textAlign = 'center';
     context.textBaseline = 'middle';
     context.fillStyle = palette.ink;

@@ -7,6 +7,7 @@ import { useWhy } from '../why/why-store';
 import { drawFlash, drawLinks, drawMessages, type ShownFlash, type View } from './draw';
 import { fitCanvas } from './fit-canvas';
 import { placeOnTrack, type Box } from './geometry';
+import { shownAge } from './stillness';
 import styles from './canvas.module.css';
 import { measureLinks, type LinkRates } from './link-rates';
 import { readPalette } from './palette';
@@ -42,7 +43,7 @@ class Painter {
     const nowMs = performance.now();
     this.frame = frame;
     this.measure(frame);
-    if (!wantsStillness()) this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs: nowMs })));
+    this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs: nowMs })));
     this.repaint();
   }
 
@@ -104,7 +105,7 @@ class Painter {
     for (const flash of this.flashes) {
       const at = this.placeOf(flash);
       if (!at) continue;
-      const shown: ShownFlash = { kind: flash.kind, at, age: (nowMs - flash.sinceMs) / FLASH_MS };
+      const shown: ShownFlash = { kind: flash.kind, at, age: shownAge((nowMs - flash.sinceMs) / FLASH_MS) };
       drawFlash(context, shown, this.palette);
     }
     if (this.flashes.length > 0) this.repaint();
@@ -116,11 +117,6 @@ class Painter {
     const box = this.boxes.get(flash.node);
     return box ? { x: box.x + box.width - 8, y: box.y - 4 } : null;
   }
-}
-
-/** Tells whether the user has asked for reduced motion. The motion of the simulation itself stays. */
-function wantsStillness(): boolean {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
 /** Draws links and messages on one canvas below the nodes. It follows the zoom and position of the topology. */

@@ -103,7 +103,7 @@ function looksOf(face: ShownFace): string {
 
 /** The classes by which other parts of the page point at a card. */
 function useMarks(id: string, own: boolean): string {
-  const next = useLab((state) => own && state.life !== 'running' && state.next?.node === id);
+  const next = useLab((state) => own && state.step !== null && state.next?.node === id);
   const lit = useWhy((state) => state.lit?.nodes.has(id) ?? null);
   const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
   const isBlamed = useBlamed(({ blamed }) => own && blamed?.nodes.has(id) === true);

@@ -32,6 +32,7 @@ import { exportCommands } from '../export/export-commands';
 import { whyCommands } from '../why/why-commands';
 import { leaveWhy } from '../why/why-store';
 import { closeDialogs, openHelp, openPalette, openSides, useDialogs } from './dialogs';
+import { nodeOfDigit } from './digits';
 import { shortcutOf } from './keys';
 import { pickScenarioFile } from './pick-file';
 import { timeToolCommands } from './time-commands';
@@ -67,7 +68,7 @@ export function keyCommands(state: LabState): Command[] {
     ...timeCommands(state),
     ...timeToolCommands(state),
     ...systemCommands(state),
-    ...selectCommands(state),
+    ...digitCommands(state),
     ...compareCommands(state),
     make('fit', 'Show everything', requestFit),
     make('palette', 'All commands', togglePalette),
@@ -192,14 +193,23 @@ function presentNodes(state: LabState): string[] {
   return (state.opened?.nodes ?? []).map(({ id }) => id).filter((id) => isThere(state, id));
 }
 
+function selectCommand(name: string, id: string): Command {
+  return maker('Nodes')(name, `Select ${id}`, () => {
+    showCanvas();
+    select({ kind: 'node', id });
+  });
+}
+
 function selectCommands(state: LabState): Command[] {
-  const make = maker('Nodes');
-  return presentNodes(state).map((id, index) =>
-    make(`node ${String(index + 1)}`, `Select ${id}`, () => {
-      showCanvas();
-      select({ kind: 'node', id });
-    }),
-  );
+  return presentNodes(state).map((id) => selectCommand(`select ${id}`, id));
+}
+
+function digitCommands(state: LabState): Command[] {
+  const selected = state.selection?.kind === 'node' ? state.selection.id : null;
+  return [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((digit) => {
+    const id = nodeOfDigit(digit, presentNodes(state), selected);
+    return id === undefined ? [] : [selectCommand(`node ${String(digit)}`, id)];
+  });
 }
 
 /** The actions for an element as commands of one group. Their keys work only for the selected element. */

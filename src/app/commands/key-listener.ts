@@ -1,13 +1,14 @@
 /** Listens for keys and runs their commands. */
 import { usePrefs } from '../prefs';
 import { notify, useLab } from '../run/store';
+import { leadFocus } from './bar-focus';
 import { keyCommands } from './commands';
 import { useDialogs } from './dialogs';
 import { commandOf, type KeyPlace } from './keys';
 
 const TYPED_IN =
   'textarea, select, input:not([type="checkbox"], [type="radio"], [type="range"], [type="button"], [type="file"])';
-const OVERLAY = '[role="dialog"], [role="alertdialog"], [role="menu"]';
+const OVERLAY = '[role="dialog"]:not([data-sheet]), [role="alertdialog"], [role="menu"]';
 
 function focusOf(element: Element | null): KeyPlace['focus'] {
   if (!element || element === document.body) return 'page';
@@ -27,6 +28,7 @@ function currentPlace(): KeyPlace {
 }
 
 function onKeyDown(event: KeyboardEvent): void {
+  leadFocus(event);
   // A control that uses the key itself has called `preventDefault`.
   if (event.defaultPrevented || event.isComposing) return;
   const id = commandOf(event, currentPlace());
@@ -43,7 +45,9 @@ function onKeyDown(event: KeyboardEvent): void {
  */
 export function listenToKeys(): () => void {
   window.addEventListener('keydown', onKeyDown);
+  window.addEventListener('keyup', leadFocus);
   return () => {
+    window.removeEventListener('keyup', leadFocus);
     window.removeEventListener('keydown', onKeyDown);
   };
 }

@@ -57,7 +57,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   { group: 'Canvas', title: 'Show everything', commands: { '0': 'fit' } },
   {
     group: 'Canvas',
-    title: 'Select the first … ninth node',
+    title: 'Select a node by the number in its name: 2 selects s2',
     commands: Object.fromEntries(
       Array.from({ length: 9 }, (_, i) => [String(i + 1), `node ${String(i + 1)}`]),
     ),

@@ -13,7 +13,8 @@ import styles from './speaking-line.module.css';
  * @param isFirst the invitation speaks of the first one, whatever the run has had later
  */
 export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
-  const lab = useLab((state) => state.lab);
+  // Until the run is open, a click would break nothing.
+  const lab = useLab((state) => state.opened && state.lab);
   const clips = useLab((state) => state.clips);
   const breaks = useMemo(() => (lab ? breaksOf(lab) : []), [lab]);
   const done = new Set(clips.map(({ input }) => nameOf(input)));

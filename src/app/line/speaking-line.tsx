@@ -11,6 +11,7 @@ import { undo } from '../run/log-changes';
 import { healRefusal } from '../run/open-clips';
 import { select, useLab } from '../run/store';
 import { useShare } from '../share/state';
+import { StepLine } from '../timeline/step-line';
 import { askWhy } from '../why/why-store';
 import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
@@ -24,11 +25,12 @@ export function SpeakingLine() {
   const told = useHeldLine(({ held }) => held?.told ?? null);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
+  const step = useLab((state) => state.step);
   // The moment of a link has a line of its own.
   const isReplaying = useShare(({ replayingUs }) => replayingUs !== null);
   return (
     <section className={styles.line} aria-label="What happens">
-      {told ? <Telling told={told} /> : !isReplaying && <Invitation />}
+      {step ? <StepLine step={step} /> : told ? <Telling told={told} /> : !isReplaying && <Invitation />}
       {!isAtThing && selection && selection.kind !== 'message' && (
         <div className={styles.actions}>
           <ActionButtons about={selection} />

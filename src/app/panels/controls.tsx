@@ -24,7 +24,7 @@ export function Controls() {
       {isWhole ? (
         <AllKnobs knobs={lab.knobs} />
       ) : (
-        <section className={styles.section}>
+        <section className={classes(styles.section, styles.knobs)}>
           {main.map((knob) => (
             <Knob key={knob.target} knob={knob} />
           ))}

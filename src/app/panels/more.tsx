@@ -16,6 +16,7 @@ import type { ReactNode } from 'react';
 import { Button } from '../../ui/button';
 import { Chip } from '../../ui/chip';
 import { openHelp, openPalette, openTrouble } from '../commands/dialogs';
+import { shortcutOf } from '../commands/keys';
 import { CompareDoor } from '../compare/compare-menu';
 import { formatNumber, formatSpeed, formatWithUnit } from '../format';
 import { themeInForce, toggleTheme, usePrefs } from '../prefs';
@@ -45,7 +46,7 @@ export function More() {
       {selection?.kind === 'node' ? (
         <Selected id={selection.id} />
       ) : (
-        <p className={styles.none}>Click something in the picture: its values appear here.</p>
+        <p className={styles.none}>Select a node in the picture: its values appear here.</p>
       )}
       <nav className={styles.doors} aria-label="Further tools">
         {!wide && <NarrowDoors />}
@@ -56,7 +57,7 @@ export function More() {
           the algorithms that run here
         </ToolDoor>
         <ToolDoor id="log" title="Log" icon={<ScrollText size={18} />}>
-          every event; {formatNumber(marks)} that matter
+          every event{marks > 0 && `; ${formatNumber(marks)} marked as important`}
         </ToolDoor>
         {spaceTime && (
           <Door
@@ -180,15 +181,18 @@ function Speed() {
 
 function PageButtons() {
   usePrefs((prefs) => prefs.theme);
+  const isTouch = useMedia('(pointer: coarse)');
   const dark = themeInForce() === 'dark';
   return (
     <div className={styles.page}>
-      <Button look="ghost" onClick={openPalette} shortcut="⌘K">
+      <Button look="ghost" onClick={openPalette} shortcut={shortcutOf('palette')}>
         <Command size={15} aria-hidden="true" /> Commands
       </Button>
-      <Button look="ghost" onClick={openHelp} shortcut="?">
-        <Keyboard size={15} aria-hidden="true" /> Keys
-      </Button>
+      {!isTouch && (
+        <Button look="ghost" onClick={openHelp} shortcut="?">
+          <Keyboard size={15} aria-hidden="true" /> Keys
+        </Button>
+      )}
       <Button look="ghost" onClick={toggleTheme}>
         {dark ? <Sun size={15} aria-hidden="true" /> : <Moon size={15} aria-hidden="true" />}
         {dark ? 'Light theme' : 'Dark theme'}

@@ -33,7 +33,7 @@ export class RunController {
   private run: RunId = 0;
   private generation = 0;
   private readonly life = new RunLife((life) => {
-    useLab.setState({ life });
+    useLab.setState(life === 'paused' ? { life } : { life, step: null });
   });
   private readonly ticker: Ticker;
   private storedAtMs = 0;
@@ -268,10 +268,11 @@ export class RunController {
 
   async step(grain: 'event' | 'meaningful', back = false): Promise<void> {
     this.life.send({ type: 'pause' });
-    const { selection } = useLab.getState();
+    const { selection, position: from } = useLab.getState();
     const focus = selection?.kind === 'node' ? selection.id : null;
     const answer = await this.ask('step', { grain, back, focus });
     if (answer && !answer.moved) notify(back ? 'This is the start.' : NOTHING_MORE[grain]);
+    else if (answer && !this.playing) useLab.setState({ step: { from, to: answer.position, back } });
   }
 
   /**
@@ -325,7 +326,7 @@ export class RunController {
     const from = this.frames.latest?.position;
     const answer = await this.ask('act', act);
     if (!answer) return;
-    useLab.setState({ log: answer.log });
+    useLab.setState({ log: answer.log, step: null });
     remember({ words: inputWords(act), log: answer.before });
     if (answer.forked && from) {
       notify('You changed the past. The previous future is kept as a branch.', 'calm', {

@@ -72,6 +72,13 @@ export interface RunPlace {
   speed: number;
 }
 
+/** A step by event that the user has taken. */
+export interface Step {
+  from: Position;
+  to: Position;
+  back: boolean;
+}
+
 export interface LabState {
   labId: string;
   lab: Lab | null;
@@ -98,6 +105,8 @@ export interface LabState {
   log: InputLog | null;
   invariants: Frame['invariants'];
   next: Frame['next'];
+  /** The step that led here; null once the run has moved or changed in another way. */
+  step: Step | null;
   /** The time and the reason why the run cannot continue, in a sentence. */
   stopped: Frame['stopped'];
   /** The line about the last action of the user; null before the first one. */
@@ -128,6 +137,7 @@ export const EMPTY_RUN = {
   log: null,
   invariants: [],
   next: null,
+  step: null,
   stopped: null,
   told: null,
   selection: null,

@@ -8,7 +8,6 @@ import { MomentBar } from '../share/moment-bar';
 import { useArrival } from '../share/use-arrival';
 import { Failure } from './failure';
 import { LiveRegion } from './live-region';
-import { Notices } from './notices';
 import { Phone } from './phone';
 import { RunLines } from './run-lines';
 import { WIDE } from './sheet';
@@ -37,7 +36,6 @@ export function LabPage({ labId }: { labId: string }) {
         </div>
         <Guard what="The lab">{problem !== null ? <Failure text={problem} /> : <Main wide={wide} />}</Guard>
         <Guard what="The dialog">
-          <Notices />
           <LiveRegion />
           <Dialogs />
         </Guard>

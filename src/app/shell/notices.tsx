@@ -8,14 +8,21 @@ import styles from './shell.module.css';
 
 const SHOWN_MS = 7_000;
 
-/** Messages to the user above the transport. They disappear by themselves, except error messages. */
+/**
+ * Messages to the user, in the bar at the top. They disappear by themselves, except error messages. A calm one gives
+ * way to any newer one.
+ */
 export function Notices() {
   const notices = useLab((state) => state.notices);
   return (
     <div className={styles.notices}>
       <NewVersion />
       {notices.map((notice) => (
-        <NoticeLine key={notice.id} notice={notice} />
+        <NoticeLine
+          key={notice.id}
+          notice={notice}
+          isOutdated={notice.tone === 'calm' && notice !== notices.at(-1)}
+        />
       ))}
     </div>
   );
@@ -41,7 +48,7 @@ function NewVersion() {
   );
 }
 
-function NoticeLine({ notice }: { notice: Notice }) {
+function NoticeLine({ notice, isOutdated }: { notice: Notice; isOutdated: boolean }) {
   const { id, text, tone, action } = notice;
   useEffect(() => {
     if (tone === 'bad') return;
@@ -52,6 +59,7 @@ function NoticeLine({ notice }: { notice: Notice }) {
       clearTimeout(timer);
     };
   }, [id, tone]);
+  if (isOutdated) return null;
   return (
     <div className={classes(styles.notice, styles[tone])} role={tone === 'bad' ? 'alert' : 'status'}>
       <span>{text}</span>

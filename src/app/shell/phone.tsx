@@ -1,45 +1,83 @@
 import { Dialog } from 'radix-ui';
+import { useEffect, useRef } from 'react';
+import { classes } from '../../ui/classes';
+import { useSize } from '../charts/use-size';
+import { SpeakingLine } from '../line/speaking-line';
 import { Guard } from '../loading/guard';
 import { ToolContent } from '../panels/tool-panel';
+import { Transport } from '../timeline/transport';
 import { TOOL_TITLES } from '../tools';
 import { ViewArea } from '../views/view-area';
-import { useSheet } from './sheet';
+import { ClientsRow } from './clients-row';
+import { showCanvas, useSheet, type SheetId } from './sheet';
 import styles from './shell.module.css';
 import { Sidebar } from './lazy-sidebar';
-import { TimeSheet } from './time-sheet';
 
-function close(): void {
-  useSheet.setState({ open: null });
-}
+/** The usual height of the line with its buttons. */
+const LINE_PX = 180;
 
-/** A narrow screen: the picture first, the time below it, and every tool as a sheet over the lower part. */
+/** A narrow screen: picture, line and time from top to bottom. The line stays in sight, and a tool is a sheet below. */
 export function Phone() {
   const open = useSheet((state) => state.open);
+  const scroller = useRef<HTMLDivElement>(null);
+  const picture = useRef<HTMLDivElement>(null);
+  const effect = useRef<HTMLDivElement>(null);
+  const roomPx = useSize(scroller)?.height ?? Infinity;
+  const picturePx = useSize(picture)?.height ?? 0;
+  const effectPx = useSize(effect)?.height ?? 0;
+  useEffect(() => {
+    // The action bar pushes the line up, which must not hide what was tapped.
+    picture.current?.querySelector('[data-id]:focus')?.scrollIntoView({ block: 'nearest' });
+  }, [roomPx]);
   return (
-    <div className={styles.phone}>
-      <ViewArea />
-      <TimeSheet />
-      <Dialog.Root
-        open={open !== null}
-        onOpenChange={(isOpen) => {
-          if (!isOpen) close();
+    <div className={classes(styles.phone, open !== null && styles.withSheet)}>
+      <div
+        ref={scroller}
+        className={styles.scroller}
+        style={{ ['--effect' as string]: `${String(effectPx)}px` }}
+      >
+        <div ref={picture} className={styles.picture}>
+          <ViewArea />
+        </div>
+        <div ref={effect} className={styles.effect}>
+          <Guard what="The line below the picture">
+            {picturePx + LINE_PX > roomPx && <ClientsRow />}
+            <SpeakingLine />
+          </Guard>
+        </div>
+        <div className={styles.time}>
+          <Guard what="The timeline">
+            <Transport />
+          </Guard>
+        </div>
+      </div>
+      {open !== null && <Sheet id={open} />}
+    </div>
+  );
+}
+
+/** It has no veil, and stays open while the picture is used. */
+function Sheet({ id }: { id: SheetId }) {
+  return (
+    <Dialog.Root open modal={false} onOpenChange={showCanvas}>
+      <Dialog.Content
+        className={styles.sheet}
+        data-sheet={id}
+        aria-describedby={undefined}
+        onInteractOutside={(event) => {
+          event.preventDefault();
         }}
       >
-        <Dialog.Portal>
-          <Dialog.Overlay className={styles.scrim} />
-          <Dialog.Content className={styles.sheet} aria-describedby={undefined}>
-            <header className={styles.sheetHead}>
-              <Dialog.Title>{open === 'labs' ? 'Labs' : open && TOOL_TITLES[open]}</Dialog.Title>
-              <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
-            </header>
-            <div className={styles.sheetBody}>
-              <Guard what="This panel">
-                {open === 'labs' ? <Sidebar onLeave={close} /> : open && <ToolContent id={open} />}
-              </Guard>
-            </div>
-          </Dialog.Content>
-        </Dialog.Portal>
-      </Dialog.Root>
-    </div>
+        <div className={styles.sheetHead}>
+          <Dialog.Title>{id === 'labs' ? 'Labs' : TOOL_TITLES[id]}</Dialog.Title>
+          <Dialog.Close className={styles.sheetClose}>Close</Dialog.Close>
+        </div>
+        <div key={id} className={styles.sheetBody}>
+          <Guard what="This panel">
+            {id === 'labs' ? <Sidebar onLeave={showCanvas} /> : <ToolContent id={id} />}
+          </Guard>
+        </div>
+      </Dialog.Content>
+    </Dialog.Root>
   );
 }

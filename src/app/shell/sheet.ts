@@ -5,11 +5,14 @@ import type { ToolId } from '../tools';
 
 export type SheetId = ToolId | 'labs';
 
-/** The sheet that is open over the canvas of a narrow screen; `labs` is a menu on a wide one. */
+/** The sheet that is open below the picture of a narrow screen; `labs` is a menu on a wide one. */
 export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }));
 
 /** From this width on, everything has its own place beside the canvas. */
 export const WIDE = '(min-width: 900px)';
+
+/** On these screens the action bar lies under the thumb, and not at the thing. */
+export const THUMB = '(max-width: 599px), (pointer: coarse)';
 
 /** Shows a tool, or the list of labs. */
 export function showPanel(id: SheetId): void {

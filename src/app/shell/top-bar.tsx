@@ -7,6 +7,7 @@ import { shareMoment } from '../share/actions';
 import type { ToolId } from '../tools';
 import { BrandMark } from './brand-mark';
 import { LabsMenu } from './labs-menu';
+import { Notices } from './notices';
 import { showCanvas, useSheet, WIDE } from './sheet';
 import styles from './top-bar.module.css';
 import { useMedia } from './use-media';
@@ -25,6 +26,7 @@ export function TopBar({ labId }: { labId: string }) {
       <h1 className={styles.name}>
         <LabsMenu title={title} wide={wide} />
       </h1>
+      <Notices />
       {wide ? (
         <>
           <ToolButtons />

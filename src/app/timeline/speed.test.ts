@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nextStop, SPEED_STOPS } from './speed';
+import { nextStop, SPEED_STOPS, speedWords } from './speed';
 
 describe('the stops of the speed', () => {
   it('go up one by one from the slowest to the fastest, and down again', () => {
@@ -27,4 +27,8 @@ describe('the stops of the speed', () => {
     expect(nextStop(1000, true)).toBe(1000);
     expect(nextStop(0.001, false)).toBe(0.001);
   });
+});
+
+it('compares a speed with real time', () => {
+  expect([0.2, 0.99, 10].map(speedWords)).toEqual(['5× slower', 'real time', '10× faster']);
 });

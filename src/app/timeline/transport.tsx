@@ -1,10 +1,11 @@
 import { Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { IconButton } from '../../ui/button';
-import { formatMoment, formatSince, formatSpeed } from '../format';
+import { formatMoment, formatSince } from '../format';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { StoryChart } from '../story-chart/story-chart';
+import { speedWords } from './speed';
 import { TimeTools, ToolsButton } from './time-tools';
 import styles from './transport.module.css';
 
@@ -25,7 +26,7 @@ function Clockwork() {
     <div className={styles.clockwork}>
       <div className={styles.now}>
         <Clock />
-        <RealSpeed />
+        <Pace />
       </div>
       <div className={styles.buttons}>
         <PlayButton />
@@ -65,34 +66,40 @@ function PlayButton() {
   );
 }
 
-/** The speed that is reached, when it is not the one asked for. */
-function RealSpeed() {
+/** The speed that is reached, when the run does not play in real time. */
+function Pace() {
   const real = useLab((state) => (state.life === 'running' ? state.realSpeed : 0));
   const asked = useLab((state) => state.speed);
   const adaptive = useLab((state) => state.adaptive);
-  if (adaptive && real > 0) return <span className={styles.reached}>now {formatSpeed(real)}</span>;
-  if (!adaptive && real > 0 && real < asked * 0.8) {
-    return (
-      <span className={styles.real} title={`Asked for: ${formatSpeed(asked)}. This machine is slower.`}>
-        slowed to {formatSpeed(real)}
-      </span>
-    );
-  }
-  return asked === 1 ? null : <span className={styles.reached}>{formatSpeed(asked)}</span>;
+  const isStepping = useLab((state) => state.step !== null);
+  const isOther = real > 0 && (adaptive || real < asked * 0.8);
+  if (isStepping || (!isOther && asked === 1)) return null;
+  const speed = isOther ? real : asked;
+  const name = speed < 1 ? 'slow motion' : 'fast forward';
+  return (
+    <span
+      className={styles.pace}
+      title="Speed of the simulation, compared with real time. Change it under More."
+    >
+      <b>{isOther && adaptive ? 'adaptive pace' : name}</b> {speedWords(speed)}
+    </span>
+  );
 }
 
 /** The current time. It is updated with every frame without a React render. */
 function Clock() {
   const text = useRef<HTMLOutputElement>(null);
+  // A step of less than a millisecond takes more digits to be seen.
+  const isFine = useLab(({ step }) => step !== null && Math.abs(step.to.us - step.from.us) < 1000);
   useEffect(
     () =>
-      controller.frames.subscribe((frame) => {
-        const { position, realSpeed } = frame;
+      controller.frames.subscribe(({ position: { us }, realSpeed }) => {
+        if (!text.current) return;
+        if (isFine) text.current.textContent = `${(us / 1_000_000).toFixed(6)} s`;
         // While time runs, nobody can read more than tenths.
-        if (text.current)
-          text.current.textContent = realSpeed > 0 ? formatSince(position.us) : formatMoment(position.us);
+        else text.current.textContent = realSpeed > 0 ? formatSince(us) : formatMoment(us);
       }),
-    [],
+    [isFine],
   );
   return (
     <output ref={text} className={styles.clock} aria-label="Simulated time" aria-live="off">

@@ -6,6 +6,7 @@ import { placeOnTrack, type Point } from '../../canvas/geometry';
 import { readPalette, type Palette } from '../../canvas/palette';
 import type { Scene } from '../../canvas/scene';
 import { formatSpan } from '../../format';
+import { shownAge } from '../../canvas/stillness';
 import { useLab } from '../../run/store';
 import { useWhy } from '../../why/why-store';
 import { leftOfDial } from './layout';
@@ -48,8 +49,7 @@ export class RingPainter {
   take(frame: Frame): void {
     const sinceMs = performance.now();
     this.frame = frame;
-    if (!matchMedia('(prefers-reduced-motion: reduce)').matches)
-      this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs })));
+    this.flashes.push(...frame.flashes.map((flash) => ({ ...flash, sinceMs })));
     this.repaint();
   }
 
@@ -156,7 +156,7 @@ export class RingPainter {
       const track = tracks[link];
       if (!track) continue;
       const at = placeOnTrack(track, along, { x: 0, y: 0 });
-      drawFlash(context, { kind, at, age: (nowMs - sinceMs) / FLASH_MS }, this.palette);
+      drawFlash(context, { kind, at, age: shownAge((nowMs - sinceMs) / FLASH_MS) }, this.palette);
     }
     if (this.flashes.length > 0) this.repaint();
   }

@@ -37,7 +37,7 @@ export const Server = memo(function Server({
   const { id, mode, epoch } = member;
   const face = useLab((state) => state.faces[id]);
   const button = useNodeButton(id);
-  const next = useLab((state) => state.life !== 'running' && state.next?.node === id);
+  const next = useLab((state) => state.step !== null && state.next?.node === id);
   const down = face?.life === 'down';
   const fault = faultOn(face);
   const style: CSSProperties & Record<'--term', string> = {

@@ -1,0 +1,198 @@
+/** The page by finger, by keyboard, without motion and enlarged; and what it keeps for the next visit. */
+import type { Locator, Page } from '@playwright/test';
+import {
+  barriers,
+  clock,
+  expect,
+  node,
+  openAt,
+  openLab,
+  openTool,
+  placeOf,
+  showTimeTools,
+  test,
+} from './support';
+
+test.use({ isNew: true });
+
+const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
+const edges = (thing: Locator) => thing.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
+
+/** Classes of the elements that scroll sideways. */
+function sideways(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('*')]
+      .filter((one) => one === document.body || /auto|scroll/.test(getComputedStyle(one).overflowX))
+      .filter((one) => one.scrollWidth > one.clientWidth + 1)
+      .map((one) => one.className),
+  );
+}
+
+test('a phone keeps the effect in sight: over a high picture, the action bar and a sheet', async ({
+  browser,
+  baseURL,
+}) => {
+  const page = await browser.newPage({
+    baseURL,
+    viewport: { width: 375, height: 667 },
+    hasTouch: true,
+    isMobile: true,
+  });
+  await openAt(page, 'load-balancing', 10);
+  await node(page, 's2').tap();
+  const bar = page.getByRole('toolbar', { name: 's2' });
+  await button(bar, 'Crash s2').tap();
+  await expect(line(page)).toContainText('s2 crashed.');
+  expect((await edges(bar)).bottom).toBe(667 - 12);
+  expect((await edges(line(page))).bottom).toBeLessThanOrEqual((await edges(bar)).top);
+  const clients = page.getByRole('group', { name: 'Requests of the clients' });
+  await expect(clients).toBeInViewport({ ratio: 1 });
+  await expect(clients).toContainText(await node(page, 'clients').locator('dd').first().innerText());
+  expect(await sideways(page)).toEqual([]);
+
+  // A finger on the picture scrolls the page.
+  const { top } = await edges(page.getByRole('main'));
+  const finger = await page.context().newCDPSession(page);
+  for (const y of [300, 280, 260, 240]) {
+    const type = y === 300 ? 'touchStart' : 'touchMove';
+    await finger.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: 180, y }] });
+  }
+  await expect.poll(async () => (await edges(page.getByRole('main'))).top).toBeLessThan(top);
+  await finger.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] });
+
+  await button(page, 'More').tap();
+  const sheet = page.getByRole('dialog', { name: 'More' });
+  await expect(button(sheet, 'Commands')).toBeVisible();
+  await expect(page.locator('kbd:visible')).toHaveCount(0);
+  await expect(line(page).locator('p')).toBeInViewport({ ratio: 1 });
+  await node(page, 'lb').tap();
+  await expect(sheet.getByRole('region', { name: 'lb' })).toBeVisible();
+  expect(await barriers(page)).toEqual([]);
+  await page.close();
+});
+
+test('three keys lead to an action bar, Esc leads back, and digits select by name', async ({ page }) => {
+  await openAt(page, 'load-balancing', 2);
+  for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
+  const bar = page.getByRole('toolbar', { name: 'clients' });
+  await expect(button(bar, 'Crash')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(button(bar, 'Restart')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(bar).toBeHidden();
+  await expect(node(page, 'clients')).toBeFocused();
+  await page.keyboard.press('2');
+  await expect(page.getByRole('toolbar', { name: 's2' })).toBeVisible();
+});
+
+test('each step tells what it did, and only a step outlines the next node', async ({ page }) => {
+  await openAt(page, 'load-balancing', 2);
+  const outlined = page.locator('.react-flow__node [class*="next"]');
+  await expect(node(page, 'lb')).toBeVisible();
+  await expect(outlined).toHaveCount(0);
+  await page.keyboard.press('n');
+  const [did, next] = [line(page).locator('[aria-live]'), line(page).getByText(/^Next in/)];
+  await expect(did).toHaveText(/\w\.$/);
+  await expect(outlined).toHaveCount(1);
+  const first = await did.innerText();
+  const announced = /: (.+?\.)/.exec(await next.innerText())?.[1] ?? 'nothing was announced';
+  await page.keyboard.press('n');
+  await expect(did).toContainText(announced);
+  await page.keyboard.press('p');
+  await expect(did).toHaveText(`Back to: ${first}`);
+  await page.keyboard.press('Home');
+  await expect(line(page)).toContainText('Crash one');
+  await expect(outlined).toHaveCount(0);
+  await page.keyboard.press('-');
+  await expect(page.getByText('slow motion 2× slower')).toBeVisible();
+});
+
+test('with reduced motion, lost messages are still marked', async ({ browser, baseURL }) => {
+  const page = await browser.newPage({ baseURL, reducedMotion: 'reduce' });
+  await openAt(page, 'load-balancing', 2, [1_000_000, 'cut', 'clients->lb']);
+  const layer = page.getByRole('region', { name: 'Topology' }).locator('canvas');
+  const hasVermillion = () =>
+    layer.evaluate((canvas: HTMLCanvasElement) => {
+      const data = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data ?? [];
+      const bad = getComputedStyle(canvas).getPropertyValue('--bad');
+      const colour = (bad.match(/\w\w/g) ?? []).map((hex) => parseInt(hex, 16));
+      for (let i = 0; i < data.length; i += 4) {
+        if ((data[i + 3] ?? 0) > 150 && colour.every((part, k) => Math.abs((data[i + k] ?? 0) - part) < 4))
+          return true;
+      }
+      return false;
+    });
+  expect(await hasVermillion()).toBe(false);
+  await page.keyboard.press('k');
+  await expect.poll(hasVermillion).toBe(true);
+  await page.close();
+});
+
+test('browser zoom enlarges: in a window of fewer pixels, names keep their size', async ({ page }) => {
+  await openAt(page, 'load-balancing', 2);
+  const name = node(page, 's2').getByText('s2', { exact: true });
+  let before = 0;
+  for (const zoom of [1, 1.5, 2, 4]) {
+    await page.setViewportSize({ width: 1440 / zoom, height: 900 / zoom });
+    await expect(async () => {
+      expect((await placeOf(name)).height * zoom).toBeGreaterThan(before);
+      expect(await sideways(page)).toEqual([]);
+    }).toPass();
+    before = (await edges(name)).height * zoom;
+  }
+});
+
+test('a notice neither covers nor moves the picture, and the tools of time keep off the edge', async ({
+  page,
+}) => {
+  await openLab(page, 'load-balancing');
+  await clock(page).toBeGreaterThanOrEqual(10);
+  await page.keyboard.press('Home');
+  await clock(page).toBe(0);
+  const { top } = await edges(page.getByRole('main'));
+  for (const key of ['x', 'p']) await page.keyboard.press(key);
+  const notice = page.getByRole('status').filter({ hasText: 'This is the start.' });
+  expect((await edges(notice)).bottom).toBeLessThanOrEqual(top);
+  expect((await edges(page.getByRole('main'))).top).toBe(top);
+  await showTimeTools(page);
+  expect((await edges(button(page, 'Start over'))).bottom).toBeLessThanOrEqual(720 - 12);
+});
+
+test('old preferences lead to new tools, and a tool that was left open opens again', async ({ page }) => {
+  await openAt(page, 'load-balancing', 2);
+  await page.evaluate(() => {
+    localStorage.setItem(
+      'faultline.prefs',
+      JSON.stringify({ state: { tab: 'log', showPanel: true }, version: 0 }),
+    );
+  });
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
+  const knobs = await openTool(page, 'Knobs');
+  await knobs.getByRole('searchbox').fill('probe interval');
+  await expect(knobs.getByRole('slider')).toHaveCount(1);
+  await page.reload();
+  await expect(knobs.getByRole('slider', { name: 'Arrival rate' })).toBeVisible();
+});
+
+test('a shared link shows the same picture, line and selection in a fresh browser', async ({
+  page,
+  browser,
+}) => {
+  await openLab(page, 'load-balancing');
+  await button(page, 'Crash s2').click();
+  await expect(line(page)).toContainText('got no answer');
+  await button(page, 'Pause').click();
+  await button(page, 'Share').click();
+  const link = await page.getByLabel('Link to this moment').inputValue();
+  await page.keyboard.press('Escape');
+  const fresh = await browser.newPage();
+  await fresh.goto(link);
+  await expect(fresh.getByRole('toolbar', { name: 's2' })).toBeVisible();
+  await expect(line(fresh).locator('p')).toHaveText(await line(page).locator('p').innerText());
+  await expect(fresh.locator('.react-flow__node')).toHaveText(
+    await page.locator('.react-flow__node').allTextContents(),
+  );
+  await fresh.close();
+});
