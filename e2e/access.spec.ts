@@ -1,4 +1,5 @@
 /** The page by finger, by keyboard, without motion and enlarged; and what it keeps for the next visit. */
+import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import {
   barriers,
@@ -6,6 +7,7 @@ import {
   expect,
   node,
   openAt,
+  openFile,
   openLab,
   openTool,
   placeOf,
@@ -195,4 +197,11 @@ test('a shared link shows the same picture, line and selection in a fresh browse
     await page.locator('.react-flow__node').allTextContents(),
   );
   await fresh.close();
+});
+
+test('an own scenario shows its nodes in a lab that opens with a part of its picture', async ({ page }) => {
+  await openAt(page, 'retries', 1);
+  const file = new URL('../src/app/share/released/own.scenario.json', import.meta.url);
+  await openFile(page, 'own.scenario.json', readFileSync(file));
+  await expect(node(page, 'b')).toBeVisible();
 });

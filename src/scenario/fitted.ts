@@ -11,6 +11,11 @@ export function labWith(lab: Lab, scenario: Scenario): Lab {
   return {
     ...lab,
     scenario,
+    // These speak of nodes that the scenario does not have.
+    opening: undefined,
+    stacks: undefined,
+    invitation: undefined,
+    firstBreak: undefined,
     experiments: [],
     presets: [],
     invariants: [],

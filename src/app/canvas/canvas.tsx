@@ -159,7 +159,9 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
           minZoom={0.5}
           maxZoom={3}
           nodesConnectable={false}
-          nodesDraggable={own && !picture.headings}
+          nodesDraggable={own && wide && !picture.headings}
+          panOnDrag={wide || picture.width > (size?.width ?? 0) + 1}
+          preventScrolling={wide}
           nodesFocusable={own}
           edgesFocusable={own}
           nodeDragThreshold={4}

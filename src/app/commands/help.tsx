@@ -28,7 +28,7 @@ export function Help() {
           }}
         />
       </div>
-      <table className={styles.table}>
+      <table className={styles.table} data-keys>
         <caption className="visually-hidden">Keys and what they do</caption>
         {GROUPS.map((group) => (
           <tbody key={group}>
@@ -49,8 +49,8 @@ export function Help() {
         ))}
       </table>
       <p className={styles.help}>
-        Tab moves through all elements. Shift F10 opens the actions of the focused element, Enter selects it,
-        and the arrow keys move a selected node.
+        Tab moves through all elements. Enter opens the action bar of a node or link, and Shift F10 all its
+        actions. Space selects it. The arrow keys move a selected node.
       </p>
     </Dialog>
   );
