@@ -171,6 +171,7 @@ test('old preferences lead to new tools, and a tool that was left open opens aga
   });
   await page.reload();
   await expect(page.getByRole('region', { name: 'Log', exact: true })).toBeVisible();
+  await expect(node(page, 'lb')).toBeVisible();
   const knobs = await openTool(page, 'Knobs');
   await knobs.getByRole('searchbox').fill('probe interval');
   await expect(knobs.getByRole('slider')).toHaveCount(1);

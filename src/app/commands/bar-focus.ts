@@ -1,6 +1,6 @@
 /** Enter on a thing in the picture takes the focus to its action bar, and Esc brings it back. */
 
-const THING = 'main [data-id]';
+const THING = 'main :is([data-id], [data-node])';
 const BAR = '[data-action-bar]';
 
 /** The thing on which Enter was pressed last. */

@@ -275,10 +275,7 @@ export class RunController {
     else if (answer && !this.playing) useLab.setState({ step: { from, to: answer.position, back } });
   }
 
-  /**
-   * Goes to a time, or to the moment after a number of events. During a jump, only the latest further request is
-   * kept.
-   */
+  /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
   async seek(us: number, events?: number): Promise<void> {
     const busy = this.seekTo !== null;
     this.seekTo = { us: Math.max(0, Math.round(us)), events };

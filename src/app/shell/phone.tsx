@@ -27,7 +27,7 @@ export function Phone() {
   const effectPx = useSize(effect)?.height ?? 0;
   useEffect(() => {
     // The action bar pushes the line up, which must not hide what was tapped.
-    picture.current?.querySelector('[data-id]:focus')?.scrollIntoView({ block: 'nearest' });
+    picture.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
   }, [roomPx]);
   return (
     <div className={classes(styles.phone, open !== null && styles.withSheet)}>
