@@ -25,6 +25,8 @@ const MEASURED_MS = 500;
 const LONGEST_TICK_MS = 100;
 /** Interval, in real milliseconds, of new faces for nodes whose metrics alone have changed. */
 const FACES_EVERY_MS = 80;
+/** The line and the cards of clients count the same requests, so both change together, this often: nobody reads faster. */
+const COUNTS_EVERY_MS = 250;
 /** Words that have not come are asked for again after so many real milliseconds. */
 const WORDS_AGAIN_MS = 5_000;
 const US_PER_MS = 1_000;
@@ -43,6 +45,7 @@ export class ShownRun {
   private following = false;
   private generation = 0;
   private facesAtMs = -Infinity;
+  private countsAtMs = -Infinity;
   private sentFaces = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
@@ -208,7 +211,7 @@ export class ShownRun {
   /** Parts that are drawn only now and then are drawn in the next frame. */
   private hurry(): void {
     this.facesAtMs = -Infinity;
-    this.teller?.hurry();
+    this.countsAtMs = -Infinity;
   }
 
   /** The existing marks may be out of date, so all marks are sent again. */
@@ -228,8 +231,9 @@ export class ShownRun {
     // At the head of a branch the log is a new object in every frame, but only the time of the head differs.
     const logChanged = this.sentInputs !== inputs;
     this.sentInputs = inputs;
-    if (logChanged) this.teller?.hurry();
-    const told = this.told(nowMs);
+    const counts = logChanged || nowMs - this.countsAtMs >= COUNTS_EVERY_MS;
+    if (counts) this.countsAtMs = nowMs;
+    const told = counts || !this.teller ? this.told(nowMs) : undefined;
     const news = this.newMarks();
     // A node may have restarted another node, which ends the faults on it.
     const clipsChanged = logChanged || news.marks.some(({ kind }) => kind === 'life');
@@ -245,7 +249,7 @@ export class ShownRun {
       links: packLinks(sim),
       dials: packDials(sim),
       flashes,
-      faces: this.changedFaces(nowMs),
+      faces: this.changedFaces(nowMs, counts),
       next: sayNext(session),
       invariants: standings(sim),
       ...news,
@@ -260,13 +264,13 @@ export class ShownRun {
   /** The line about the newest deed, when that is news. The run does not wait for the words. */
   private told(nowMs: number): Frame['told'] {
     const { session } = this;
-    if (this.teller) return this.teller.news(session, nowMs);
+    if (this.teller) return this.teller.news(session);
     const hasDeed = session.branch.inputs.some(({ atUs }) => atUs <= session.playheadUs + 1);
     if (!hasDeed || nowMs - this.wordsAskedForMs < WORDS_AGAIN_MS) return undefined;
     const load = PARTS.telling.load();
     if (load === null) {
       this.teller = new PARTS.telling.code.Teller();
-      return this.teller.news(session, nowMs);
+      return this.teller.news(session);
     }
     this.wordsAskedForMs = nowMs;
     void load.then(
@@ -279,12 +283,13 @@ export class ShownRun {
     return undefined;
   }
 
-  private changedFaces(nowMs: number): ShownFace[] {
-    if (nowMs - this.facesAtMs < FACES_EVERY_MS) return [];
+  private changedFaces(nowMs: number, counts: boolean): ShownFace[] {
+    if (!counts && nowMs - this.facesAtMs < FACES_EVERY_MS) return [];
     this.facesAtMs = nowMs;
     const { sim, playheadUs } = this.session;
     const changed: ShownFace[] = [];
     for (const node of sim.world.nodes) {
+      if (!counts && sim.kindOf(node).isSource) continue;
       const face = showFace(sim, node, playheadUs);
       const text = JSON.stringify(face);
       if (this.sentFaces.get(node.id) === text) continue;

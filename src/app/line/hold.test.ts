@@ -36,14 +36,8 @@ it('tells the first failed request at once, as the cards do', () => {
   expect(shown([0, line('waits', '3 wait.')], [250, lost(1)])).toEqual(['3 wait.', '1 are lost.']);
 });
 
-it('changes numbers in place, five times a second at most', () => {
-  expect(shown([0, lost(1)], [100, lost(2)], [199, lost(3)], [200, lost(4)], [390, lost(9)])).toEqual([
-    '1 are lost.',
-    '1 are lost.',
-    '1 are lost.',
-    '4 are lost.',
-    '4 are lost.',
-  ]);
+it('changes numbers in place, at once', () => {
+  expect(shown([0, lost(1)], [100, lost(2)])).toEqual(['1 are lost.', '2 are lost.']);
 });
 
 it('says at once that a promise is broken, that nobody is answered, and what was done next', () => {

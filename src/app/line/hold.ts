@@ -5,8 +5,6 @@ import type { Told } from '../../protocol/messages';
 const READ_MS = 2_500;
 /** That nothing follows is believed only when it has been so for a while: losses come and go. */
 const CALMED_MS = 3_000;
-/** Numbers in the same words change this often at most: cards beside them count on as well. */
-const NUMBERS_MS = 200;
 /** A line is read aloud when it has stood so long. */
 const ALOUD_MS = 1_000;
 
@@ -19,9 +17,8 @@ const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', '
 export interface Held {
   /** Null before the first deed. */
   told: Told | null;
-  /** When these words came, and when a number in them changed last. */
+  /** When these words came. */
   sinceMs: number;
-  changedMs: number;
 }
 
 /**
@@ -31,14 +28,11 @@ export interface Held {
  * @param atOnce the run stands, or has jumped: the line of that moment is shown whatever stood before
  */
 export function hold(held: Held | null, told: Told | null, nowMs: number, atOnce: boolean): Held {
-  const fresh: Held = { told, sinceMs: nowMs, changedMs: nowMs };
+  const fresh: Held = { told, sinceMs: nowMs };
   if (!held?.told || !told) return held && held.told === told ? held : fresh;
   if (textOf(held.told) === textOf(told)) return held;
-  const sameWords = wordsOf(held.told) === wordsOf(told);
-  if (sameWords) {
-    const isDue = atOnce || nowMs - held.changedMs >= NUMBERS_MS;
-    return isDue ? { told, sinceMs: held.sinceMs, changedMs: nowMs } : held;
-  }
+  // Numbers change in place, together with those on the cards.
+  if (wordsOf(held.told) === wordsOf(told)) return { told, sinceMs: held.sinceMs };
   const isNews = told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule);
   return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.told, told) ? fresh : held;
 }

@@ -69,7 +69,7 @@ function Telling({ told }: { told: Told }) {
     <>
       <p className={styles.words}>
         {told.parts.map((part, i) => (
-          <Part key={i} part={part} isBad={told.tone === 'bad'} />
+          <Part key={i} part={part} next={told.parts[i + 1]} isBad={told.tone === 'bad'} />
         ))}
       </p>
       <div className={styles.buttons}>
@@ -100,21 +100,27 @@ function lossesIn({ asked: [fromUs, toUs] }: Extract<ToldLink, { asked: unknown 
   return { about: 'lost', fromUs, toUs };
 }
 
-function Part({ part: { text, link }, isBad }: { part: ToldPart; isBad: boolean }) {
-  if (!link) return text;
+/** A punctuation mark stays in the line of the name before it. */
+const MARK = /^[.,:;]/;
+
+function Part({ part: { text, link }, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
+  if (!link) return text.replace(MARK, '');
   const isLoss = 'asked' in link;
   const go = (): void => {
     if ('node' in link) select({ kind: 'node', id: link.node });
     else void askWhy(isLoss ? lossesIn(link) : { about: 'event', event: link.event });
   };
   return (
-    <button
-      type="button"
-      className={classes(styles.ref, isLoss && isBad && styles.bad)}
-      onClick={go}
-      {...pointing(link)}
-    >
-      {text}
-    </button>
+    <span className={styles.whole}>
+      <button
+        type="button"
+        className={classes(styles.ref, isLoss && isBad && styles.bad)}
+        onClick={go}
+        {...pointing(link)}
+      >
+        {text}
+      </button>
+      {next?.text.match(MARK)}
+    </span>
   );
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../labs/index';
 import type { ChartSpec } from '../../scenario/types';
-import { figureLane, figureOf, hurts, laneAt, RESPONSE_TIME, timeLane } from './lanes';
+import { figureLane, figureOf, hurts, laneAt, RESPONSE_TIME, steadyAt, timeLane } from './lanes';
 
 const line = (label: string, ...points: number[]) => ({
   label,
@@ -70,4 +70,9 @@ describe('the lane of the response time', () => {
     // Nobody knows what was usual.
     expect(hurts(points, 5, [0.5])).toBe(false);
   });
+});
+
+it('a rate is not that of a last step that has only begun', () => {
+  const points = [1, 2, 3, 3.01].map((sec) => ({ sec, value: sec > 3 ? 0 : 30 }));
+  expect(steadyAt(points, 3.01)?.value).toBeCloseTo(29.85);
 });

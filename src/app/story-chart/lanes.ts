@@ -90,6 +90,23 @@ export function laneAt(points: readonly LanePoint[], sec: number): LanePoint | n
   return point && !Number.isNaN(point.value) ? point : null;
 }
 
+/** A rate is the mean of this much time: single steps have too few events. */
+const STEADY_SEC = 2;
+
+/** The mean of the last values until a time; null when there was none. */
+export function steadyAt(points: readonly LanePoint[], sec: number): LanePoint | null {
+  const last = laneAt(points, sec);
+  if (!last) return null;
+  let [sum, length] = [0, 0];
+  for (const [i, point] of points.entries()) {
+    if (point.sec > last.sec || point.sec <= last.sec - STEADY_SEC || Number.isNaN(point.value)) continue;
+    const lasted = point.sec - (points[i - 1]?.sec ?? point.sec);
+    sum += point.value * lasted;
+    length += lasted;
+  }
+  return length > 0 ? { sec: last.sec, value: sum / length } : last;
+}
+
 /** The usual values are read from this much time before a fault. */
 const USUAL_SEC = 8;
 

@@ -1,7 +1,7 @@
 import type { ChartSpec } from '../../scenario/types';
 import { formatNumber } from '../format';
 import { answeredPerSec, columnOn } from './columns';
-import { hurts, laneAt, RESPONSE_TIME, type Lane, type LanePoint } from './lanes';
+import { hurts, laneAt, RESPONSE_TIME, steadyAt, type Lane, type LanePoint } from './lanes';
 import type { Picture } from './picture';
 import type { StoryShot } from './shot';
 import styles from './story-chart.module.css';
@@ -32,10 +32,18 @@ export function Numbers({ picture, shot, figure, atUs, pointed }: NumbersProps) 
       <div className={styles.givenUp} style={{ top: stack.axis + 3 }} data-some={some}>
         {givenUp > 0 ? `${String(givenUp)} failed` : 'failed'}
       </div>
-      {times && <TimeNumbers lane={times.now} atUs={atUs} foot={heights.lanes[0]} faults={faults} />}
+      {times && (
+        <TimeNumbers
+          lane={times.now}
+          atUs={atUs}
+          foot={heights.lanes[0]}
+          faults={faults}
+          isSilent={rate === 0}
+        />
+      )}
       {own && figure && <FigureNumber lane={own.now} spec={figure} atUs={atUs} foot={heights.lanes[1]} />}
       <div className={styles.axis} style={{ top: heights.times - 13 }}>
-        Requests stand where they were sent
+        Time at which a request was sent
       </div>
     </div>
   );
@@ -57,7 +65,13 @@ function short(value: number): string {
   return formatNumber(size < 1 ? Number(value.toPrecision(2)) : Number(value.toFixed(size < 100 ? 1 : 0)));
 }
 
-function TimeNumbers({ lane, atUs, foot, faults }: LaneProps & { faults: readonly number[] }) {
+function TimeNumbers({
+  lane,
+  atUs,
+  foot,
+  faults,
+  isSilent,
+}: LaneProps & { faults: readonly number[]; isSilent: boolean }) {
   const [half, most] = [lane.line, lane.edge].map((points) => laneAt(points, atUs / 1e6));
   const inSec = (most?.value ?? 0) >= MANY_MS;
   const written = (point: LanePoint | null | undefined): string =>
@@ -72,7 +86,7 @@ function TimeNumbers({ lane, atUs, foot, faults }: LaneProps & { faults: readonl
       <span className={styles.title} data-named="true">
         {RESPONSE_TIME.title}
       </span>
-      {half || most ? (
+      {(half || most) && !isSilent ? (
         <>
           <span className={styles.second}>
             p50 <b>{written(half)}</b>
@@ -89,7 +103,7 @@ function TimeNumbers({ lane, atUs, foot, faults }: LaneProps & { faults: readonl
 }
 
 function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec }) {
-  const point = laneAt(lane.line, atUs / 1e6);
+  const point = (spec.series[0]?.stat === 'rate' ? steadyAt : laneAt)(lane.line, atUs / 1e6);
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>

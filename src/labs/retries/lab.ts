@@ -4,7 +4,7 @@ import { experiments } from './experiments';
 export const lab: Lab = {
   invitation: {
     is: 'Clients send api thirty requests a second. They retry what fails, within a retry budget.',
-    try: 'Stall api and see how many retries come on top.',
+    try: 'Stall api and see how the budget runs out.',
   },
   opening: { cards: ['clients', 'api'] },
   scenario: {
@@ -209,8 +209,8 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'load', series: 'calls', title: 'Calls with retries' },
   mainKnobs: ['clients.retryAttempts', 'clients.retryBackoff', 'clients.retryBudget', 'api.queueCapacity'],
+  figure: { chart: 'queue', series: 'retry tokens', title: 'Retry budget' },
   views: ['space-time'],
   invariants: ['deadline-holds', 'no-lost-update'],
   outcomes: [

@@ -112,7 +112,7 @@ export const policy = definePolicy({
     last: null,
   }),
   answers: {
-    open: '{me} stopped asking {it}: its breaker is open',
+    open: '{me} stopped asking {it}: its breaker opened',
     closed: '{me} asks {it} again: its breaker has closed',
   },
   inspect: ({ breaker }) => ({ ...viewBreaker(breaker) }),
