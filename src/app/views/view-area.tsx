@@ -122,7 +122,7 @@ function ViewPanel({ id, isDivided, share, cards, captioned, corner, onHeight }:
   return (
     <>
       {isDivided && <Separator aria-label="Resize the views" />}
-      <Panel id={id} minSize="200px" share={share}>
+      <Panel id={id} minSize={id === TOPOLOGY ? '268px' : '200px'} share={share}>
         {id === TOPOLOGY && (
           <Guard what="The topology">
             <Canvas

@@ -16,7 +16,7 @@ export function withoutOrchestrator({ gone, nodes }: Absence): string | null {
   const paid = open.filter((id) => held?.has(id)).length;
   const stuck = `${counted(open.length, 'order is', 'orders are')} stuck halfway`;
   if (paid === 0) return stuck;
-  return `${stuck}, ${paid === open.length ? '' : `${String(paid)} of them `}with the customer’s money held`;
+  return `${stuck}, ${paid === open.length ? '' : `${String(paid)} `}with the customer’s money held`;
 }
 
 export function orchestratorIsBack({ gone, count }: Absence): string | null {

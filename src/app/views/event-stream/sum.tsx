@@ -13,7 +13,7 @@ export function Sum({
   return (
     <section className={styles.sum} aria-label="State at this version">
       <p>
-        Balance: the sum of {state.version === lastVersion ? 'all' : 'the first'} {state.version} events
+        Balance = sum of {state.version === lastVersion ? 'all' : 'the first'} {state.version} events
         <strong>{state.fields.find(({ name }) => name === 'balance')?.value}</strong>
       </p>
       <ul aria-label="Progress of the read models">

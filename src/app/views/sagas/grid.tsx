@@ -7,7 +7,7 @@ import { momentOf, type SagaRow } from './rows';
 import styles from './sagas.module.css';
 
 /** Rows are at least so high, and grow until whole rows fill the grid. */
-const LEAST_ROW = 30;
+const LEAST_ROW = 27;
 /** The number of additional rows before and after the visible ones. */
 const BEYOND = 3;
 /** Rows wait for so long after the pointer has moved. A pointer that only lies there does not stop them. */
