@@ -76,7 +76,7 @@ function Locks({ board: { participants, locks } }: { board: Board }) {
 function Queue({ claimants }: { claimants: readonly Claimant[] }) {
   const [holder, ...waiting] = claimants;
   if (holder === undefined) return <span className={styles.pill}>free</span>;
- const [count, who, wait] = sayWaiting(waiting).split(' ');
+  const [count, who, wait] = sayWaiting(waiting).split(' ');
   return (
     <span
       className={styles.pill}
@@ -86,7 +86,11 @@ function Queue({ claimants }: { claimants: readonly Claimant[] }) {
       <Lock size={12} aria-hidden="true" />
       <span>
         {holder.name}
-        {waiting.length > 0 && <strong>{count} <span>{who}</span> {wait}</strong>}
+        {waiting.length > 0 && (
+          <strong>
+            {count} <span>{who}</span> {wait}
+          </strong>
+        )}
       </span>
     </span>
   );
