@@ -299,3 +299,12 @@ export function drawFlash(context: Pen, flash: ShownFlash, palette: Palette): vo
   }
   context.globalAlpha = 1;
 }
+
+/** The word beside the draining circles of a node. */
+export function nameTimeouts(context: Pen, at: Point, palette: Palette): void {
+  context.font = `550 12px ${palette.sans}`;
+  context.fillStyle = palette.warn;
+  context.textAlign = 'right';
+  context.textBaseline = 'bottom';
+  context.fillText('timeout', at.x - 12, at.y + 1);
+}

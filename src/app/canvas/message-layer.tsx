@@ -4,7 +4,7 @@ import { LINK_FRAME_STRIDE, type Flash, type Frame } from '../../protocol/messag
 import type { Pen } from '../export/pen';
 import { useLab } from '../run/store';
 import { useWhy } from '../why/why-store';
-import { drawFlash, drawLinks, drawMessages, type ShownFlash, type View } from './draw';
+import { drawFlash, nameTimeouts, drawLinks, drawMessages, type ShownFlash, type View } from './draw';
 import { fitCanvas } from './fit-canvas';
 import { placeOnTrack, type Box } from './geometry';
 import { shownAge } from './stillness';
@@ -102,11 +102,15 @@ class Painter {
   private paintFlashes(context: CanvasRenderingContext2D): void {
     const nowMs = performance.now();
     this.flashes = this.flashes.filter((flash) => nowMs - flash.sinceMs < FLASH_MS);
+    const named = new Set<string>();
     for (const flash of this.flashes) {
       const at = this.placeOf(flash);
       if (!at) continue;
       const shown: ShownFlash = { kind: flash.kind, at, age: shownAge((nowMs - flash.sinceMs) / FLASH_MS) };
       drawFlash(context, shown, this.palette);
+      if (flash.kind !== 'timeout' || named.has(flash.node)) continue;
+      named.add(flash.node);
+      nameTimeouts(context, at, this.palette);
     }
     if (this.flashes.length > 0) this.repaint();
   }

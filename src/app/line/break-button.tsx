@@ -25,7 +25,8 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
       ? next?.target
       : Object.values(faces).find(({ life, chip }) => life === 'up' && chip?.text === role)?.id,
   );
-  useAimAt(target ?? null);
+  // After a healing, an outline would look like another fault.
+  useAimAt(isFirst ? (target ?? null) : null);
   if (!next) return null;
   return (
     <Button

@@ -2,17 +2,22 @@ import { HeartPulse } from 'lucide-react';
 import { Button } from '../../ui/button';
 import { healEverything } from '../commands/actions';
 import { openFaults } from '../run/open-clips';
-import { useLab, type LabState } from '../run/store';
+import { select, useLab, type LabState } from '../run/store';
 import styles from './speaking-line.module.css';
 
 /** Ends all open faults. Unlike *Undo*, it leaves the past as it was. */
 export function CureButton() {
   const title = useLab(cureOf);
   return (
-    <Button className={styles.break} onClick={healEverything().run}>
+    <Button className={styles.break} onClick={cure}>
       <HeartPulse size={18} aria-hidden="true" /> {title}
     </Button>
   );
+}
+
+function cure(): void {
+  healEverything().run();
+  select(null);
 }
 
 function cureOf(state: LabState): string {

@@ -33,6 +33,7 @@ export function SpeakingLine() {
       {step ? <StepLine step={step} /> : told ? <Telling told={told} /> : !isReplaying && <Invitation />}
       {!isAtThing && selection && selection.kind !== 'message' && (
         <div className={styles.actions}>
+          {selection.kind === 'node' && <b className={styles.whose}>{selection.id}</b>}
           <ActionButtons about={selection} />
         </div>
       )}
@@ -43,6 +44,8 @@ export function SpeakingLine() {
 function Invitation() {
   const lab = useLab((state) => state.lab);
   const summary = useLab((state) => labEntries.find(({ id }) => id === state.labId)?.summary ?? '');
+  const isLoading = useLab(({ opened, missing }) => !opened && !missing);
+  if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
   return (
     <>
       <p className={styles.words}>

@@ -77,21 +77,16 @@ function TimeNumbers({
   const written = (point: LanePoint | null | undefined): string =>
     point ? (inSec ? short(point.value / 1000) : formatNumber(Math.round(point.value))) : '–';
   return (
-    <div
-      className={styles.lane}
-      style={{ top: foot - TEXT_ABOVE_FOOT }}
-      data-hurts={hurts(lane.edge, atUs / 1e6, faults)}
-      title={RESPONSE_TIME.help}
-    >
+    <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={RESPONSE_TIME.help}>
       <span className={styles.title} data-named="true">
         {RESPONSE_TIME.title}
       </span>
       {(half || most) && !isSilent ? (
         <>
-          <span className={styles.second}>
+          <span className={styles.second} data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
             p50 <b>{written(half)}</b>
           </span>
-          <span>
+          <span data-hurts={hurts(lane.edge, atUs / 1e6, faults)}>
             p99 <b>{written(most)}</b> {inSec ? 's' : 'ms'}
           </span>
         </>

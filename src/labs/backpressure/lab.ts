@@ -5,7 +5,7 @@ const steady = { serviceShape: 'constant', itemKb: 100 };
 
 export const lab: Lab = {
   invitation: {
-    is: 'Clients hand fourteen items a second to reader, which answers at once and passes them on.',
+    is: 'Clients hand items to reader, which answers at once and passes them on to parser and writer.',
     try: 'Make writer slow and see where the items wait.',
   },
   firstBreak: 'slow writer 5',
@@ -157,8 +157,8 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'age', series: 'p50', title: 'Time to the end' },
   mainKnobs: ['reader.policy', 'inner.policy', 'clients.ratePerSec', 'clients.arrivals'],
+  figure: { chart: 'age', series: 'p50', title: 'Time until written' },
   views: ['space-time'],
   invariants: ['bounded-buffer', 'no-more-than-requested'],
   outcomes: [

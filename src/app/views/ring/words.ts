@@ -14,7 +14,8 @@ export function faultOn(face: ShownFace | undefined): string {
 /** The state of the election, or what a term is when there is none. */
 export function sayElection(members: readonly Member[]): string {
   const leaders = members.filter(({ mode }) => mode?.id === 'leader').length;
-  if (leaders > 1) return 'One of them has not heard of the other yet.';
+  if (leaders > 1)
+    return 'The older one has not heard of the election. Without a majority it commits nothing.';
   if (leaders === 1) return 'Each election begins a new term, with a colour of its own.';
   const [first, ...others] = members.filter(({ votes }) => votes.length > 0);
   if (!first) return 'Nobody has asked for votes yet.';

@@ -90,7 +90,13 @@ function face(state: StageState, params: StageContext['params']): Face {
   const waiting = buffered(state.buffer);
   const isBounded = params.policy !== 'unbounded';
   const drawn = isBounded ? Math.min(params.bound, PLACES_DRAWN) : PLACES_DRAWN;
-  const tone = !isBounded ? 'warn' : waiting >= params.bound ? 'bad' : 'calm';
+  const tone = !isBounded
+    ? 'warn'
+    : waiting >= params.bound
+      ? 'bad'
+      : waiting >= 0.75 * params.bound
+        ? 'warn'
+        : 'calm';
   const done = params.downstream === '' ? 'finished' : 'worked';
   return {
     headline: { value: { metric: done, stat: 'rate' }, unit: 'items/s', help: 'items processed per second' },

@@ -45,7 +45,7 @@ export function face(state: QuorumNodeState, params: QuorumParams): Face {
 }
 
 const TAKES: Readonly<Record<Taken, { says: string; tone: Tone }>> = {
-  all: { says: 'serves all', tone: 'calm' },
+  all: { says: 'answers', tone: 'calm' },
   markedReads: { says: 'reads only', tone: 'warn' },
   nothing: { says: 'refuses', tone: 'bad' },
 };
@@ -55,7 +55,7 @@ function splitChip(state: QuorumNodeState, params: QuorumParams): Face['chip'] |
   const { split } = state;
   if (split === null || split.standing === 'whole') return null;
   const { says, tone } = TAKES[takenNow(state, params)];
-  return { text: `${String(split.side.length)} of ${String(split.detector.members.length)} ${says}`, tone };
+  return { text: split.side.length === 1 ? `alone, ${says}` : says, tone };
 }
 
 function lastMeter(
