@@ -17,6 +17,9 @@ export const STATE_CHANGED = OCCASIONS.indexOf('state');
 export const REQUEST_SENT = OCCASIONS.indexOf('request');
 export const REPLY_DELIVERED = OCCASIONS.indexOf('reply');
 
+/** An event by its number, or the first event of a microsecond. */
+export type Blamed = number | { atUs: number };
+
 /**
  * A promise that is checked during the run. Its memo is plain data and part of every checkpoint, so a check may use
  * the history and several kinds of nodes. The promise can only read the world.
@@ -40,10 +43,10 @@ export interface Invariant<M = unknown> {
   /** The reason why the promise broke, in words, or how far it has been checked. */
   says: (memo: M) => string;
   /**
-   * Numbers of earlier events that took part when the promise broke, such as the first of two loads. *Why?* tells their
+   * Earlier events that took part when the promise broke, such as the first of two loads. *Why?* tells their
    * causes too.
    */
-  blames?: (memo: M) => readonly number[];
+  blames?: (memo: M) => readonly Blamed[];
   /** The picture that a view draws of what the promise has counted. */
   picture?: Picture<Shown, M>;
 }

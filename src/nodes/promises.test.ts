@@ -1,11 +1,14 @@
-/** Every promise can break: each room has one run per promise in which it breaks. */
+/** Every promise can break: each room has one run per promise in which it breaks, and names what took part. */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../kernel/invariant';
 import { US_PER_S } from '../kernel/time';
 import { openLab } from '../labs/testing/open-lab';
 import { experimentOf } from '../labs/testing/runs';
 import { createLog } from '../run/log';
+import { PastTrace } from '../run/past';
+import { reasonsOf } from '../run/reasons';
 import { Session } from '../run/session';
+import { explainWhy } from '../run/why';
 import { experimentSetup } from '../scenario/experiment';
 import type { BreakingExperiment, Breaks } from './testing/breaks';
 
@@ -17,19 +20,30 @@ const places = Object.keys(import.meta.glob(['./*/promises/*.ts', '!./*/promises
   return { room, id: file.replace(/\.ts$/, '') };
 });
 
-/** Runs an experiment up to the second in which a promise breaks, or to its end. */
+/** Runs an experiment up to the second in which a promise breaks, or to its end. @returns null when it has held */
 async function breaksIn(
   id: string,
   { lab: name, experiment, beside = false }: BreakingExperiment,
-): Promise<boolean> {
+): Promise<Session | null> {
   const { lab } = await openLab(name);
   const found = experimentOf(lab, experiment);
   const { inputs, ...setup } = experimentSetup(lab, found, beside);
   const run = { ...setup, invariants: [id], log: createLog(inputs) };
-  const session = new Session(run, { clockMs: () => 0, recorded: false });
+  const session = new Session(run, { clockMs: () => 0 });
   const isBroken = (): boolean => standings(session.sim)[0].brokenAtUs >= 0;
   for (let sec = 1; sec <= found.untilSec && !isBroken(); sec++) session.advance(sec * US_PER_S);
-  return isBroken();
+  return isBroken() ? session : null;
+}
+
+/** The other events that took part in the violation, and the events that *Why?* tells of it. */
+function blamedIn(session: Session): { blamed: number[]; told: number[] } {
+  const event = standings(session.sim)[0].brokenAtEvent;
+  const past = new PastTrace(session);
+  const violations = past.entriesOf(event)?.filter(({ kind }) => kind === 'invariant') ?? [];
+  return {
+    blamed: violations.flatMap((entry) => reasonsOf(past, entry)).map((entry) => entry.event),
+    told: explainWhy(session, { about: 'event', event })?.steps.map((step) => step.event) ?? [],
+  };
 }
 
 describe('every promise can break', () => {
@@ -48,7 +62,11 @@ describe('every promise can break', () => {
       throw new Error(
         `Nothing shows that the promise ${id} can break. Name a run in ${file} in which it does: an experiment of a lab that breaks its rule, or a run of its own.`,
       );
-    const isBroken = typeof how === 'function' ? how() : await breaksIn(id, how);
-    expect(isBroken, `${id} breaks in the run that ${file} names`).toBe(true);
+    const broken = typeof how === 'function' ? how() : await breaksIn(id, how);
+    expect(Boolean(broken), `${id} breaks in the run that ${file} names`).toBe(true);
+    if (!(broken instanceof Session) || !broken.model.invariants[0].blames) return;
+    const { blamed, told } = blamedIn(broken);
+    expect(blamed, `${id} blames an earlier event`).not.toEqual([]);
+    expect(told, 'Why? tells all that took part').toEqual(expect.arrayContaining(blamed));
   });
 });

@@ -9,7 +9,7 @@ import type { Model } from '../kernel/model';
 import type { TraceEntry } from '../kernel/trace';
 import { clipsOf } from './log';
 import { isRoot } from './next';
-import type { PastTrace } from './past';
+import { entryInRing, replayTime, type PastTrace } from './past';
 
 /** Entries that explain the end of another entry: usually none or one. */
 export function reasonsOf(past: PastTrace, entry: TraceEntry): TraceEntry[] {
@@ -31,7 +31,22 @@ function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { id } = entry.subject as { id: string };
   const index = model.invariants.findIndex((invariant) => invariant.id === id);
   const blamed = model.invariants[index]?.blames?.(sim.world.invariants[index].memo) ?? [];
-  return blamed.flatMap((event) => past.entriesOf(event)?.at(0) ?? []);
+  return blamed
+    .flatMap((one) =>
+      list(typeof one === 'number' ? past.entriesOf(one)?.at(0) : firstEntryAt(past, one.atUs)),
+    )
+    .filter(({ event }) => event < entry.event);
+}
+
+/** The most events that are replayed to reach a time. */
+const MOST_EVENTS = 100_000;
+
+function firstEntryAt({ traced }: PastTrace, atUs: number): TraceEntry | undefined {
+  let first: TraceEntry | undefined;
+  replayTime(traced, atUs, atUs, MOST_EVENTS, (recorder, at) => {
+    first ??= entryInRing(recorder, at);
+  });
+  return first;
 }
 
 /** The fault that lost a message: the stop of its receiver, or a fault on the link. */

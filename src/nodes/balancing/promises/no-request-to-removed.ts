@@ -2,10 +2,12 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { Message } from '../../../kernel/message';
 import { getsRequests } from '../../../patterns/health/index';
 import { dispatcherOf } from './support/fleet';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   sent: number;
   broken: string;
+  trail: Trail;
 }
 
 /** A balancer's promise: a removed server gets no requests until it returns. */
@@ -14,9 +16,13 @@ export const invariant = defineInvariant<Memo>({
   title: 'No request to a removed server',
   explain:
     'A server that the balancer has taken out gets no request until it is let in again. The exception: when too few servers are left, requests go to all of them.',
-  on: ['send'],
-  init: () => ({ sent: 0, broken: '' }),
+  on: ['send', 'mode'],
+  init: () => ({ sent: 0, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
+    if (entry.kind === 'mode') {
+      mark(memo.trail, world, (entry.subject as { machine: string }).machine);
+      return;
+    }
     const message = entry.subject as Message;
     const fleet = dispatcherOf(world, message)?.fleet;
     if (!fleet) return;
@@ -24,8 +30,10 @@ export const invariant = defineInvariant<Memo>({
     const health = fleet.health[fleet.candidates.findIndex(({ id }) => id === message.to)];
     if (getsRequests(health, fleet.panic)) return;
     memo.broken ||= `${message.from} sent a request to ${message.to}, which it held for ${health.mode}.`;
+    blame(memo.trail, world, message.to);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ sent, broken }) =>
     broken === '' ? `${String(sent)} requests went to servers believed well.` : broken,
 });

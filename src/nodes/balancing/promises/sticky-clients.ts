@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { Message } from '../../../kernel/message';
 import { clientFields } from '../../serving/client-fields';
 import { dispatcherOf, standingOf } from './support/fleet';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** The last server of each client, and the time, while the strategy ties clients to servers. */
@@ -9,6 +10,7 @@ interface Memo {
   servedAtUs: Map<number, number>;
   strategy: string;
   broken: string;
+  trail: Trail;
 }
 
 const PROMISES: readonly string[] = ['ipHash', 'moduloHash'];
@@ -20,7 +22,13 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'With IP hash, a client changes its server only when that server is taken out, or to return to one that is back. The other strategies do not promise this.',
   on: ['send'],
-  init: () => ({ servedBy: new Map(), servedAtUs: new Map(), strategy: '', broken: '' }),
+  init: () => ({
+    servedBy: new Map(),
+    servedAtUs: new Map(),
+    strategy: '',
+    broken: '',
+    trail: createTrail(),
+  }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     const dispatcher = dispatcherOf(world, message);
@@ -41,9 +49,11 @@ export const invariant = defineInvariant<Memo>({
     const hasReturned = standingOf(dispatcher, message.to).fullSinceUs > lastUs;
     if (hasStayed && !hasReturned) {
       memo.broken = `Client ${String(client)} was moved from ${before}, which is well, to ${message.to}.`;
+      blameTimes(memo.trail, lastUs);
     }
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ broken, servedBy }) => (broken === '' ? saysOf(servedBy.size) : broken),
 });
 

@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { SeenWorld } from '../../../kernel/kinds';
 import type { Message } from '../../../kernel/message';
 import { clientAnswer, isBuffered, isWritten, writesUnderWay, type ClientAnswer } from './support/storage';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   acknowledged: number;
@@ -9,6 +10,7 @@ interface Memo {
   owed: Map<number, number>;
   /** The same for writes that no node has any more. */
   lost: Map<number, number>;
+  trail: Trail;
 }
 
 /** The promise breaks when a write-behind cache crashes before a flush. */
@@ -18,16 +20,22 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'The last acknowledged write of a key, or a newer one, is in a database, on its way there, or in a cache that will still write it. A write may be gone when a later write of the same key has replaced it.',
   on: ['deliver', 'node', 'drop'],
-  init: () => ({ acknowledged: 0, owed: new Map<number, number>(), lost: new Map<number, number>() }),
+  init: () => ({
+    acknowledged: 0,
+    owed: new Map<number, number>(),
+    lost: new Map<number, number>(),
+    trail: createTrail(),
+  }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'deliver') {
       const { role, type } = entry.subject as Message;
       if (role !== 'reply' || type !== 'write') return;
-      noteAcknowledged(memo, clientAnswer(world, entry));
+      noteAcknowledged(memo, world, clientAnswer(world, entry));
     }
     if (memo.owed.size > 0) lookForOwed(memo, world);
   },
   check: ({ lost }) => lost.size === 0,
+  blames,
   says: ({ acknowledged, owed, lost }) => {
     if (lost.size > 0) return lostText([...lost.keys()]);
     const waiting = owed.size === 0 ? '' : ` The last ones of ${keysText(owed.size)} wait to be flushed.`;
@@ -35,10 +43,11 @@ export const invariant = defineInvariant<Memo>({
   },
 });
 
-function noteAcknowledged(memo: Memo, answer: ClientAnswer | null): void {
+function noteAcknowledged(memo: Memo, world: SeenWorld, answer: ClientAnswer | null): void {
   if (answer === null) return;
   memo.acknowledged++;
   const { key, version } = answer;
+  mark(memo.trail, world, key);
   if (version > (memo.owed.get(key) ?? -1)) memo.owed.set(key, version);
 }
 
@@ -49,6 +58,7 @@ function lookForOwed(memo: Memo, world: SeenWorld): void {
     else if (!isBuffered(world, key, version) && !isUnderWay(world, key, version)) {
       memo.owed.delete(key);
       memo.lost.set(key, version);
+      blame(memo.trail, world, key);
     }
   }
 }

@@ -3,6 +3,7 @@ import type { SeenWorld } from '../../../kernel/kinds';
 import type { TraceEntry } from '../../../kernel/trace';
 import { isGood } from '../../../kernel/message';
 import { isCached, tableOf, writesOf, writesUnderWay, type StoreMessage } from './support/storage';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   failed: number;
@@ -11,6 +12,7 @@ interface Memo {
   /** For each key, the last value whose write has failed. */
   never: Map<number, number>;
   broken: string;
+  trail: Trail;
 }
 
 /** The promise breaks when an application writes to the cache and the database at the same time. */
@@ -20,7 +22,13 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'A cache serves only values that a database held at some time, or that are on their way there. Old values are allowed.',
   on: ['send', 'drop', 'node'],
-  init: () => ({ failed: 0, asked: new Map<number, number>(), never: new Map<number, number>(), broken: '' }),
+  init: () => ({
+    failed: 0,
+    asked: new Map<number, number>(),
+    never: new Map<number, number>(),
+    broken: '',
+    trail: createTrail(),
+  }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'send' && noteAsked(memo, entry.subject as StoreMessage, world)) return;
     if (memo.asked.size > 0 && mayHaveFailed(entry, world)) findFailed(memo, world);
@@ -29,10 +37,12 @@ export const invariant = defineInvariant<Memo>({
     for (const [key, value] of memo.never) {
       if (memo.broken === '' && isCached(world, key, value)) {
         memo.broken = `The cache serves ${String(value)} for key ${String(key)}: no database ever held it.`;
+        blame(memo.trail, world, value);
       }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ failed, broken }) =>
     broken === ''
       ? `Writes that came to no database: ${String(failed)}. No cache serves one of them.`
@@ -43,6 +53,7 @@ export const invariant = defineInvariant<Memo>({
 function noteAsked(memo: Memo, message: StoreMessage, world: SeenWorld): boolean {
   const writes = writesOf(world, message);
   for (const { key, value, version } of writes) if (version === undefined) memo.asked.set(value, key);
+  for (const { value } of writes) mark(memo.trail, world, value);
   if (writes.length > 0) return true;
   if (message.role !== 'reply' || message.type !== 'write' || !isFromDatabase(message, world)) return false;
   if (message.status === null || !isGood(message.status) || message.body === null) return false;

@@ -3,6 +3,7 @@ import type { SeenWorld } from '../../../kernel/kinds';
 import { US_PER_MS } from '../../../kernel/time';
 import { CACHE } from '../kinds';
 import { readOfDatabase, tableOf, writesOf, type StoreMessage } from './support/storage';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** The number of answers that a key does not exist. */
@@ -11,6 +12,7 @@ interface Memo {
   knownUntilUs: Map<number, number>;
   /** The number of unnecessary reads. */
   needless: number;
+  trail: Trail;
 }
 
 /** The time for which the caches remember that a key does not exist. */
@@ -26,21 +28,26 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'When the database has said that a key does not exist, nobody asks it for that key again until the answer has expired.',
   on: ['send', 'deliver'],
-  init: () => ({ answers: 0, knownUntilUs: new Map<number, number>(), needless: 0 }),
+  init: () => ({ answers: 0, knownUntilUs: new Map<number, number>(), needless: 0, trail: createTrail() }),
   observe: (memo, { kind, subject, atUs }, world) => {
     const message = subject as StoreMessage;
     if (kind === 'deliver') {
       if (message.role !== 'reply' || message.type !== 'read' || message.body?.missing !== true) return;
       if (tableOf(world.nodes[world.links[message.link].from]) === null) return;
       memo.answers++;
+      mark(memo.trail, world, message.body.key);
       memo.knownUntilUs.set(message.body.key, atUs + rememberedUs(world));
       return;
     }
     for (const { key } of writesOf(world, message)) memo.knownUntilUs.delete(key);
     const key = readOfDatabase(world, message);
-    if (key !== null && atUs < (memo.knownUntilUs.get(key) ?? 0)) memo.needless++;
+    if (key !== null && atUs < (memo.knownUntilUs.get(key) ?? 0)) {
+      memo.needless++;
+      blame(memo.trail, world, key);
+    }
   },
   check: ({ needless }) => needless === 0,
+  blames,
   says: ({ answers, needless }) =>
     needless === 0
       ? `The database said ${String(answers)} times that a key does not exist, and was not asked again too soon.`

@@ -6,6 +6,7 @@ import { peek } from '../../../patterns/cache/index';
 import type { Keyed } from '../../serving/messages';
 import type { CacheMessages } from '../messages';
 import { cacheOf } from './support/storage';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 /** The largest age of copies in a cache, before and after a change of the parameters. */
 interface Limit {
@@ -19,6 +20,7 @@ interface Memo {
   served: number;
   limits: Map<number, Limit>;
   broken: string;
+  trail: Trail;
 }
 
 function limitOf({ params }: SeenNode): number {
@@ -45,7 +47,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'No copy is served beyond its grace period',
   explain: 'The cache serves no entry that is older than its time to live and the grace period together.',
   on: ['send'],
-  init: () => ({ served: 0, limits: new Map<number, Limit>(), broken: '' }),
+  init: () => ({ served: 0, limits: new Map<number, Limit>(), broken: '', trail: createTrail() }),
   observe: (memo, { subject, atUs }, world) => {
     const message = subject as Sent<CacheMessages>;
     if (message.role !== 'reply') return;
@@ -68,8 +70,10 @@ export const invariant = defineInvariant<Memo>({
     if (ageUs <= allowedUs) return;
     const [age, allowed] = [ageUs, allowedUs].map((us) => (us / US_PER_S).toFixed(1));
     memo.broken ||= `Key ${String(key)} was served when its copy was ${age} s old; ${allowed} s are allowed.`;
+    blameTimes(memo.trail, entry.storedAtUs);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ served, broken }) =>
     broken === '' ? `${String(served)} copies were served, none of them too old.` : broken,
 });

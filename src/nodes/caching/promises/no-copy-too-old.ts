@@ -4,12 +4,14 @@ import type { SeenWorld } from '../../../kernel/kinds';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import { CACHE_LEVEL } from '../kinds';
 import type { LevelMessages } from '../messages';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   answers: number;
   /** The longest time to live that any level has had so far. */
   allowedUs: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The longest time to live of the levels that hold copies; a level without one allows any age. */
@@ -29,7 +31,7 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'No cache answers a read with a value that left the database longer ago than the longest time to live of all levels.',
   on: ['send'],
-  init: () => ({ answers: 0, allowedUs: 0, broken: '' }),
+  init: () => ({ answers: 0, allowedUs: 0, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Sent<LevelMessages>;
     if (message.role !== 'reply' || message.type !== 'read' || message.body === null) return;
@@ -42,7 +44,9 @@ export const invariant = defineInvariant<Memo>({
     const ageUs = entry.atUs - leftAtUs;
     if (ageUs <= memo.allowedUs) return;
     memo.broken ||= `${message.from} answered with a copy ${(ageUs / US_PER_S).toFixed(1)} s old; ${(memo.allowedUs / US_PER_S).toFixed(0)} s are allowed.`;
+    blameTimes(memo.trail, leftAtUs);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ answers, broken }) => (broken === '' ? `${String(answers)} answers were young enough.` : broken),
 });

@@ -1,6 +1,7 @@
 import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode } from '../../../kernel/kinds';
+import { changedNodes, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
 import { commitDiskOf } from './support/committing';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** For each node, by index, the number of ended transactions at the last check. */
@@ -8,6 +9,7 @@ interface Memo {
   /** For each transaction, its first result and the node that had it. */
   ends: Map<number, { committed: boolean; at: string }>;
   broken: string;
+  trail: Trail;
 }
 
 /** The most transactions that are remembered in case another node ends them late. */
@@ -24,16 +26,18 @@ export const invariant = defineInvariant<Memo>({
     seen: new Map<number, number>(),
     ends: new Map<number, { committed: boolean; at: string }>(),
     broken: '',
+    trail: createTrail(),
   }),
   check: (memo, world, only) => {
-    for (const node of changedNodes(world, only)) look(memo, node);
+    for (const node of changedNodes(world, only)) look(memo, world, node);
     return memo.broken === '';
   },
+  blames,
   says: ({ ends, broken }) =>
     broken === '' ? `${String(ends.size)} transactions ended the same everywhere.` : broken,
 });
 
-function look(memo: Memo, node: SeenNode): void {
+function look(memo: Memo, world: SeenWorld, node: SeenNode): void {
   const ended = commitDiskOf(node)?.ended;
   if (ended === undefined) return;
   for (let i = Math.min(memo.seen.get(node.index) ?? 0, ended.length); i < ended.length; i++) {
@@ -41,11 +45,13 @@ function look(memo: Memo, node: SeenNode): void {
     const first = memo.ends.get(transaction);
     if (first === undefined) {
       memo.ends.set(transaction, { committed, at: node.id });
+      mark(memo.trail, world, transaction);
       const oldest = memo.ends.keys().next();
       if (memo.ends.size > WATCHED && oldest.done !== true) memo.ends.delete(oldest.value);
     } else if (first.committed !== committed) {
       const [yes, no] = committed ? [node.id, first.at] : [first.at, node.id];
       memo.broken ||= `T${String(transaction)} is committed at ${yes} and aborted at ${no}.`;
+      blame(memo.trail, world, transaction);
     }
   }
   memo.seen.set(node.index, ended.length);

@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { diskOf, stateOf, type SeenNode } from '../../../kernel/kinds';
 import { PEER_REPLICA } from '../kinds';
 import type { PeerReplicaState } from '../peer-replica/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** For each replica, the stamp of its own last write, and the time since which it is the last. */
@@ -9,6 +10,7 @@ interface Memo {
   /** The number of comparisons. Copies are compared when all replicas have asked all others since the last write. */
   compared: number;
   broken: string;
+  trail: Trail;
 }
 
 interface Replica extends Pick<PeerReplicaState, 'asked'> {
@@ -26,7 +28,12 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'When writes have stopped and every replica has since asked every other one, all replicas hold the same values.',
   on: ['state'],
-  init: () => ({ wrote: new Map<string, { stamp: number; atUs: number }>(), compared: 0, broken: '' }),
+  init: () => ({
+    wrote: new Map<string, { stamp: number; atUs: number }>(),
+    compared: 0,
+    broken: '',
+    trail: createTrail(),
+  }),
   check: (memo, world, only) => {
     if (only >= 0 && stateOf(world.nodes[only], PEER_REPLICA) === null) return memo.broken === '';
     const replicas = world.nodes.flatMap((node) => replicaAt(node) ?? []);
@@ -37,8 +44,14 @@ export const invariant = defineInvariant<Memo>({
     memo.compared++;
     const [first, ...others] = replicas;
     for (const other of others) memo.broken ||= differenceOf(first, other);
+    if (memo.broken !== '')
+      blameTimes(
+        memo.trail,
+        ...[...memo.wrote.values()].flatMap(({ stamp, atUs }) => (stamp > 0 ? atUs : [])),
+      );
     return memo.broken === '';
   },
+  blames,
   says: ({ compared, broken }) =>
     broken ||
     (compared === 0

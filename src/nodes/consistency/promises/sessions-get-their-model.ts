@@ -4,10 +4,12 @@ import { logItem } from '../../../kernel/plain';
 import { ROAMING_CLIENT } from '../kinds';
 import type { RoamingClientState } from '../roaming-client/index';
 import { promises, type Model } from '../../../patterns/consistency/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   checked: number;
   broken: string;
+  trail: Trail;
 }
 
 /** Sessions may see some anomalies, but never those that their model forbids. */
@@ -17,7 +19,7 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'Every answer to a session fits the consistency model, given all earlier answers to this session and to others.',
   on: ['state'],
-  init: () => ({ checked: 0, broken: '' }),
+  init: () => ({ checked: 0, broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const disk = diskOf(node, ROAMING_CLIENT);
@@ -25,6 +27,7 @@ export const invariant = defineInvariant<Memo>({
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ broken }) => broken || 'Nobody was told anything that the model forbids.',
 });
 
@@ -32,6 +35,9 @@ function look(memo: Memo, { findings }: RoamingClientState['durable'], model: Mo
   const { anomalies } = findings;
   for (; memo.checked < anomalies.length && memo.broken === ''; memo.checked++) {
     const anomaly = logItem(anomalies, memo.checked);
-    if (anomaly && promises(model, anomaly.guarantee)) memo.broken = anomaly.says;
+    if (anomaly && promises(model, anomaly.guarantee)) {
+      memo.broken = anomaly.says;
+      blameTimes(memo.trail, ...anomaly.events.map(({ toldUs }) => toldUs));
+    }
   }
 }

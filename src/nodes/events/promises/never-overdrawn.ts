@@ -1,11 +1,13 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { changedNodes } from '../../../kernel/kinds';
 import { addUp, eventStoreIn, inEuros, nothingAdded, type AddedUp } from './support/event-log';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** By index of the store. */
   added: Map<number, AddedUp>;
   broken: string;
+  trail: Trail;
 }
 
 /** The rule of the domain that is protected by decisions on the current version. */
@@ -15,7 +17,7 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'At every version the balance is 0 or more. A withdrawal of more than the balance is refused and writes no event.',
   on: ['work'],
-  init: () => ({ added: new Map<number, AddedUp>(), broken: '' }),
+  init: () => ({ added: new Map<number, AddedUp>(), broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const store = eventStoreIn(node);
@@ -24,10 +26,13 @@ export const invariant = defineInvariant<Memo>({
       memo.added.set(node.index, added);
       addUp(added, store, (stream, version, cents) => {
         memo.broken ||= `${stream} has ${inEuros(cents)} at version ${String(version)}.`;
+        const before = store.streams.get(stream)?.events.items[version - 2];
+        if (before) blameTimes(memo.trail, before.atUs);
       });
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ added, broken }) => {
     const accounts = [...added.values()].reduce((sum, { balances }) => sum + balances.size, 0);
     return broken === '' ? `${String(accounts)} accounts, none below 0 € at any version.` : broken;

@@ -4,6 +4,7 @@ import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
 import type { EventMessages } from '../messages';
 import { inFlight, waiting, type Subscription } from '../../../patterns/cqrs/index';
 import { eventBusIn, readModelIn } from './support/read-models';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** For each subscriber, by index: first positions of deliveries that it has acknowledged before it saved them. */
@@ -12,6 +13,7 @@ interface Memo {
   left: number;
   lost: number;
   broken: string;
+  trail: Trail;
 }
 
 /** This holds because a subscriber only acknowledges saved events, and the bus sends the others again. */
@@ -21,7 +23,14 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'For every subscriber of a bus: events published = delivered + waiting + in flight + lost, and every delivered event is saved at the subscriber. Events are lost only where the bus delivers at most once, and they are counted.',
   on: ['send', 'deliver', 'work', 'timer', 'input', 'node'],
-  init: () => ({ promised: new Map<number, number[]>(), delivered: 0, left: 0, lost: 0, broken: '' }),
+  init: () => ({
+    promised: new Map<number, number[]>(),
+    delivered: 0,
+    left: 0,
+    lost: 0,
+    broken: '',
+    trail: createTrail(),
+  }),
   observe: (memo, entry, world) => {
     if (entry.kind !== 'send') return;
     const { role, type, link, body } = entry.subject as Sent<EventMessages>;
@@ -30,6 +39,7 @@ export const invariant = defineInvariant<Memo>({
     const { first } = body;
     if (readModelIn(world.nodes[from])?.saved?.events[0].position === first) return;
     memo.promised.set(from, [...(memo.promised.get(from) ?? []), first]);
+    mark(memo.trail, world, `${world.nodes[from].id} ${String(first)}`);
   },
   check: (memo, world, only) => {
     if (memo.broken.length > 0) return false;
@@ -45,6 +55,7 @@ export const invariant = defineInvariant<Memo>({
     for (const [index, firsts] of memo.promised) judge(memo, world, world.nodes[index], firsts);
     return memo.broken === '';
   },
+  blames,
   says: ({ delivered, left, lost, broken }) =>
     broken === ''
       ? `${String(delivered)} events are delivered, ${String(left)} wait or are in flight${lost > 0 ? `, ${String(lost)} lost` : ''}.`
@@ -74,8 +85,10 @@ function judge(memo: Memo, world: SeenWorld, node: SeenNode, firsts: readonly nu
     (first) =>
       state?.queue.some((delivery) => delivery.first === first) !== true && open?.has(first) === false,
   );
-  if (gone !== undefined)
+  if (gone !== undefined) {
     memo.broken ||= `${node.id} has acknowledged event ${String(gone)} and not saved it: it never comes again.`;
+    blame(memo.trail, world, `${node.id} ${String(gone)}`);
+  }
   if (left.length === 0) memo.promised.delete(node.index);
   else memo.promised.set(node.index, left);
 }

@@ -3,11 +3,13 @@ import { changedNodes } from '../../../kernel/kinds';
 import { logItem } from '../../../kernel/plain';
 import type { EventStore, StoredEvent } from '../../../patterns/event-sourcing/index';
 import { eventStoreIn } from './support/event-log';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** For each store, by index, the number of checked events. */
   looked: Map<number, number>;
   broken: string;
+  trail: Trail;
 }
 
 /** The purpose of the expected version: optimistic concurrency control without lost updates. */
@@ -17,7 +19,7 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'Every event was decided on the version directly before it: nobody changed the account between the decision and the append. Otherwise an update is lost.',
   on: ['work'],
-  init: () => ({ looked: new Map<number, number>(), broken: '' }),
+  init: () => ({ looked: new Map<number, number>(), broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const store = eventStoreIn(node);
@@ -27,11 +29,15 @@ export const invariant = defineInvariant<Memo>({
         const event = all.items[at];
         if (event.version === event.basedOn + 1 || belongsToLast(store, event)) continue;
         memo.broken ||= `${event.stream}: event ${String(event.version)} was decided on version ${String(event.basedOn)}, and overlooks what came between.`;
+        const between =
+          store.streams.get(event.stream)?.events.items.slice(event.basedOn, event.version - 1) ?? [];
+        blameTimes(memo.trail, ...between.map(({ atUs }) => atUs));
       }
       memo.looked.set(node.index, all.length);
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ looked, broken }) => {
     const events = [...looked.values()].reduce((sum, one) => sum + one, 0);
     return broken === '' ? `${String(events)} events, each decided on the version before it.` : broken;

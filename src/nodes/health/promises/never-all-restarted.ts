@@ -1,9 +1,11 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { supervisorsOf } from './support/supervised';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   most: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The limit for every orchestrator, whatever the results of its probes. */
@@ -12,16 +14,20 @@ export const invariant = defineInvariant<Memo>({
   title: 'Never all servers at once',
   explain: 'At every moment at least one server is not being restarted.',
   on: ['mode'],
-  init: () => ({ most: 0, broken: '' }),
-  observe: (memo, _entry, world) => {
+  init: () => ({ most: 0, broken: '', trail: createTrail() }),
+  observe: (memo, entry, world) => {
+    const { machine, change } = entry.subject as { machine: string; change: { to: string } };
+    if (change.to === 'doomed') mark(memo.trail, world, machine);
     for (const { node, watched } of supervisorsOf(world)) {
       const away = watched.filter(({ known }) => known.mode === 'starting' && known.restarts > 0).length;
       memo.most = Math.max(memo.most, away);
       if (watched.length < 2 || away < watched.length) continue;
       memo.broken ||= `${node.id} had all ${String(away)} servers restarted at the same time.`;
+      blame(memo.trail, world, ...watched.map(({ id }) => id));
     }
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ most, broken }) =>
     broken === '' ? `At most ${String(most)} were restarted at the same time.` : broken,
 });

@@ -3,10 +3,12 @@ import type { Message } from '../../../kernel/message';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import { doubtsItself } from '../../../patterns/health-checks/index';
 import { supervisorsOf, unreadySinceUs, type Supervisor } from './support/supervised';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   sent: number;
   broken: string;
+  trail: Trail;
 }
 
 /** Time for the list to reach the balancer. */
@@ -37,7 +39,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'No request to an unready server',
   explain: 'A server that cannot serve gets no requests once its readiness probes have had time to fail.',
   on: ['send'],
-  init: () => ({ sent: 0, broken: '' }),
+  init: () => ({ sent: 0, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { role, link, from, to } = entry.subject as Message;
     if (role !== 'request') return;
@@ -48,8 +50,10 @@ export const invariant = defineInvariant<Memo>({
     if (supervisor === undefined || world.nowUs - sinceUs <= announcedUs(supervisor)) return;
     if (trustsNobody(supervisor)) return;
     memo.broken = `${from} sent a request to ${to}, which could not serve for ${inSeconds(world.nowUs - sinceUs)}; it may take ${inSeconds(announcedUs(supervisor))}.`;
+    blameTimes(memo.trail, sinceUs);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ sent, broken }) =>
     broken === ''
       ? `${String(sent)} requests went to nodes that could serve, or had just ceased to.`

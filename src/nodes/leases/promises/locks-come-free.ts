@@ -2,10 +2,12 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { SeenNode } from '../../../kernel/kinds';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import { locksOf } from './support/lease';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   locks: number;
   broken: string;
+  trail: Trail;
 }
 
 /** A margin for small differences of clocks, and for a renewal that was in flight when its sender died. */
@@ -17,7 +19,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'Locks come free',
   explain: 'A node that is down keeps a lock for at most the time to live of the lock and one second.',
   on: ['request'],
-  init: () => ({ locks: 0, broken: '' }),
+  init: () => ({ locks: 0, broken: '', trail: createTrail() }),
   check: (memo, { nodes, nowUs }) => {
     for (const service of nodes) {
       const table = service.up ? locksOf(service) : null;
@@ -25,12 +27,15 @@ export const invariant = defineInvariant<Memo>({
       memo.locks = Math.max(memo.locks, table.lastToken);
       for (const { owner } of table.locks.values()) {
         const holder = nodes.find(({ id }) => id === owner.split('#')[0]);
-        if (holder !== undefined && isLongDead(holder, Math.max(holder.sinceUs, service.sinceUs), nowUs))
+        if (holder !== undefined && isLongDead(holder, Math.max(holder.sinceUs, service.sinceUs), nowUs)) {
           memo.broken ||= `${holder.id} is down, and its lock does not end.`;
+          blameTimes(memo.trail, holder.sinceUs);
+        }
       }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ locks, broken }) =>
     broken === '' ? `${String(locks)} locks, and none outlived its holder.` : broken,
 });

@@ -1,9 +1,13 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { objectsOf } from './support/lease';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   writes: number;
+  /** The version of each object at the last check. */
+  versions: Map<string, number>;
   broken: string;
+  trail: Trail;
 }
 
 /** The promise of fencing tokens to clients that read, work and write under a lock. */
@@ -13,19 +17,25 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'Each write to the fenced storage is based on the version that it replaces, so it undoes no other write.',
   on: ['state'],
-  init: () => ({ writes: 0, broken: '' }),
+  init: () => ({ writes: 0, versions: new Map(), broken: '', trail: createTrail() }),
   check: (memo, world) => {
     let writes = 0;
     for (const node of world.nodes) {
       for (const [name, { version, lost }] of objectsOf(node) ?? []) {
         writes += version;
-        if (lost > 0)
+        const object = `${node.id} ${name}`;
+        if (memo.versions.get(object) !== version) mark(memo.trail, world, object);
+        memo.versions.set(object, version);
+        if (lost > 0) {
           memo.broken ||= `A write of the ${name} undid ${lost === 1 ? 'an update' : `${String(lost)} updates`} that came before it.`;
+          blame(memo.trail, world, object);
+        }
       }
     }
     memo.writes = writes;
     return memo.broken === '';
   },
+  blames,
   says: ({ writes, broken }) =>
     broken === '' ? `${String(writes)} writes, and none undid another.` : broken,
 });

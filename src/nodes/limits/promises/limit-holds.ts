@@ -9,6 +9,7 @@ import {
   sound,
   type LimitMemo,
 } from './support/limiting';
+import { blame, blames } from '../../serving/promises/support/trail';
 
 /** The limit protects the nodes behind the gateways. */
 export const invariant = defineInvariant<LimitMemo>({
@@ -22,12 +23,15 @@ export const invariant = defineInvariant<LimitMemo>({
       if (!verdict.allowed || memo.letIn.includes(verdict.request)) continue;
       const settings = sound(verdict.settings);
       const waitUs = idealWaitUs(memo, verdict, settings);
-      if (waitUs > 0)
+      if (waitUs > 0) {
         memo.broken ||= `Client ${String(verdict.key)} was let in ${seconds(waitUs)} before its limit allows.`;
+        blame(memo.trail, world, verdict.key);
+      }
       chargeIdeal(memo, verdict, settings);
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ verdicts, broken }) =>
     broken === '' ? `${String(verdicts)} requests were judged, none let in beyond its limit.` : broken,
 });

@@ -8,6 +8,7 @@ import {
   newVerdicts,
   type LimitMemo,
 } from './support/limiting';
+import { blame, blames } from '../../serving/promises/support/trail';
 
 /** The largest number of requests in any time span as long as the window. */
 function mostOf({ algorithm, limit, burst }: LimiterSettings): number {
@@ -29,12 +30,15 @@ export const invariant = defineInvariant<LimitMemo>({
       if (!verdict.allowed || memo.letIn.includes(verdict.request)) continue;
       const limit = mostOf(verdict.settings);
       const log: LimiterSettings = { ...verdict.settings, algorithm: 'slidingLog', limit };
-      if (idealWaitUs(memo, verdict, log) > 0)
+      if (idealWaitUs(memo, verdict, log) > 0) {
         memo.broken ||= `Client ${String(verdict.key)} got more than ${String(limit)} requests into one stretch.`;
+        blame(memo.trail, world, verdict.key);
+      }
       chargeIdeal(memo, verdict, log);
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ verdicts, broken }) =>
     broken === '' ? `${String(verdicts)} requests were judged, no stretch held too many.` : broken,
 });

@@ -1,5 +1,6 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { createHalves, follow, isUnderWay, type Halves } from './support/outbox';
+import { blame, blames } from '../../serving/promises/support/trail';
 
 /** The guarantee for consumers that every event describes a real change. */
 export const invariant = defineInvariant<Halves>({
@@ -15,10 +16,12 @@ export const invariant = defineInvariant<Halves>({
     for (const key of halves.claimed) {
       if (isUnderWay(world, key, 'commit')) continue;
       halves.broken = `An event tells of request ${String(key)}, and nothing was changed.`;
+      blame(halves.trail, world, key);
       return false;
     }
     return true;
   },
+  blames,
   says: ({ whole, broken }) =>
     broken === '' ? `${String(whole)} events, each of a change that is there.` : broken,
 });

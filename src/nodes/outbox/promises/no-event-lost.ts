@@ -1,5 +1,6 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { createHalves, follow, isUnderWay, type Halves } from './support/outbox';
+import { blame, blames } from '../../serving/promises/support/trail';
 
 /** The guarantee for consumers that they get an event for every change. */
 export const invariant = defineInvariant<Halves>({
@@ -15,10 +16,12 @@ export const invariant = defineInvariant<Halves>({
     for (const key of halves.owed) {
       if (isUnderWay(world, key, 'event')) continue;
       halves.broken = `The change of request ${String(key)} is committed, and its event is lost.`;
+      blame(halves.trail, world, key);
       return false;
     }
     return true;
   },
+  blames,
   says: ({ waiting, owed, whole, broken }) =>
     broken !== ''
       ? broken

@@ -2,12 +2,14 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { changedNodes, stateOf } from '../../../kernel/kinds';
 import { GROUP_COORDINATOR } from '../kinds';
 import { groupOf } from './support/partitioned-log';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: number[];
   /** Number of times that a user had reset the offsets. */
   replays: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee that the generation of a group protects. */
@@ -17,7 +19,7 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'The committed offset of a partition never goes back, unless somebody resets the group. Only the owner of a partition commits its offset.',
   on: ['state'],
-  init: () => ({ committed: [], replays: 0, broken: '' }),
+  init: () => ({ committed: [], replays: 0, broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const group = groupOf(node);
@@ -27,13 +29,17 @@ export const invariant = defineInvariant<Memo>({
       memo.replays = replays;
       for (const [place, offset] of group.committed.entries()) {
         const before = memo.committed[place] ?? -1;
-        if (offset < before && !isSetBack)
+        if (offset < before && !isSetBack) {
           memo.broken ||= `p${String(place)} went back from offset ${String(before)} to ${String(offset)}.`;
+          blame(memo.trail, world, place);
+        }
+        if (offset > before) mark(memo.trail, world, place);
         memo.committed[place] = offset;
       }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ committed, broken }) =>
     broken === ''
       ? `${String(committed.reduce((sum, offset) => sum + Math.max(0, offset), 0))} records committed.`

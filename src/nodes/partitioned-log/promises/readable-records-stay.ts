@@ -1,10 +1,12 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { diskOf, isBrokerOrController, truthsOf } from './support/partitioned-log';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** For each topic partition, the highest offset up to which consumers could ever read. */
   marks: number[];
   broken: string;
+  trail: Trail;
 }
 
 /** The reason why only in-sync replicas may lead. */
@@ -14,21 +16,25 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'Every in-sync replica has the log up to the high watermark. The next leader is one of them, so no record below the mark is ever cut off.',
   on: ['state'],
-  init: () => ({ marks: [], broken: '' }),
+  init: () => ({ marks: [], broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     // High watermarks are on the disks of brokers, and stay there until another broker leads.
     if (only >= 0 && !isBrokerOrController(world.nodes[only])) return memo.broken === '';
     for (const node of world.nodes) {
-      for (const [place, mark] of diskOf(node)?.marks.entries() ?? [])
-        memo.marks[place] = Math.max(memo.marks[place] ?? 0, mark);
+      for (const [place, high] of diskOf(node)?.marks.entries() ?? []) {
+        if (high > (memo.marks[place] ?? 0)) mark(memo.trail, world, place);
+        memo.marks[place] = Math.max(memo.marks[place] ?? 0, high);
+      }
     }
     for (const [place, { end }] of truthsOf(world).entries()) {
       if (end >= (memo.marks[place] ?? 0)) continue;
       const rest = end === 0 ? 'is empty' : `ends at ${String(end - 1)}`;
       memo.broken ||= `p${String(place)} was readable up to offset ${String(memo.marks[place] - 1)}; the log of its leader ${rest}.`;
+      blame(memo.trail, world, place);
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ marks, broken }) =>
     broken === ''
       ? `${String(marks.reduce((sum, mark) => sum + mark, 0))} records on all in-sync replicas.`

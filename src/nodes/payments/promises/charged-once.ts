@@ -1,10 +1,12 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { changedNodes, stateOf } from '../../../kernel/kinds';
 import { ACCOUNT_LEDGER } from '../kinds';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   orders: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The purpose of idempotency keys. */
@@ -13,17 +15,21 @@ export const invariant = defineInvariant<Memo>({
   title: 'At most one charge per order',
   explain: 'No order is charged twice, however often its payment is requested and whatever crashes.',
   on: ['work'],
-  init: () => ({ orders: 0, broken: '' }),
+  init: () => ({ orders: 0, broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const { latest = null, durable } = stateOf(node, ACCOUNT_LEDGER) ?? {};
       if (latest === null || durable === undefined) continue;
+      if (durable.orders.size !== memo.orders) mark(memo.trail, world, latest.order);
       memo.orders = durable.orders.size;
-      if (latest.times > 1)
+      if (latest.times > 1) {
         memo.broken ||= `Order ${String(latest.order)} was charged ${String(latest.times)} times.`;
+        blame(memo.trail, world, latest.order);
+      }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ orders, broken }) =>
     broken === '' ? `${String(orders)} orders were charged, each once.` : broken,
 });

@@ -1,12 +1,14 @@
 import type { Sent } from '../../../kernel/exchange';
 import { defineInvariant } from '../../../kernel/invariant';
 import type { PaymentMessages } from '../messages';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** For each key, the number of the first receipt. */
   first: Map<string, number>;
   repeats: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The reason why a repeated request is harmless for the client too. */
@@ -16,8 +18,8 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'When a payment has been answered with a receipt, every repeat with the same key gets the same receipt, whether or not the first answer arrived.',
   on: ['send'],
-  init: () => ({ first: new Map<string, number>(), repeats: 0, broken: '' }),
-  observe: (memo, entry) => {
+  init: () => ({ first: new Map<string, number>(), repeats: 0, broken: '', trail: createTrail() }),
+  observe: (memo, entry, world) => {
     const { role, type, body } = entry.subject as Sent<PaymentMessages>;
     if (role !== 'reply' || type !== 'payment' || body === null) return;
     const { code, key, receipt } = body;
@@ -26,14 +28,17 @@ export const invariant = defineInvariant<Memo>({
     const now = receipt?.number ?? -1;
     if (before === undefined) {
       if (code === 200) memo.first.set(key, now);
+      mark(memo.trail, world, key);
       return;
     }
     memo.repeats++;
     if (before === now) return;
     const given = now < 0 ? 'an error' : `receipt ${String(now)}`;
     memo.broken ||= `Key ${key.slice(0, 8)} was answered with receipt ${String(before)} first, and then with ${given}.`;
+    blame(memo.trail, world, key);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ repeats, broken }) =>
     broken === '' ? `${String(repeats)} repeats were answered, each like the first time.` : broken,
 });

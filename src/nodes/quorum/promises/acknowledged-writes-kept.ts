@@ -11,6 +11,7 @@ import {
   versionsOnDisks,
   type StoreMessage,
 } from './support/quorum';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Owed {
   key: number;
@@ -28,6 +29,7 @@ interface Memo {
   owed: Owed[];
   stirred: boolean;
   broken: string;
+  trail: Trail;
 }
 
 /** The meaning of an acknowledgement. Different clocks, failed disks and quorums that do not overlap break it. */
@@ -44,6 +46,7 @@ export const invariant = defineInvariant<Memo>({
     owed: [],
     stirred: false,
     broken: '',
+    trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
     // Disks change only when data are written or a node restarts.
@@ -69,6 +72,7 @@ export const invariant = defineInvariant<Memo>({
     memo.stirred = false;
     return memo.broken === '';
   },
+  blames,
   says: ({ acknowledged, broken }) =>
     broken === '' ? `Writes acknowledged: ${String(acknowledged)}. None is lost.` : broken,
 });
@@ -92,6 +96,7 @@ function lookForOwed(memo: Memo, world: SeenWorld): void {
     if (!standsIn(rule, there, version, mayReplace)) {
       const what = version.deleted ? 'a delete' : String(version.value);
       memo.broken ||= `Key ${String(key)}: ${what} was acknowledged, and is on no disk. There is ${thereText(there)}.`;
+      blameTimes(memo.trail, ...[version, ...there].flatMap(({ value }) => memo.ackedUs.get(value) ?? []));
       return;
     }
   }

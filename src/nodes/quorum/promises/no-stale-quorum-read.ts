@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { appendToLog, createLog, logItem, type AppendLog, type Shared } from '../../../kernel/plain';
 import { valuesOf, type Version } from '../../../patterns/quorum/index';
 import { answered, asking, type ClientExchange, type StoreMessage } from './support/quorum';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 /** An acknowledged write or delete of a key. */
 interface Written extends Shared {
@@ -21,6 +22,7 @@ interface Memo {
   begunUs: Map<number, number>;
   reads: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of R + W > N, while clocks agree, disks do not fail, and no stand-in counts. */
@@ -36,6 +38,7 @@ export const invariant = defineInvariant<Memo>({
     begunUs: new Map<number, number>(),
     reads: 0,
     broken: '',
+    trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'send') {
@@ -52,6 +55,7 @@ export const invariant = defineInvariant<Memo>({
     else judge(memo, exchange, begunUs, versions, from);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ reads, broken }) => (broken === '' ? `Reads answered: ${String(reads)}. None was stale.` : broken),
 });
 
@@ -101,4 +105,5 @@ function judge(
   const found = valuesOf(versions).join(' and ') || 'nothing';
   const known = newest.lastDeletes ? 'a delete' : String(newest.lastValue);
   memo.broken ||= `${from} told ${client} that key ${String(key)} holds ${found}; ${known} had been acknowledged before the client asked.`;
+  blameTimes(memo.trail, memo.ackedUs.get(newest.lastValue) ?? newest.ackedUs);
 }

@@ -3,6 +3,7 @@ import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
 import { countIn, type Version } from '../../../patterns/quorum/index';
 import { answered, disksOf, isOnDisks, versionsOn } from './support/quorum';
 import { groupAsked, nodesOfStore } from './support/scores';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Owed {
   store: string;
@@ -17,6 +18,7 @@ interface Memo {
   /** The disks may have changed since the last check. */
   stirred: boolean;
   broken: string;
+  trail: Trail;
 }
 
 /**
@@ -29,7 +31,7 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'In a store that accepts writes on both sides of a partition, an acknowledged write stays until it is replaced by somebody who knew of it: the writer of a newer value, or whoever resolved the conflict.',
   on: ['reply', 'work'],
-  init: () => ({ acknowledged: 0, owed: [], stirred: false, broken: '' }),
+  init: () => ({ acknowledged: 0, owed: [], stirred: false, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     // Disks change when data are written, and when hints have been delivered.
     memo.stirred ||= goesOn(world.nodes[entry.node]);
@@ -39,6 +41,7 @@ export const invariant = defineInvariant<Memo>({
     const store = groupAsked(world, world.nodes[entry.node]);
     if (!nodesOfStore(world, store).every(goesOn)) return;
     memo.acknowledged++;
+    mark(memo.trail, world, answer.versions[0].value);
     memo.stirred = true;
     memo.owed.push({ store, key: answer.exchange.key, version: answer.versions[0] });
   },
@@ -47,6 +50,7 @@ export const invariant = defineInvariant<Memo>({
     memo.stirred = false;
     return memo.broken === '';
   },
+  blames,
   says: ({ acknowledged, broken }) =>
     broken === '' ? `Writes acknowledged: ${String(acknowledged)}. None was replaced unseen.` : broken,
 });
@@ -62,8 +66,10 @@ function lookForOwed(memo: Memo, world: SeenWorld): void {
     stores.set(store, disks);
     if (isOnDisks(disks, key, version)) return true;
     const there = versionsThere(world, store, key);
-    if (!there.some(({ context }) => countIn(context, version.node) >= version.count))
+    if (!there.some(({ context }) => countIn(context, version.node) >= version.count)) {
       memo.broken ||= `Key ${String(key)}: ${String(version.value)} was acknowledged, and what took its place knew nothing of it.`;
+      blame(memo.trail, world, ...[version, ...there].map(({ value }) => value));
+    }
     return false;
   });
 }

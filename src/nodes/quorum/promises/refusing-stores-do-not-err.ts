@@ -3,11 +3,13 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { SeenWorld } from '../../../kernel/kinds';
 import type { Scoreboard } from '../shown';
 import { historyOf } from './support/quorum';
-import { countTold, createScores, nodesOfStore, type Scores } from './support/scores';
+import { countTold, createScores, nodesOfStore, timesOfWrites, type Scores } from './support/scores';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   scores: Scores;
   broken: string;
+  trail: Trail;
 }
 
 /**
@@ -45,13 +47,14 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'The answers of a store that refuses requests during a partition are linearizable: one order of all operations explains them. Answers that it marks as possibly stale do not count.',
   on: ['reply', 'call', 'node'],
-  init: () => ({ scores: createScores(), broken: '' }),
+  init: () => ({ scores: createScores(), broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     if (only >= 0 && historyOf(world.nodes[only]) === null) return memo.broken === '';
     countTold(memo.scores, world);
-    memo.broken ||= firstAnomaly(memo.scores, world);
+    memo.broken ||= firstAnomaly(memo, world);
     return memo.broken === '';
   },
+  blames,
   says: ({ scores, broken }) => {
     const asked = [...scores.clients.values()].reduce((sum, one) => sum + one.asked, 0);
     return broken === '' ? `Operations counted: ${String(asked)}. None errs where it must not.` : broken;
@@ -59,12 +62,14 @@ export const invariant = defineInvariant<Memo>({
   picture,
 });
 
-function firstAnomaly({ stores }: Scores, world: SeenWorld): string {
-  for (const [group, { firstAnomaly: says }] of stores)
+function firstAnomaly({ scores: { stores }, trail }: Memo, world: SeenWorld): string {
+  for (const [group, { firstAnomaly: says, firstValues }] of stores)
     if (
       says !== '' &&
       nodesOfStore(world, group).every((node) => REFUSING.includes(String(node.params.whenSplit)))
-    )
+    ) {
+      blameTimes(trail, ...timesOfWrites(world, firstValues));
       return says;
+    }
   return '';
 }

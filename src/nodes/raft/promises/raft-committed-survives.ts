@@ -5,6 +5,7 @@ import { lastIndex, quorumOf, type Durable, type Entry } from '../../../patterns
 import {
   diskOf,
   entryText,
+  blameCommit,
   followCommits,
   holds,
   nothingCommitted,
@@ -12,12 +13,14 @@ import {
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: Committed;
   /** For each node, the index up to which its disk has the committed entries. */
   held: number[];
   broken: string;
+  trail: Trail;
 }
 
 /** A command that was acknowledged to a client stays in the log, as long as disks do not lose data. */
@@ -26,7 +29,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'Committed entries survive',
   explain: 'A majority of the members always has every committed entry on disk, in the log or in a snapshot.',
   on: WHEN_SERVERS_CHANGE,
-  init: () => ({ committed: nothingCommitted(), held: [], broken: '' }),
+  init: () => ({ committed: nothingCommitted(), held: [], broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     const { entries } = memo.committed;
     const before = entries.length;
@@ -35,6 +38,7 @@ export const invariant = defineInvariant<Memo>({
     for (const node of changedNodes(world, entries.length === before ? only : -1)) look(memo, world, node);
     return memo.broken === '';
   },
+  blames,
   says: ({ committed, broken }) =>
     broken === '' ? `Committed: ${String(committed.entries.length)} entries. None is lost.` : broken,
 });
@@ -79,6 +83,7 @@ function missed(memo: Memo, world: SeenWorld, id: string, index: number): void {
   const holders = world.nodes.filter((node) => members.includes(node.id) && hasEntry(diskOf(node), entry));
   if (holders.length >= quorumOf(members.length, false)) return;
   memo.broken = `${id} has given up ${entryText(entry)}, which was committed; of ${String(members.length)} members ${String(holders.length)} still hold it.`;
+  blameCommit(memo, index);
 }
 
 function hasEntry(disk: Durable | null, entry: Entry): boolean {

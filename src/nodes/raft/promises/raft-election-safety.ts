@@ -1,11 +1,13 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import type { ModeChange } from '../../../kernel/contract';
 import { serverOf } from './support/raft';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** The leader of each term. */
   leaders: Map<number, string>;
   broken: string;
+  trail: Trail;
 }
 
 /** This holds because every server has one vote per term, and a leader needs a majority. */
@@ -14,7 +16,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'At most one leader per term',
   explain: 'In every term at most one server is elected leader.',
   on: ['mode'],
-  init: () => ({ leaders: new Map<number, string>(), broken: '' }),
+  init: () => ({ leaders: new Map<number, string>(), broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { change } = entry.subject as { change: ModeChange };
     if (change.to !== 'leader' || change.from === 'leader') return;
@@ -22,11 +24,15 @@ export const invariant = defineInvariant<Memo>({
     if (server === null) return;
     const { term } = server.durable;
     const before = memo.leaders.get(term);
-    if (before !== undefined && before !== server.id)
+    if (before !== undefined && before !== server.id) {
       memo.broken ||= `Both ${before} and ${server.id} were elected in term ${String(term)}.`;
+      blame(memo.trail, world, term);
+    }
     memo.leaders.set(term, server.id);
+    mark(memo.trail, world, term);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ leaders, broken }) =>
     broken === '' ? `Terms with a leader: ${String(leaders.size)}. Each had one.` : broken,
 });

@@ -2,12 +2,14 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { changedNodes } from '../../../kernel/kinds';
 import { appendToLog, createLog, logItem, type AppendLog } from '../../../kernel/plain';
 import {
+  blameCommit,
   followCommits,
   nothingCommitted,
   serverOf,
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: Committed;
@@ -16,6 +18,7 @@ interface Memo {
   /** For each index, the number of different commands in the log up to it. */
   commands: AppendLog<number>;
   broken: string;
+  trail: Trail;
 }
 
 /** This holds because the replicated state contains the last command of every session. */
@@ -30,6 +33,7 @@ export const invariant = defineInvariant<Memo>({
     serials: new Map<string, number>(),
     commands: createLog<number>(),
     broken: '',
+    trail: createTrail(),
   }),
   check: (memo, world, only) => {
     followCommits(memo.committed, world, only);
@@ -39,11 +43,14 @@ export const invariant = defineInvariant<Memo>({
       if (server === null || server.commitIndex === 0) continue;
       const wanted = logItem(memo.commands, server.commitIndex - 1);
       const { effects } = server.store;
-      if (wanted !== undefined && effects !== wanted)
+      if (wanted !== undefined && effects !== wanted) {
         memo.broken ||= `${server.id} let ${String(effects)} commands take effect; its committed log has ${String(wanted)} different ones.`;
+        blameCommit(memo, server.commitIndex);
+      }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ commands, broken }) =>
     broken === ''
       ? `Commands: ${String(commands.items[commands.length - 1] ?? 0)}. Each took effect once.`

@@ -1,8 +1,9 @@
 import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode } from '../../../kernel/kinds';
+import { changedNodes, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
 import type { RaftNodeState } from '../raft-server/index';
 import { entryAt, lastIndex, type Entry } from '../../../patterns/raft/index';
 import { entryText, serverOf, WHEN_SERVERS_CHANGE } from './support/raft';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /**
@@ -11,6 +12,7 @@ interface Memo {
    */
   led: ({ term: number; last: Entry } | null)[];
   broken: string;
+  trail: Trail;
 }
 
 /** This holds because only followers accept entries from other servers. */
@@ -19,15 +21,16 @@ export const invariant = defineInvariant<Memo>({
   title: 'A leader only appends',
   explain: 'A leader never removes or changes an entry of its own log.',
   on: WHEN_SERVERS_CHANGE,
-  init: () => ({ led: [], broken: '' }),
+  init: () => ({ led: [], broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
-    for (const node of changedNodes(world, only)) look(memo, node, serverOf(node));
+    for (const node of changedNodes(world, only)) look(memo, world, node, serverOf(node));
     return memo.broken === '';
   },
+  blames,
   says: ({ broken }) => (broken === '' ? 'No leader has changed its own log.' : broken),
 });
 
-function look(memo: Memo, { index }: SeenNode, server: RaftNodeState | null): void {
+function look(memo: Memo, world: SeenWorld, { index }: SeenNode, server: RaftNodeState | null): void {
   const { led } = memo;
   while (led.length <= index) led.push(null);
   if (server?.role !== 'leader') {
@@ -38,10 +41,15 @@ function look(memo: Memo, { index }: SeenNode, server: RaftNodeState | null): vo
   const before = led[index];
   const isSame = before !== null && before.term === durable.term;
   if (isSame && before.last.index > durable.snapshot.index) {
-    if (entryAt(durable, before.last.index) !== before.last)
+    if (entryAt(durable, before.last.index) !== before.last) {
       memo.broken ||= `${server.id} leads term ${String(durable.term)} and has given up ${entryText(before.last)}.`;
+      blame(memo.trail, world, index);
+    }
   }
   const last = entryAt(durable, lastIndex(durable));
   if (last === undefined) led[index] = null;
-  else if (!isSame || before.last !== last) led[index] = { term: durable.term, last };
+  else if (!isSame || before.last !== last) {
+    led[index] = { term: durable.term, last };
+    mark(memo.trail, world, index);
+  }
 }

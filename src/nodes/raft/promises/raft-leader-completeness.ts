@@ -5,6 +5,7 @@ import type { RaftNodeState } from '../raft-server/index';
 import type { Entry } from '../../../patterns/raft/index';
 import {
   entryText,
+  blameCommit,
   followCommits,
   holds,
   nothingCommitted,
@@ -12,6 +13,7 @@ import {
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: Committed;
@@ -22,6 +24,7 @@ interface Memo {
   /** For each node, the term that it led at the last check, 0 for none. */
   led: number[];
   broken: string;
+  trail: Trail;
 }
 
 /** This holds because a server does not vote for a candidate whose log lacks entries that its own log has. */
@@ -30,7 +33,14 @@ export const invariant = defineInvariant<Memo>({
   title: 'Leaders have all committed entries',
   explain: 'An entry that was committed in one term is in the log of every leader of a later term.',
   on: WHEN_SERVERS_CHANGE,
-  init: () => ({ committed: nothingCommitted(), terms: createLog<number>(), length: 0, led: [], broken: '' }),
+  init: () => ({
+    committed: nothingCommitted(),
+    terms: createLog<number>(),
+    length: 0,
+    led: [],
+    broken: '',
+    trail: createTrail(),
+  }),
   check: (memo, world, only) => {
     followCommits(memo.committed, world, only, ({ durable }, entry) => {
       if (entry.index === memo.terms.length + 1) appendToLog(memo.terms, durable.term);
@@ -47,14 +57,17 @@ export const invariant = defineInvariant<Memo>({
     memo.length = length;
     return memo.broken === '';
   },
+  blames,
   says: ({ length, broken }) =>
     broken === '' ? `Committed: ${String(length)} entries. Every later leader has them.` : broken,
 });
 
 function lookAtLeader(memo: Memo, { id, durable }: RaftNodeState): void {
   const missing = lastBefore(memo, durable.term);
-  if (missing !== null && !holds(durable, missing))
+  if (missing !== null && !holds(durable, missing)) {
     memo.broken ||= `${id} leads term ${String(durable.term)} and lacks ${entryText(missing)}, which was committed.`;
+    blameCommit(memo, missing.index);
+  }
 }
 
 /**

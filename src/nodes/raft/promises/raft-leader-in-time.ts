@@ -5,6 +5,7 @@ import type { LinkRule } from '../../../kernel/world';
 import type { RaftNodeState } from '../raft-server/index';
 import { quorumOf } from '../../../patterns/raft/index';
 import { serverOf } from './support/raft';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /**
@@ -17,6 +18,7 @@ interface Memo {
   /** An event may have changed this. */
   stirred: boolean;
   broken: string;
+  trail: Trail;
 }
 
 /** The longest time without a leader, in longest election timeouts. */
@@ -29,7 +31,14 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'While a majority of the members is up and connected, there is a leader within ten times the longest election timeout.',
   on: ['mode', 'node', 'input', 'timer'],
-  init: () => ({ missing: false, sinceUs: 0, patienceUs: 0, stirred: false, broken: '' }),
+  init: () => ({
+    missing: false,
+    sinceUs: 0,
+    patienceUs: 0,
+    stirred: false,
+    broken: '',
+    trail: createTrail(),
+  }),
   observe: (memo, entry) => {
     if (entry.kind === 'timer') return;
     // Only changes to and from the role of leader matter here.
@@ -37,11 +46,14 @@ export const invariant = defineInvariant<Memo>({
     memo.stirred ||= entry.kind !== 'mode' || change?.to === 'leader' || change?.from === 'leader';
   },
   check: (memo, world) => {
-    if (memo.missing && world.nowUs - memo.sinceUs > memo.patienceUs)
+    if (memo.missing && world.nowUs - memo.sinceUs > memo.patienceUs) {
       memo.broken ||= `A majority runs undisturbed and has had no leader for ${String(TIMEOUTS)} election timeouts.`;
+      blameTimes(memo.trail, memo.sinceUs);
+    }
     if (memo.stirred) lookAround(memo, world);
     return memo.broken === '';
   },
+  blames,
   says: ({ broken }) => (broken === '' ? 'Whenever there could be a leader, one was found in time.' : broken),
 });
 

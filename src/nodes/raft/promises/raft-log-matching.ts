@@ -1,14 +1,17 @@
 import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, type SeenWorld } from '../../../kernel/kinds';
 import { appendToLog, createLog, logItem, type AppendLog, type Shared } from '../../../kernel/plain';
 import type { RaftNodeState } from '../raft-server/index';
 import { entryAt, lastIndex, termAt, type Durable, type Entry } from '../../../patterns/raft/index';
 import { entryText, serverOf, WHEN_SERVERS_CHANGE } from './support/raft';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 /** An entry, and the term of the one before it in the same log. */
 interface Place extends Shared {
   readonly entry: Entry;
   readonly before: number;
+  /** The event in which the entry was first seen there. */
+  readonly event: number;
 }
 
 /** An earlier state of a log: its entries after an index. */
@@ -25,6 +28,7 @@ interface Memo {
   /** For each node, its log at the last check. */
   seen: Seen[];
   broken: string;
+  trail: Trail;
 }
 
 /**
@@ -41,25 +45,27 @@ export const invariant = defineInvariant<Memo>({
     others: new Map<string, Place>(),
     seen: [],
     broken: '',
+    trail: createTrail(),
   }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const server = serverOf(node);
-      if (server !== null) look(memo, node.index, server);
+      if (server !== null) look(memo, world, node.index, server);
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ first, broken }) =>
     broken === '' ? `Entries compared: up to index ${String(first.length)}. All agree.` : broken,
 });
 
 /** Checks the new entries in the log of a server. */
-function look(memo: Memo, node: number, server: RaftNodeState): void {
+function look(memo: Memo, world: SeenWorld, node: number, server: RaftNodeState): void {
   const { snapshot, log } = server.durable;
   while (memo.seen.length <= node) memo.seen.push({ after: 0, entries: createLog<Entry>() });
   const seen = memo.seen[node];
   const last = lastIndex(server.durable);
-  for (let index = firstNew(seen, server.durable); index <= last; index++) see(memo, server, index);
+  for (let index = firstNew(seen, server.durable); index <= last; index++) see(memo, world, server, index);
   seen.after = snapshot.index;
   seen.entries = { $log: true, items: log.items, length: log.length };
 }
@@ -82,10 +88,10 @@ function firstNew({ after, entries }: Seen, durable: Durable): number {
 }
 
 /** Compares an entry of a server with the first entry of the same index and term. */
-function see(memo: Memo, { id, durable }: RaftNodeState, index: number): void {
+function see(memo: Memo, world: SeenWorld, { id, durable }: RaftNodeState, index: number): void {
   const entry = entryAt(durable, index);
   if (entry === undefined) return;
-  const place: Place = { $shared: true, entry, before: termAt(durable, index - 1) };
+  const place: Place = { $shared: true, entry, before: termAt(durable, index - 1), event: world.events };
   const first = logItem(memo.first, index - 1);
   if (first === undefined) {
     if (index === memo.first.length + 1) appendToLog(memo.first, place);
@@ -94,7 +100,11 @@ function see(memo: Memo, { id, durable }: RaftNodeState, index: number): void {
   const key = `${String(index)}/${String(entry.term)}`;
   const known = first.entry.term === entry.term ? first : memo.others.get(key);
   if (known === undefined) memo.others.set(key, place);
-  else if (known.entry !== entry) memo.broken ||= `${id} has another ${entryText(entry)} than others have.`;
-  else if (known.before !== place.before)
+  else if (known.entry !== entry) {
+    memo.broken ||= `${id} has another ${entryText(entry)} than others have.`;
+    memo.trail.blamed ??= [known.event];
+  } else if (known.before !== place.before) {
     memo.broken ||= `Before ${entryText(entry)}, ${id} has an entry of term ${String(place.before)} and others one of term ${String(known.before)}.`;
+    memo.trail.blamed ??= [known.event];
+  }
 }

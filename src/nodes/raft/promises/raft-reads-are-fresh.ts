@@ -6,7 +6,14 @@ import type { TraceEntry } from '../../../kernel/trace';
 import { findCall } from '../../../kernel/world';
 import type { CommandBody, RaftMessages } from '../messages';
 import { applyCommand, createStore, type Entry, type Store } from '../../../patterns/raft/index';
-import { followCommits, nothingCommitted, WHEN_SERVERS_CHANGE, type Committed } from './support/raft';
+import {
+  blameCommit,
+  followCommits,
+  nothingCommitted,
+  WHEN_SERVERS_CHANGE,
+  type Committed,
+} from './support/raft';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 /** The value of a key from an index on. */
 interface Version extends Shared {
@@ -24,6 +31,7 @@ interface Memo {
   asked: Map<string, { serial: number; atLeast: number }>;
   reads: number;
   broken: string;
+  trail: Trail;
 }
 
 type ReadReply = Extract<Sent<RaftMessages>, { type: 'read'; role: 'reply' }>;
@@ -43,6 +51,7 @@ export const invariant = defineInvariant<Memo>({
     asked: new Map<string, { serial: number; atLeast: number }>(),
     reads: 0,
     broken: '',
+    trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
     if (entry.kind !== 'send' && entry.kind !== 'deliver') return;
@@ -56,6 +65,7 @@ export const invariant = defineInvariant<Memo>({
     while (memo.carriedOut < memo.committed.entries.length) carryOut(memo);
     return memo.broken === '';
   },
+  blames,
   says: ({ reads, broken }) =>
     broken === '' ? `Reads answered: ${String(reads)}. All were up to date.` : broken,
 });
@@ -91,10 +101,13 @@ function judge(memo: Memo, { node }: TraceEntry, message: ReadReply, world: Seen
   const { index, value } = body;
   const { key } = operation;
   const right = valueAt(memo, key, index);
-  if (index < asked.atLeast)
+  if (index < asked.atLeast) {
     memo.broken ||= `${from} told ${session} what key ${String(key)} held at entry ${String(index)}; when the client asked, ${String(asked.atLeast)} were committed.`;
-  else if (value !== right)
+    blameCommit(memo, Math.max(index, asked.atLeast));
+  } else if (value !== right) {
     memo.broken ||= `${from} told ${session} that key ${String(key)} holds ${String(value)}; at entry ${String(index)} it held ${String(right)}.`;
+    blameCommit(memo, Math.max(index, asked.atLeast));
+  }
 }
 
 function valueAt({ versions }: Memo, key: number, index: number): number | null {

@@ -1,15 +1,18 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import {
   entryText,
+  blameCommit,
   followCommits,
   nothingCommitted,
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: Committed;
   broken: string;
+  trail: Trail;
 }
 
 /** The purpose of the whole protocol. */
@@ -19,14 +22,17 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'When a server has applied an entry at an index, no server ever applies another entry at this index.',
   on: WHEN_SERVERS_CHANGE,
-  init: () => ({ committed: nothingCommitted(), broken: '' }),
+  init: () => ({ committed: nothingCommitted(), broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     followCommits(memo.committed, world, only, ({ id }, entry, first) => {
-      if (entry !== first)
+      if (entry !== first) {
         memo.broken ||= `${id} applied ${entryText(entry)}, where ${entryText(first)} was applied before.`;
+        blameCommit(memo, first.index);
+      }
     });
     return memo.broken === '';
   },
+  blames,
   says: ({ committed, broken }) =>
     broken === '' ? `Applied: ${String(committed.entries.length)} entries, the same everywhere.` : broken,
 });

@@ -1,5 +1,6 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { acknowledgement } from './support/replicas';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   acknowledged: number;
@@ -7,6 +8,7 @@ interface Memo {
   term: number;
   primary: string;
   broken: string;
+  trail: Trail;
 }
 
 /** The purpose of fencing. */
@@ -15,18 +17,22 @@ export const invariant = defineInvariant<Memo>({
   title: 'One primary at a time',
   explain: 'When a new primary has acknowledged a write, the old primary acknowledges no more writes.',
   on: ['send'],
-  init: () => ({ acknowledged: 0, term: 0, primary: '', broken: '' }),
+  init: () => ({ acknowledged: 0, term: 0, primary: '', broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const found = acknowledgement(world, entry);
     if (found === null) return;
     memo.acknowledged++;
+    if (found.term > memo.term) mark(memo.trail, world, found.term);
     if (found.term >= memo.term) {
       memo.term = found.term;
       memo.primary = found.id;
-    } else
+    } else {
       memo.broken ||= `Split brain: ${found.id} acknowledges a write in term ${String(found.term)}, and ${memo.primary} has done so in term ${String(memo.term)}.`;
+      blame(memo.trail, world, memo.term);
+    }
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ acknowledged, term, broken }) =>
     broken === ''
       ? `${String(acknowledged)} writes were acknowledged, the last in term ${String(term)}, and never by two at a time.`

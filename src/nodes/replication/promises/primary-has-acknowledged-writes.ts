@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { SeenWorld } from '../../../kernel/kinds';
 import { lastIndex, termAt } from '../../../patterns/replication/index';
 import { acknowledgement, copyOn, newestPrimary } from './support/replicas';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   acknowledged: number;
@@ -11,6 +12,7 @@ interface Memo {
   term: number;
   lost: number;
   primary: string;
+  trail: Trail;
 }
 
 /** Writes remembered before those that all copies have are forgotten. */
@@ -22,7 +24,14 @@ export const invariant = defineInvariant<Memo>({
   title: 'No acknowledged write is lost',
   explain: 'Every acknowledged write is in the log of the newest primary.',
   on: ['send', 'mode'],
-  init: () => ({ acknowledged: 0, open: new Map<number, number[]>(), term: 0, lost: 0, primary: '' }),
+  init: () => ({
+    acknowledged: 0,
+    open: new Map<number, number[]>(),
+    term: 0,
+    lost: 0,
+    primary: '',
+    trail: createTrail(),
+  }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'mode') {
       compare(memo, world);
@@ -32,6 +41,7 @@ export const invariant = defineInvariant<Memo>({
     if (found === null) return;
     const { term, index } = found;
     memo.acknowledged++;
+    mark(memo.trail, world, [term, index].join());
     const known = memo.open.get(term);
     if (known === undefined) memo.open.set(term, [index]);
     else if (known.push(index) > MANY) forgetSafe(memo, world);
@@ -39,6 +49,7 @@ export const invariant = defineInvariant<Memo>({
     if (term < memo.term) compare(memo, world, true);
   },
   check: ({ lost }) => lost === 0,
+  blames,
   says: ({ acknowledged, lost, primary }) => {
     if (lost === 0) return `${String(acknowledged)} writes were acknowledged, none is lost.`;
     const [are, them] = lost === 1 ? ['write is', 'it'] : ['writes are', 'them'];
@@ -57,6 +68,8 @@ function compare(memo: Memo, world: SeenWorld, again = false): void {
     if (kept.length === indices.length) continue;
     memo.lost += indices.length - kept.length;
     memo.primary = id;
+    const lost = indices.filter((index) => termAt(disk.store, index) !== term);
+    blame(memo.trail, world, ...lost.map((index) => [term, index].join()));
     memo.open.set(term, kept);
   }
 }

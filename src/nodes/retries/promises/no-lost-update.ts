@@ -2,10 +2,12 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
 import { DATABASE } from '../../serving/kinds';
 import { UPDATERS } from '../kinds';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   acknowledged: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of compare-and-set for clients that add to the same row. */
@@ -14,19 +16,24 @@ export const invariant = defineInvariant<Memo>({
   title: 'No update is lost',
   explain: 'Each update adds one to a row. The row is never lower than the number of acknowledged updates.',
   on: ['deliver'],
-  init: () => ({ acknowledged: 0, broken: '' }),
+  init: () => ({ acknowledged: 0, broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     // Only an acknowledgement can break the promise, because the value of the row never decreases.
     if (only >= 0 && stateOf(world.nodes[only], UPDATERS) === null) return memo.broken === '';
     const acknowledged = acknowledgedByRow(world);
+    const before = memo.acknowledged;
     memo.acknowledged = [...acknowledged.values()].reduce((sum, count) => sum + count, 0);
+    if (memo.acknowledged > before) mark(memo.trail, world, 'acknowledged');
     for (const [row, count] of acknowledged) {
       const value = valueOf(world, row);
-      if (value < count)
+      if (value < count) {
         memo.broken ||= `${row} is ${String(value)} after ${String(count)} acknowledged updates.`;
+        blame(memo.trail, world, 'acknowledged');
+      }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ acknowledged, broken }) =>
     broken === '' ? `${String(acknowledged)} updates were acknowledged, and all are there.` : broken,
 });

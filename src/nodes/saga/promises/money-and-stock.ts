@@ -2,10 +2,12 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { changedNodes } from '../../../kernel/kinds';
 import { worthOf } from '../../../patterns/saga/index';
 import { diskOf } from './support/saga';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   held: Map<string, number>;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of idempotent participants. */
@@ -15,19 +17,24 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'At every participant: amount at the start = available + reserved for running sagas + taken. A command that arrives twice changes the amounts once.',
   on: ['work', 'node'],
-  init: () => ({ held: new Map<string, number>(), broken: '' }),
+  init: () => ({ held: new Map<string, number>(), broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const disk = diskOf(node);
       if (disk === null || disk.books.started === 0) continue;
       const { available, held, taken } = worthOf(disk.books);
+      const order = `${node.id} ${String(disk.books.changed)}`;
+      if (memo.held.get(node.id) !== held) mark(memo.trail, world, order);
       memo.held.set(node.id, held);
       const more = available + held + taken - disk.books.started;
-      if (more !== 0)
+      if (more !== 0) {
         memo.broken ||= `${node.id} has ${String(Math.abs(more))} ${more > 0 ? 'more' : 'less'} than at the start.`;
+        blame(memo.trail, world, order);
+      }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ held, broken }) => {
     if (broken !== '') return broken;
     const parts = [...held].map(([id, amount]) => `${id} holds ${String(amount)}`);

@@ -1,9 +1,14 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import { changedNodes } from '../../../kernel/kinds';
-import { latestEffect } from './support/saga';
+import type { Sent } from '../../../kernel/exchange';
+import { clientOf } from '../../serving/promises/support/client-of';
+import type { SagaMessages } from '../messages';
+import { diskOf, latestEffect } from './support/saga';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of a semantic lock. It replaces the isolation that a saga does not have. */
@@ -11,15 +16,26 @@ export const invariant = defineInvariant<Memo>({
   id: 'no-dirty-read',
   title: 'No dirty read',
   explain: 'No reader is shown an order as final that is cancelled later. An open order is shown as pending.',
-  on: ['work'],
-  init: () => ({ broken: '' }),
+  on: ['work', 'send'],
+  init: () => ({ broken: '', trail: createTrail() }),
+  observe: (memo, { kind, subject }, world) => {
+    if (kind !== 'send') return;
+    const message = subject as Sent<SagaMessages>;
+    if (message.role !== 'reply' || message.type !== 'read' || message.body?.shown !== 'confirmed') return;
+    const books = diskOf(world.nodes[world.links[message.link].from])?.books;
+    const saga = books?.latest.get(clientOf(world, message) ?? -1);
+    if (saga !== undefined) mark(memo.trail, world, saga);
+  },
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const latest = latestEffect(node);
-      if (latest?.dirty === true)
+      if (latest?.dirty === true) {
         memo.broken ||= `Order ${String(latest.saga)} was shown as confirmed, and is cancelled.`;
+        blame(memo.trail, world, latest.saga);
+      }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ broken }) => (broken === '' ? 'Nobody was shown what was undone later.' : broken),
 });

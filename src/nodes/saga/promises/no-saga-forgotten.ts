@@ -4,6 +4,7 @@ import type { Work } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import type { Books, Holding } from '../../../patterns/saga/index';
 import { diskOf, handsIn, isOnList, orchestratorOf } from './support/saga';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** The time since which there is no problem; −1 while there is one. */
@@ -17,6 +18,7 @@ interface Memo {
   /** For each orchestrator, by index, the number of ended sagas at the last check. */
   ended: Map<number, number>;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of a durable log, and of an outbox: after every crash, a node continues the saga. */
@@ -32,6 +34,7 @@ export const invariant = defineInvariant<Memo>({
     watched: new Set<number>(),
     ended: new Map<number, number>(),
     broken: '',
+    trail: createTrail(),
   }),
   observe: ({ watched }, { kind, node, subject }, world) => {
     if (kind !== 'work' || orchestratorOf(world.nodes[node]) === null) return;
@@ -46,9 +49,10 @@ export const invariant = defineInvariant<Memo>({
     if (memo.broken !== '') return false;
     noteChanged(memo, world, books, only < 0);
     const judge = judgeIn(world, memo.quietSinceUs);
-    if (hasForgotten(memo, books, judge)) memo.broken = firstProblem(books, judge);
+    if (hasForgotten(memo, books, judge)) memo.broken = firstProblem(memo, books, judge);
     return memo.broken === '';
   },
+  blames,
   says: ({ open, broken }) =>
     broken === '' ? `${String(open)} orders are open, each in somebody’s hands.` : broken,
 });
@@ -68,12 +72,15 @@ function noteChanged(memo: Memo, world: SeenWorld, books: readonly Books[], all:
 }
 
 /** The problem of the oldest forgotten order. */
-function firstProblem(books: readonly Books[], judge: Judge): string {
+function firstProblem(memo: Memo, books: readonly Books[], judge: Judge): string {
   for (const { held, holdings } of books) {
     for (const saga of held) {
       const holding = holdings.get(saga);
-      const says = holding === undefined ? '' : judge(holding);
-      if (says !== '' && says !== ON_LIST) return says;
+      if (holding === undefined) continue;
+      const says = judge(holding);
+      if (says === '' || says === ON_LIST) continue;
+      blameTimes(memo.trail, holding.reservedAtUs);
+      return says;
     }
   }
   return '';

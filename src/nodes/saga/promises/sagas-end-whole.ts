@@ -14,6 +14,7 @@ import {
   standingSteps,
   strayRoles,
 } from './support/saga';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** Sagas that may have changed since the last check of their orchestrator. */
@@ -34,6 +35,7 @@ interface Memo {
   done: number;
   compensated: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The number of ended sagas that are watched for late effects. */
@@ -55,6 +57,7 @@ export const invariant = defineInvariant<Memo>({
     done: 0,
     compensated: 0,
     broken: '',
+    trail: createTrail(),
   }),
   observe: ({ touched, stirred }, entry, world) => {
     const node = world.nodes[entry.node];
@@ -68,6 +71,7 @@ export const invariant = defineInvariant<Memo>({
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ done, compensated, broken }) =>
     broken === ''
       ? `${String(done)} sagas are done and ${String(compensated)} compensated, all of them whole.`
@@ -113,6 +117,7 @@ function end(memo: Memo, world: SeenWorld, saga: number, done: boolean): void {
     if (done) memo.done++;
     else memo.compensated++;
     memo.ended.set(saga, done);
+    mark(memo.trail, world, saga);
     const oldest = memo.ended.keys().next();
     if (memo.ended.size > WATCHED && oldest.done !== true) memo.ended.delete(oldest.value);
   }
@@ -121,6 +126,7 @@ function end(memo: Memo, world: SeenWorld, saga: number, done: boolean): void {
   memo.broken ||= done
     ? `Order ${String(saga)} counts as done, and not at ${stray.join(' and ')}.`
     : `Order ${String(saga)} counts as compensated, and still stands at ${stray.join(' and ')}.`;
+  blame(memo.trail, world, saga, ...stray.map((role) => `${role} ${String(saga)}`));
 }
 
 /** The remaining steps of a saga according to a list, and their direction. */
@@ -172,6 +178,7 @@ function lookAtParticipant(memo: Memo, world: SeenWorld, node: SeenNode, all: bo
   const key = `${String(saga)} ${String(step)} ${String(undo)}`;
   if (memo.seen.get(node.index) === key) return;
   memo.seen.set(node.index, key);
+  mark(memo.trail, world, `${String(node.params.role)} ${String(saga)}`);
   const known = memo.ended.get(saga);
   const isEnd = choreographed && (undo ? step === 0 : step === ORDER_SAGA.length - 1);
   if (known !== undefined) end(memo, world, saga, known);

@@ -1,7 +1,8 @@
 import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, type SeenWorld } from '../../../kernel/kinds';
 import { ORDER_SAGA } from '../../../patterns/saga/index';
 import { latestEffect } from './support/saga';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** Effects of sagas that may still be undone, in the order of their occurrence. */
@@ -10,6 +11,7 @@ interface Memo {
   seen: Map<number, string>;
   undone: number;
   broken: string;
+  trail: Trail;
 }
 
 /** An effect must not be undone while a later step depends on it. */
@@ -24,6 +26,7 @@ export const invariant = defineInvariant<Memo>({
     seen: new Map<number, string>(),
     undone: 0,
     broken: '',
+    trail: createTrail(),
   }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
@@ -33,11 +36,13 @@ export const invariant = defineInvariant<Memo>({
       const key = `${String(saga)} ${String(step)} ${String(undo)}`;
       if (memo.seen.get(node.index) === key) continue;
       memo.seen.set(node.index, key);
-      if (undo) pop(memo, saga, step);
+      if (!undo) mark(memo.trail, world, [saga, step].join());
+      if (undo) pop(memo, world, saga, step);
       else push(memo, saga, step);
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ undone, broken }) =>
     broken === '' ? `${String(undone)} steps were undone, each as the last of its saga.` : broken,
 });
@@ -51,7 +56,7 @@ function push({ stacks }: Memo, saga: number, step: number): void {
   }
 }
 
-function pop(memo: Memo, saga: number, step: number): void {
+function pop(memo: Memo, world: SeenWorld, saga: number, step: number): void {
   const stack = memo.stacks.get(saga);
   const at = stack?.indexOf(step) ?? -1;
   if (stack === undefined || at < 0) return;
@@ -59,6 +64,7 @@ function pop(memo: Memo, saga: number, step: number): void {
   if (at < stack.length - 1) {
     const standing = stack.slice(at + 1).map((one) => ORDER_SAGA[one].id);
     memo.broken ||= `Order ${String(saga)}: ${ORDER_SAGA[step].id} was undone while ${standing.join(' and ')} still stood.`;
+    blame(memo.trail, world, ...stack.slice(at + 1).map((one) => [saga, one].join()));
   }
   stack.splice(at, 1);
   if (stack.length === 0) memo.stacks.delete(saga);

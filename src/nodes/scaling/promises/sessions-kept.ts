@@ -1,10 +1,13 @@
 import type { Sent } from '../../../kernel/exchange';
 import { defineInvariant } from '../../../kernel/invariant';
+import { clientOf } from '../../serving/promises/support/client-of';
 import type { ServedMessages } from '../messages';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   known: number;
   broken: string;
+  trail: Trail;
 }
 
 /** Servers keep this promise when their sessions are in a store. */
@@ -14,17 +17,22 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'A client that has logged in is recognised at every later request, whichever server answers and whichever has crashed. Sessions in the memory of servers do not promise this.',
   on: ['send'],
-  init: () => ({ known: 0, broken: '' }),
-  observe: (memo, entry) => {
-    const { role, body, from, request } = entry.subject as Sent<ServedMessages>;
+  init: () => ({ known: 0, broken: '', trail: createTrail() }),
+  observe: (memo, entry, world) => {
+    const message = entry.subject as Sent<ServedMessages>;
+    const { role, body, from, request } = message;
     if (role !== 'reply' || body === null) return;
     const session = 'session' in body ? body.session : null;
+    const client = clientOf(world, message);
+    if (session === 'new' && client !== null) mark(memo.trail, world, client);
     if (session === 'known') memo.known++;
     else if (session === 'lost') {
       memo.broken ||= `${from} did not know the client of request ${String(request)}, who was logged in.`;
+      blame(memo.trail, world, client ?? -1);
     }
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ known, broken }) =>
     broken === '' ? `${String(known)} requests of clients who were logged in found their session.` : broken,
 });

@@ -1,11 +1,13 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import type { Message } from '../../../kernel/message';
 import { bulkheadOf, callsOut } from './support/bulkhead';
+import { blames, blameTimes, createTrail, type Trail } from './support/trail';
 
 interface Memo {
   /** The highest number of open calls of one bulkhead. */
   most: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of a bulkhead for the rest of the node. Open calls are counted with the kernel's own records. */
@@ -14,7 +16,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'No more calls than permits',
   explain: 'A bulkhead never has more calls in flight than permits.',
   on: ['send'],
-  init: () => ({ most: 0, broken: '' }),
+  init: () => ({ most: 0, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { role, link, callSlot, from, to } = entry.subject as Message;
     if (role !== 'request') return;
@@ -26,9 +28,12 @@ export const invariant = defineInvariant<Memo>({
     const { size } = bulkhead.pool;
     if (out > size) {
       memo.broken ||= `${from} had ${String(out)} calls out to ${to}, and has ${String(size)} permits for it.`;
+      const others = node.calls.filter((call, slot) => call.id > 0 && call.key === key && slot !== callSlot);
+      blameTimes(memo.trail, ...others.map(({ startedAtUs }) => startedAtUs));
     } else if (out > memo.most) memo.most = out;
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ most, broken }) =>
     broken === '' ? `At most ${String(most)} calls were out behind one bulkhead.` : broken,
 });

@@ -1,10 +1,12 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import type { Message } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
+import { blames, blameTimes, createTrail, type Trail } from './support/trail';
 
 interface Memo {
   sent: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of a deadline for a waiting caller: the call ends, however often it is repeated. */
@@ -13,7 +15,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'The deadline holds',
   explain: 'No attempt of a call gets more time than the call has left until its deadline.',
   on: ['send'],
-  init: () => ({ sent: 0, broken: '' }),
+  init: () => ({ sent: 0, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     if (message.role !== 'request') return;
@@ -26,8 +28,10 @@ export const invariant = defineInvariant<Memo>({
     if (message.deadlineUs > 0 && message.deadlineUs <= endsByUs) return;
     const overMs = ((message.deadlineUs - endsByUs) / US_PER_MS).toFixed(0);
     memo.broken ||= `Attempt ${String(message.attempt)} of a call of ${message.from} may last ${overMs} ms beyond its deadline.`;
+    blameTimes(memo.trail, call.startedAtUs);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ sent, broken }) =>
     broken === '' ? `${String(sent)} attempts were sent, all within the deadline of their call.` : broken,
 });

@@ -1,10 +1,12 @@
 import { defineInvariant } from '../../../kernel/invariant';
 import type { Message } from '../../../kernel/message';
 import { callsOut, guardOf } from './support/breaker';
+import { blame, blames, createTrail, mark, type Trail } from './support/trail';
 
 interface Memo {
   trials: number;
   broken: string;
+  trail: Trail;
 }
 
 /**
@@ -16,19 +18,22 @@ export const invariant = defineInvariant<Memo>({
   title: 'Half-open allows few calls',
   explain: 'A half-open circuit breaker lets no more trial calls through than it has permits.',
   on: ['send'],
-  init: () => ({ trials: 0, broken: '' }),
+  init: () => ({ trials: 0, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     const guard = guardOf(world, message);
     if (guard?.breaker.mode !== 'halfOpen') return;
     memo.trials++;
+    mark(memo.trail, world, message.link);
     const { settings, window } = guard.breaker;
     const used = callsOut(guard) + (settings.permitsReturn ? 0 : window.calls);
     if (used <= settings.halfOpenPermits) return;
     const permits = String(settings.halfOpenPermits);
     memo.broken ||= `${message.from} sent ${message.to} trial call number ${String(used)}, and has ${permits} permits.`;
+    blame(memo.trail, world, message.link);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ trials, broken }) =>
     broken === '' ? `${String(trials)} trial calls, never more than there were permits.` : broken,
 });

@@ -4,6 +4,7 @@ import type { Message } from '../../../kernel/message';
 import { findCall } from '../../../kernel/world';
 import { clientFields } from '../client-fields';
 import { SERVICE } from '../kinds';
+import { blames, blameTimes, createTrail, type Trail } from './support/trail';
 
 interface Memo {
   /**
@@ -13,6 +14,7 @@ interface Memo {
   event: number;
   refused: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The guarantee of load shedding by priority for important requests. */
@@ -22,7 +24,7 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'A service that sheds load by priority refuses no new request while a less important one waits inside.',
   on: ['deliver', 'send'],
-  init: () => ({ event: 0, refused: 0, broken: '' }),
+  init: () => ({ event: 0, refused: 0, broken: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     if (entry.kind === 'deliver') {
@@ -42,8 +44,10 @@ export const invariant = defineInvariant<Memo>({
     const lesser = service.station.queue.find((job) => job !== null && rankOf(job.message) < refused);
     if (!lesser) return;
     memo.broken ||= `${node.id} refused a request of ${RANKS[refused]} priority while one of ${RANKS[rankOf(lesser.message)]} priority waited.`;
+    blameTimes(memo.trail, lesser.message.sentAtUs);
   },
   check: ({ broken }) => broken === '',
+  blames,
   says: ({ refused, broken }) =>
     broken === '' ? `${String(refused)} were refused at a door, nobody before the less important.` : broken,
 });

@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { SeenWorld } from '../../../kernel/kinds';
 import { positionsOf, standingAt } from '../../../patterns/sharding/index';
 import { plannerIn, hasOwnershipChanged, shardsIn, type ShardOnDisk } from './support/shards';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   seen: number[];
@@ -9,6 +10,7 @@ interface Memo {
   isSettled: boolean;
   version: number;
   broken: string;
+  trail: Trail;
 }
 
 /** The purpose of epochs: of two shards that once had a key, one knows that it has it no more. */
@@ -18,12 +20,16 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'At every moment at most one shard serves a key, the one of the newest epoch. While no keys move, exactly one does.',
   on: ['deliver', 'work', 'node'],
-  init: () => ({ seen: [], isSettled: false, version: 0, broken: '' }),
+  init: () => ({ seen: [], isSettled: false, version: 0, broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     if (memo.broken !== '') return false;
-    if (hasOwnershipChanged(memo.seen, world, only)) memo.broken = judge(memo, world);
+    if (hasOwnershipChanged(memo.seen, world, only)) {
+      if (only >= 0) mark(memo.trail, world, world.nodes[only].id);
+      memo.broken = judge(memo, world);
+    }
     return memo.broken === '';
   },
+  blames,
   says: ({ version, broken }) =>
     broken === '' ? `Every key has one owner by map ${String(version)}.` : broken,
 });
@@ -41,6 +47,7 @@ function judge(memo: Memo, world: SeenWorld): string {
   for (const position of boundariesOf(shards, map.starts)) {
     if (position >= positionsOf(map)) continue;
     const owners = shards.filter(({ id, store }) => standingAt(store, id, position) === 'own');
+    if (owners.length > 1) blame(memo.trail, world, ...owners.map(({ id }) => id));
     if (owners.length > 1)
       return `${owners.map(({ id }) => id).join(' and ')} both take writes for the same keys, from ${String(position)} on.`;
     if (owners.length === 0 && move === null && memo.isSettled)

@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import type { SeenWorld } from '../../../kernel/kinds';
 import { ownerOf, versionOf } from '../../../patterns/sharding/index';
 import { acknowledgedBy, plannerIn, hasOwnershipChanged, storeOf } from './support/shards';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   acknowledged: number;
@@ -11,6 +12,7 @@ interface Memo {
   fresh: number[];
   seen: number[];
   broken: string;
+  trail: Trail;
 }
 
 /** Moving keys must not lose an acknowledged write. */
@@ -20,28 +22,39 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'Every acknowledged write, or a newer one of its key, is on the disk of the shard that the newest map names.',
   on: ['deliver', 'work', 'node'],
-  init: () => ({ acknowledged: 0, newest: new Map<number, number>(), fresh: [], seen: [], broken: '' }),
+  init: () => ({
+    acknowledged: 0,
+    newest: new Map<number, number>(),
+    fresh: [],
+    seen: [],
+    broken: '',
+    trail: createTrail(),
+  }),
   observe: (memo, entry, world) => {
     if (entry.kind !== 'deliver') return;
     for (const [key, version] of acknowledgedBy(world, entry)) {
       memo.acknowledged++;
       memo.fresh.push(key);
+      mark(memo.trail, world, key);
       if (version > (memo.newest.get(key) ?? 0)) memo.newest.set(key, version);
     }
   },
   check: (memo, world, only) => {
     if (memo.broken !== '') return false;
-    if (hasOwnershipChanged(memo.seen, world, only)) memo.broken = lookFor(memo, world, memo.newest.keys());
+    const hasChanged = hasOwnershipChanged(memo.seen, world, only);
+    if (hasChanged && only >= 0) mark(memo.trail, world, world.nodes[only].id);
+    if (hasChanged) memo.broken = lookFor(memo, world, memo.newest.keys());
     else if (memo.fresh.length > 0) memo.broken = lookFor(memo, world, memo.fresh);
     if (memo.fresh.length > 0) memo.fresh = [];
     return memo.broken === '';
   },
+  blames,
   says: ({ acknowledged, broken }) =>
     broken === '' ? `Writes acknowledged: ${String(acknowledged)}. Their owners have them all.` : broken,
 });
 
 /** @returns what is lost of the writes of some keys, in words, or nothing */
-function lookFor({ newest }: Memo, world: SeenWorld, keys: Iterable<number>): string {
+function lookFor({ newest, trail }: Memo, world: SeenWorld, keys: Iterable<number>): string {
   const decided = plannerIn(world);
   if (decided === null) return '';
   let missing = 0;
@@ -51,6 +64,7 @@ function lookFor({ newest }: Memo, world: SeenWorld, keys: Iterable<number>): st
     const store = storeOf(world, owner);
     if (store !== null && versionOf(store, key) >= (newest.get(key) ?? 0)) continue;
     missing++;
+    blame(trail, world, key, owner);
     first ||= store === null ? `${owner} has left with its disk` : `key ${String(key)} at ${owner}`;
   }
   if (missing === 0) return '';

@@ -4,12 +4,14 @@ import { CANCEL, type Message } from '../../../kernel/message';
 import { SERVICE } from '../../serving/kinds';
 import type { Job } from '../../serving/station';
 import { LEAF } from '../kinds';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   told: number;
   /** The last cancellation, and the node that received it; null when the promise has been checked for it. */
   last: { node: number; note: Message } | null;
   broken: string;
+  trail: Trail;
 }
 
 /** The cancelled request, when it is still in the queue or at a worker of the node. */
@@ -28,7 +30,7 @@ export const invariant = defineInvariant<Memo>({
   title: 'No work without a caller',
   explain: 'A node that is told that nobody waits for an answer any more stops the work at once.',
   on: ['deliver'],
-  init: () => ({ told: 0, last: null, broken: '' }),
+  init: () => ({ told: 0, last: null, broken: '', trail: createTrail() }),
   observe: (memo, { subject, node }) => {
     const note = subject as Message;
     if (note.type === CANCEL && note.role === 'note') memo.last = { node, note };
@@ -40,10 +42,13 @@ export const invariant = defineInvariant<Memo>({
     memo.told++;
     const node = nodes[last.node];
     const job = stillThere(node, last.note);
-    if (job !== null)
+    if (job !== null) {
       memo.broken ||= `${node.id} was told to leave request ${String(job.message.request)}, and works on.`;
+      blameTimes(memo.trail, job.message.sentAtUs);
+    }
     return memo.broken === '';
   },
+  blames,
   says: ({ told, broken }) =>
     broken === '' ? `${String(told)} requests were taken back, and nobody works on them.` : broken,
 });

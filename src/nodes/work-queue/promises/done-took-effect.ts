@@ -2,12 +2,14 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { diskOf } from '../../../kernel/kinds';
 import type { Message } from '../../../kernel/message';
 import { LEDGER } from '../kinds';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   acknowledged: number;
   /** The request whose message has just been acknowledged, 0 for none. */
   request: number;
   broken: string;
+  trail: Trail;
 }
 
 /** After an acknowledgement the queue may forget the message. */
@@ -17,21 +19,28 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'A message that its consumer has acknowledged has taken effect in the ledger. It breaks when a consumer marks a message as seen first and crashes before the work is recorded.',
   on: ['send'],
-  init: () => ({ acknowledged: 0, request: 0, broken: '' }),
-  observe: (memo, { subject }) => {
+  init: () => ({ acknowledged: 0, request: 0, broken: '', trail: createTrail() }),
+  observe: (memo, { subject }, world) => {
     const { role, status, type, request } = subject as Message;
+    // The first delivery is the one whose work was not done.
+    if (role === 'request' && type === 'delivery' && !memo.trail.keys.includes(request))
+      mark(memo.trail, world, request);
     if (role === 'reply' && type === 'delivery' && status === 'completed') memo.request = request;
   },
-  check: (memo, { nodes }) => {
+  check: (memo, world) => {
     const { request } = memo;
     if (request === 0) return memo.broken === '';
     memo.request = 0;
     memo.acknowledged++;
     const key = `request ${String(request)}`;
-    const isBooked = nodes.some((node) => diskOf(node, LEDGER)?.times.has(key));
-    if (!isBooked) memo.broken ||= `The message of ${key} was acknowledged, and never took effect.`;
+    const isBooked = world.nodes.some((node) => diskOf(node, LEDGER)?.times.has(key));
+    if (!isBooked) {
+      memo.broken ||= `The message of ${key} was acknowledged, and never took effect.`;
+      blame(memo.trail, world, request);
+    }
     return memo.broken === '';
   },
+  blames,
   says: ({ acknowledged, broken }) =>
     broken === '' ? `${String(acknowledged)} messages acknowledged, and all took effect.` : broken,
 });

@@ -2,6 +2,7 @@ import { defineInvariant } from '../../../kernel/invariant';
 import { changedNodes } from '../../../kernel/kinds';
 import type { Booking } from '../ledger/index';
 import { latestBooking } from './support/queue';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** By index of a ledger: what it booked last when looked at. */
@@ -9,6 +10,7 @@ interface Memo {
   booked: number;
   keptOut: number;
   broken: string;
+  trail: Trail;
 }
 
 /** Users of at-least-once delivery need this, and an idempotent consumer gives it. */
@@ -18,19 +20,24 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'What was requested once takes effect once, however often its message is delivered. At-least-once delivery alone does not promise this; an idempotent consumer does.',
   on: ['work'],
-  init: () => ({ seen: new Map<number, Booking>(), booked: 0, keptOut: 0, broken: '' }),
+  init: () => ({ seen: new Map<number, Booking>(), booked: 0, keptOut: 0, broken: '', trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const latest = latestBooking(node);
       if (latest === null || memo.seen.get(node.index) === latest) continue;
       memo.seen.set(node.index, latest);
       const { entry, times, repeated } = latest;
+      if (!repeated) mark(memo.trail, world, entry.key);
       if (!repeated) memo.booked++;
       else if (times === 1) memo.keptOut++;
-      else memo.broken ||= `${entry.key} took effect ${String(times)} times.`;
+      else {
+        memo.broken ||= `${entry.key} took effect ${String(times)} times.`;
+        blame(memo.trail, world, entry.key);
+      }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ booked, keptOut, broken }) =>
     broken === ''
       ? `${String(booked)} effects, each once; ${String(keptOut)} repeats were kept out.`

@@ -4,6 +4,7 @@ import type { Message } from '../../../kernel/message';
 import type { WorkQueue } from '../../../patterns/work-queue/index';
 import { QUEUE } from '../kinds';
 import { booksOf } from './support/queue';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 /** The known messages of one queue. */
 interface Account {
@@ -22,6 +23,7 @@ interface Memo {
   /** By index of a queue. */
   accounts: Map<number, Account>;
   broken: string;
+  trail: Trail;
 }
 
 /** With an acknowledgement a queue promises that the message is somewhere, and one day done. */
@@ -31,13 +33,14 @@ export const invariant = defineInvariant<Memo>({
   explain:
     'Messages acknowledged to producers = done + waiting + in flight + dead + lost, also when the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
   on: ['send', 'node', 'deliver', 'timer', 'work', 'input'],
-  init: () => ({ accounts: new Map<number, Account>(), broken: '' }),
-  observe: ({ accounts }, entry, world) => {
+  init: () => ({ accounts: new Map<number, Account>(), broken: '', trail: createTrail() }),
+  observe: ({ accounts, trail }, entry, world) => {
     if (entry.kind !== 'send') return;
     const { role, status, type, link } = entry.subject as Message;
     if (role !== 'reply' || status !== 'completed' || PROTOCOL.has(type)) return;
     const { from } = world.links[link];
     if (world.nodes[from].kind !== QUEUE) return;
+    mark(trail, world, from);
     const account = accounts.get(from);
     if (account) account.acknowledged++;
     else accounts.set(from, { acknowledged: 1, accepted: 0, done: 0, left: 0, lost: 0, doneBefore: 0 });
@@ -51,10 +54,12 @@ export const invariant = defineInvariant<Memo>({
       const missing = acknowledged - doneBefore - done - left - lost;
       if (missing !== 0) {
         memo.broken ||= `${node.id} acknowledged ${String(acknowledged)} messages, and knows nothing of ${String(missing)} that were not done.`;
+        blame(memo.trail, world, node.index);
       }
     }
     return memo.broken === '';
   },
+  blames,
   says: ({ accounts, broken }) => {
     if (broken !== '') return broken;
     const sum = (of: (account: Account) => number): number =>

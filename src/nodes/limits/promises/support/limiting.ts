@@ -11,6 +11,7 @@ import {
   type Limiters,
   type LimiterSettings,
 } from '../../../../patterns/rate-limiting/index';
+import { createTrail, mark, type Trail } from '../../../serving/promises/support/trail';
 
 /** After these, a node may have a new verdict. */
 export const DECIDING_ENTRIES: readonly EntryKind[] = ['deliver', 'work', 'call'];
@@ -24,10 +25,11 @@ export interface LimitMemo {
   letIn: string[];
   verdicts: number;
   broken: string;
+  trail: Trail;
 }
 
 export function limitMemo(): LimitMemo {
-  return { seen: new Map(), all: [], letIn: [], verdicts: 0, broken: '' };
+  return { seen: new Map(), all: [], letIn: [], verdicts: 0, broken: '', trail: createTrail() };
 }
 
 /** Verdicts since the last check. */
@@ -37,6 +39,7 @@ export function newVerdicts(memo: LimitMemo, world: SeenWorld, only: number): Ve
     if (latest === null || memo.seen.get(node.index) === latest) return [];
     memo.seen.set(node.index, latest);
     memo.verdicts++;
+    if (latest.allowed) mark(memo.trail, world, latest.key);
     return [latest];
   });
 }

@@ -6,6 +6,7 @@ import { OUTBOX_DATABASE, PUBLISHING_SERVICE, RELAY } from '../../kinds';
 import type { Commit, TickedOff } from '../../outbox-database/index';
 import type { OutboxStore } from '../../../../patterns/outbox/index';
 import { booksOf, requestOf } from '../../../work-queue/promises/support/queue';
+import { createTrail, mark, type Trail } from '../../../serving/promises/support/trail';
 
 /** Keys of changes, by the state of the change and its event. When both exist, the key is removed. */
 export interface Halves {
@@ -21,6 +22,7 @@ export interface Halves {
   tickedOff: TickedOff | null;
   accepted: number;
   broken: string;
+  trail: Trail;
 }
 
 export function createHalves(): Halves {
@@ -33,6 +35,7 @@ export function createHalves(): Halves {
     tickedOff: null,
     accepted: 0,
     broken: '',
+    trail: createTrail(),
   };
 }
 
@@ -51,15 +54,16 @@ export function follow(halves: Halves, world: SeenWorld, only: number): void {
     if (node.kind === OUTBOX_DATABASE) {
       const database = stateOf(node, OUTBOX_DATABASE);
       noteTicks(halves, database?.tickedOff ?? null);
-      noteCommit(halves, database?.latest ?? null);
+      noteCommit(halves, world, database?.latest ?? null);
     } else notePublished(halves, node, world);
   }
 }
 
-function noteCommit(halves: Halves, latest: Commit | null): void {
+function noteCommit(halves: Halves, world: SeenWorld, latest: Commit | null): void {
   if (latest === null || latest === halves.latest) return;
   halves.latest = latest;
   const { key, hasEvent } = latest;
+  mark(halves.trail, world, key);
   if (halves.claimed.delete(key)) halves.whole++;
   else if (hasEvent) halves.waiting.add(key);
   else halves.owed.add(key);
@@ -81,6 +85,7 @@ function notePublished(halves: Halves, node: SeenNode, world: SeenWorld): void {
   const entry = newest ?? books.leases.get(books.accepted)?.entry;
   if (entry === undefined) return;
   const key = requestOf(entry);
+  mark(halves.trail, world, key);
   if (halves.waiting.delete(key) || halves.owed.delete(key)) halves.whole++;
   else if (!outboxStoreOf(world)?.changes.has(key)) halves.claimed.add(key);
 }

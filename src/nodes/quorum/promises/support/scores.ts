@@ -8,6 +8,7 @@ import {
   replacedBefore,
   type RegisterTold,
 } from '../../../../patterns/linearizability/index';
+import { operationsOf } from '../../../serving/promises/support/histories';
 import { diskOf, historyOf } from './quorum';
 
 /** Operations of a client by their results. */
@@ -34,6 +35,8 @@ export interface StoreScore {
   /** Number of unmarked answers that contradict earlier ones, and the first of them in words. */
   anomalies: number;
   firstAnomaly: string;
+  /** The values that contradict each other in the first anomaly. */
+  firstValues: readonly (number | string)[];
   /** Number of marked answers, and the number of them that were really old. */
   marked: number;
   markedOld: number;
@@ -112,6 +115,7 @@ function storeOf({ stores }: Scores, world: SeenWorld, group: string): StoreScor
         registers: new Map<number, RegisterTold>(),
         anomalies: 0,
         firstAnomaly: '',
+        firstValues: [],
         marked: 0,
         markedOld: 0,
         conflicts: 0,
@@ -170,6 +174,7 @@ function judge(store: StoreScore, record: OperationRecord): void {
     noteAnomaly(
       store,
       `${client} was told two values of key ${String(key)} at once: ${value.join(' and ')}.`,
+      value,
     );
     return;
   }
@@ -180,6 +185,7 @@ function judge(store: StoreScore, record: OperationRecord): void {
   noteAnomaly(
     store,
     `${client} was told that key ${String(key)} holds ${held(value)}, after ${held(other)} had taken its place.`,
+    [value, other],
   );
 }
 
@@ -188,8 +194,18 @@ function writtenBy(operation: Exclude<ClientOperation, { kind: 'read' }>): numbe
   return operation.kind === 'delete' ? `delete ${String(operation.value)}` : operation.value;
 }
 
-function noteAnomaly(store: StoreScore, says: string): void {
-  store.anomalies++;
+/** The times at which clients asked for the writes of these values. */
+export function timesOfWrites({ nodes }: SeenWorld, values: StoreScore['firstValues']): number[] {
+  return nodes
+    .flatMap((node) => historyOf(node) ?? [])
+    .flatMap((history) => operationsOf(history))
+    .flatMap(({ record: { operation, invokedUs } }) =>
+      operation.kind !== 'read' && values.includes(writtenBy(operation)) ? invokedUs : [],
+    );
+}
+
+function noteAnomaly(store: StoreScore, says: string, values: StoreScore['firstValues']): void {
+  if (store.anomalies++ === 0) store.firstValues = [...values];
   store.firstAnomaly ||= says;
 }
 

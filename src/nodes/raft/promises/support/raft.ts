@@ -11,6 +11,7 @@ import { appendToLog, createLog, logItem, type AppendLog } from '../../../../ker
 import { RAFT_SERVER } from '../../kinds';
 import type { RaftNodeState } from '../../raft-server/index';
 import { entryAt, type Durable, type Entry } from '../../../../patterns/raft/index';
+import { type Trail } from '../../../serving/promises/support/trail';
 
 /**
  * Terms, logs, roles and commit indices change only when a server reports it, or when a server starts or stops. Most
@@ -38,10 +39,12 @@ export interface Committed {
   entries: AppendLog<Entry>;
   /** For each node, the commit index at the last check. */
   followed: number[];
+  /** The event in which each entry was first committed. */
+  events: AppendLog<number>;
 }
 
 export function nothingCommitted(): Committed {
-  return { entries: createLog<Entry>(), followed: [] };
+  return { entries: createLog<Entry>(), followed: [], events: createLog<number>() };
 }
 
 /**
@@ -61,6 +64,16 @@ export function followCommits(
     if (server !== null && server.commitIndex !== committed.followed[node.index])
       followCommit(committed, node.index, server, visit);
   }
+  while (committed.events.length < committed.entries.length) appendToLog(committed.events, world.events);
+}
+
+/** Blames the event in which the entry at an index was committed. Only the first violation counts. */
+export function blameCommit(
+  { committed, trail }: { committed: Committed; trail: Trail },
+  index: number,
+): void {
+  const event = logItem(committed.events, index - 1);
+  trail.blamed ??= event === undefined ? [] : [event];
 }
 
 const nothing = (): void => undefined;

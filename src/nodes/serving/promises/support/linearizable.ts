@@ -11,6 +11,7 @@ import {
 } from '../../../../patterns/linearizability/index';
 import type { ClientHistory } from '../../client-history';
 import { operationsOf } from './histories';
+import { blames, blameTimes, createTrail, type Trail } from './trail';
 
 type Asked = Operation<KeyValueCommand>;
 
@@ -28,6 +29,7 @@ interface Memo {
   /** Some keys have too many operations for repeated checks. */
   full: boolean;
   broken: string;
+  trail: Trail;
 }
 
 const EVERY_US = 250_000;
@@ -52,6 +54,7 @@ export function linearizability(id: string, clients: KindName<{ durable: ClientH
       stirred: false,
       full: false,
       broken: '',
+      trail: createTrail(),
     }),
     check: (memo, world, only) => {
       memo.stirred ||= only < 0 || world.nodes[only].kind === clients;
@@ -59,6 +62,7 @@ export function linearizability(id: string, clients: KindName<{ durable: ClientH
       if (due && memo.broken === '') checkNow(memo, world, historiesOf(world, clients));
       return memo.broken === '';
     },
+    blames,
     says: ({ checked, full, broken }) => {
       const upTo = full ? `, as far as ${String(MOST_OPERATIONS)} of a key` : '';
       return broken === ''
@@ -94,9 +98,12 @@ function checkNow(memo: Memo, { nowUs }: SeenWorld, histories: Histories): void 
   }
   memo.checked = ended;
   const open = [...byKey].flatMap(([key, later]) => [...beginningOf(memo, key), ...later]);
-  if (sayBroken(open) !== '') {
+  if (violationIn(open)) {
     // The explanation uses the whole history, because it contains all clients and their operations.
-    memo.broken = sayBroken(clients.flatMap((client) => operationsOf(client).map(({ checked }) => checked)));
+    noteViolation(
+      memo,
+      clients.flatMap((client) => operationsOf(client).map(({ checked }) => checked)),
+    );
     return;
   }
   for (const [key, later] of byKey) {
@@ -105,10 +112,22 @@ function checkNow(memo: Memo, { nowUs }: SeenWorld, histories: Histories): void 
   }
 }
 
-/** The reason why no order explains the operations; empty when there is an order, or the check takes too long. */
-function sayBroken(operations: readonly Asked[]): string {
+/** The reason why no order explains the operations; null when there is an order, or the check takes too long. */
+function violationIn(operations: readonly Asked[]) {
   const verdict = checkHistory(keyValueModel(), operations, MOST_CONFIGURATIONS);
-  return verdict.verdict === 'notLinearizable' ? verdict.sentence : '';
+  return verdict.verdict === 'notLinearizable' ? verdict : null;
+}
+
+/** Blames the answer that does not fit, and the last write of its key in the order that explains all before it. */
+function noteViolation(memo: Memo, operations: readonly Asked[]): void {
+  const violation = violationIn(operations);
+  if (!violation) return;
+  memo.broken = violation.sentence;
+  const misfit = operations[violation.misfit];
+  const writes = violation.order
+    .map((at) => operations[at])
+    .filter(({ command }) => command.key === misfit.command.key && command.do !== 'get');
+  blameTimes(memo.trail, ...[misfit, ...writes.slice(-1)].map((one) => one.returnedAt ?? one.calledAt));
 }
 
 function beginningOf({ settled }: Memo, key: string): Asked[] {
