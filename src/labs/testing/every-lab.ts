@@ -37,7 +37,7 @@ import {
   worldOf,
 } from './runs';
 import { testRandomUse } from './random-use';
-import { linksOf, partsOf, STORY_PARTS, wordCount } from './story';
+import { linksOf, partsOf, slowMessagesOf, STORY_PARTS, wordCount } from './story';
 import { testWhy } from './why';
 import { adopt } from '../../run/inherit';
 
@@ -226,6 +226,10 @@ function testStory({ lab, story }: OpenedLab): void {
     for (const { title, text } of partsOf(story, 2)) expect(wordCount(text), title).toBeGreaterThan(8);
     expect(wordCount(story)).toBeGreaterThan(300);
     expect(wordCount(story)).toBeLessThan(900);
+  });
+
+  it('says when messages take longer than in real systems', () => {
+    expect(story).toContain(slowMessagesOf(lab.scenario));
   });
 
   it('asks two or three questions, whose answers point at an experiment', () => {

@@ -1,4 +1,5 @@
 /** The parts and links of a story, read from its Markdown. */
+import type { Scenario } from '../../scenario/types';
 
 /** The headings of a story, in this order. */
 export const STORY_PARTS = [
@@ -42,4 +43,12 @@ export function linksOf(text: string): StoryLink[] {
 export function wordCount(text: string): number {
   const plain = text.replace(/\]\([^)]*\)/g, ' ').replace(/[#*_`[\]]/g, ' ');
   return plain.split(/\s+/).filter((word) => /\p{L}|\p{N}/u.test(word)).length;
+}
+
+/** The words with which a story admits the latencies of its links; empty when they are those of a data centre. */
+export function slowMessagesOf({ links }: Scenario): string {
+  const all = links.map(({ latencyMs = 0 }) => latencyMs);
+  const range = [...new Set([Math.min(...all), Math.max(...all)])].join('–');
+  if (all.every((ms) => ms <= 1)) return '';
+  return `Messages take ${range} ms here, so that you can see them; in a real data centre, under 1 ms.`;
 }
