@@ -92,7 +92,9 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await page.mouse.down();
   await page.mouse.move(top.x + 200, top.y + top.height / 2 + 10);
   await page.mouse.up();
-  await expect(page.getByRole('button', { name: /^Heal the partition .*\| ?s1$/ })).toBeAttached();
+  await expect(
+    page.getByRole('button', { name: /^Heal the partition .*s2,s3,s4,s5 \| .*s1$/ }),
+  ).toBeAttached();
   await page.keyboard.press('Control+z');
   const [leader] = await leaders(page);
   await page.getByRole('button', { name: 'Crash the leader' }).click();
@@ -101,6 +103,8 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
     page.getByRole('region', { name: 'Ring' }).getByRole('button', { name: /^Restart/ }),
   ).toBeVisible();
   const grid = await openView(page, 'Log grid');
+  // A link brings its own views, so the next visit is to the lab itself.
+  await page.goto('/#/raft');
   await page.reload();
   await expect(grid).toBeVisible();
   await page.getByRole('button', { name: 'First picture' }).click();

@@ -180,8 +180,7 @@ function boundsOf(side: readonly Box[]): { x: number; y: number; width: number; 
 }
 
 /**
- * A line between two groups. It is perpendicular to the line between their centres, and lies halfway between the
- * sides that face each other.
+ * A line between two groups, in the middle of the widest gap between them.
  */
 function dividing(
   a: readonly Point[],
@@ -191,9 +190,14 @@ function dividing(
     x: points.reduce((sum, point) => sum + point.x, 0) / points.length,
     y: points.reduce((sum, point) => sum + point.y, 0) / points.length,
   });
-  const [from, to] = [mean(a), mean(b)];
-  const size = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const [ux, uy] = [(to.x - from.x) / size, (to.y - from.y) / size];
+  const from = mean([...a, ...b]);
+  const gapAt = (angle: number): number => {
+    const reach = ({ x, y }: Point): number => x * Math.cos(angle) + y * Math.sin(angle);
+    return Math.min(...b.map(reach)) - Math.max(...a.map(reach));
+  };
+  const angles = Array.from({ length: 180 }, (_, i) => (i * Math.PI) / 90);
+  const best = angles.reduce((one, other) => (gapAt(other) > gapAt(one) ? other : one));
+  const [ux, uy] = [Math.cos(best), Math.sin(best)];
   const along = ({ x, y }: Point): number => (x - from.x) * ux + (y - from.y) * uy;
   const half = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
   const middle = { x: from.x + half * ux, y: from.y + half * uy };

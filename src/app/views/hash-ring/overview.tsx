@@ -1,4 +1,3 @@
-import { useMemo } from 'react';
 import type { RingPicture } from '../../../nodes/placement/shown';
 import { Button } from '../../../ui/button';
 import { formatNumber } from '../../format';
@@ -19,13 +18,7 @@ interface Props {
 export function Overview({ picture, looks, router }: Props & { router: string }) {
   const out = useOutOfReach(router);
   const { count, lines, isBad } = headlineOf(picture, out);
-  const shown = useMemo(() => {
-    const colourOf = (id: string, own: string): string =>
-      out.includes(id) ? 'var(--bad)' : `color-mix(in srgb, ${own} 45%, var(--ground))`;
-    return isBad
-      ? new Map([...looks].map(([id, look]) => [id, { ...look, colour: colourOf(id, look.colour) }]))
-      : looks;
-  }, [looks, out, isBad]);
+  const shown = isBad ? withFaults(looks, out) : looks;
   return (
     <Aside label="Hash ring" title="Who owns which keys">
       <div className={styles.parts}>
@@ -64,6 +57,13 @@ export function Overview({ picture, looks, router }: Props & { router: string })
       </p>
     </Aside>
   );
+}
+
+/** Nodes that cannot be asked stand out, and all others fade. */
+function withFaults(looks: Looks, out: readonly string[]): Looks {
+  const colourOf = (id: string, own: string): string =>
+    out.includes(id) ? 'var(--bad)' : `color-mix(in srgb, ${own} 45%, var(--ground))`;
+  return new Map([...looks].map(([id, look]) => [id, { ...look, colour: colourOf(id, look.colour) }]));
 }
 
 function Keys({ picture, looks, out }: Props & { out: readonly string[] }) {

@@ -21,6 +21,8 @@ const AROUND_NODE = 24;
 const BETWEEN = 0.55;
 /** In a wide room the ring is up to so many times as wide as high. */
 const STRETCH = 1.3;
+/** In a low room it is wider still, so that its links can be seen. */
+const LEAST_ACROSS = 190;
 
 /** The layout for a number of nodes in the available space. */
 export function layoutRing(count: number, width: number, height: number): RingLayout {
@@ -35,7 +37,7 @@ export function layoutRing(count: number, width: number, height: number): RingLa
   const lowest = count % 2 === 1 && count > 1 ? Math.cos(Math.PI / count) : 1;
   const widest = count > 1 ? Math.max(0, width / 2 - edge) : 0;
   const down = Math.min(widest, Math.max(0, height - 2 * edge) / (1 + lowest));
-  const across = Math.min(widest, STRETCH * down);
+  const across = Math.min(widest, Math.max(LEAST_ACROSS, STRETCH * down));
   const middleY = (height + down * (1 - lowest)) / 2;
   const centres = Array.from({ length: count }, (_, i): Point => {
     const angle = (2 * Math.PI * i) / count - Math.PI / 2;

@@ -1,5 +1,6 @@
 import type { Face, Picture, Tone } from '../../../kernel/contract';
 import type { Plain } from '../../../kernel/plain';
+import type { Trouble } from '../../../kernel/tells';
 import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
 import type { Taken } from '../../../patterns/partition-detector/index';
 import type { Copies } from '../shown';
@@ -109,3 +110,19 @@ export const copies: Picture<Copies, QuorumNodeState | Pick<QuorumNodeState, 'du
     };
   },
 };
+
+/** Why the store goes on without one node, as long as no other is silent. */
+export function explains({
+  state,
+  params,
+  it,
+  isGone,
+}: Trouble<QuorumNodeState, QuorumParams>): string | null {
+  if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;
+  const n = replicaCount(state, params);
+  const { read, write } = needsOf(params, n);
+  const needed = Math.max(read, write);
+  return needed < n
+    ? `the others go on without {it}: a request needs only ${String(needed)} of ${String(n)} copies`
+    : null;
+}

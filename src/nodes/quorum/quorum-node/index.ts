@@ -13,7 +13,7 @@ import type { QuorumMessages } from '../messages';
 import { beginCompare, onCompare, onCompareEnd, onExchange, onExchangeEnd } from './anti-entropy';
 import { hasHeard, REPLICA, trust } from './coordinate';
 import { forgetDeletes, planAnew, planToForget } from './deletes';
-import { copies, face, inspect } from './face';
+import { copies, explains, face, inspect } from './face';
 import { handOver, onHandOffEnd } from './handoff';
 import { quorumNodeParams } from './params';
 import { beginRead, noteOwnRepair, onGetEnd, onRepairEnd } from './reading';
@@ -242,6 +242,7 @@ export const kind = defineNodeKind({
   pictures: [copies],
   tells: {
     spare: 'enough copies are left',
+    explains,
     harm: [
       {
         metric: 'conflictsWaiting',
