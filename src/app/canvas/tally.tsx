@@ -1,9 +1,14 @@
 import type { ShownFace } from '../../protocol/messages';
 import { formatNumber } from '../format';
+import { useLab } from '../run/store';
+import { useSide } from './side';
 import styles from './tally.module.css';
 
 /** The recent requests of clients, answered and failed. The numbers are large, so that a disaster looks like one. */
 export function Tally({ answered, givenUp, overdue }: NonNullable<ShownFace['tally']>) {
+  // Failures of the last seconds that are over must not look like new ones.
+  const isOwn = useSide() === 'own';
+  const isOver = useLab(({ told }) => isOwn && told?.rule === 'well');
   return (
     <>
       <dl className={styles.tally}>
@@ -11,7 +16,7 @@ export function Tally({ answered, givenUp, overdue }: NonNullable<ShownFace['tal
           <dd>{formatNumber(answered)}</dd>
           <dt>answered</dt>
         </div>
-        <div className={givenUp > 0 ? styles.bad : styles.none}>
+        <div className={givenUp > 0 && !isOver ? styles.bad : styles.none}>
           <dd>{formatNumber(givenUp)}</dd>
           <dt>failed</dt>
         </div>

@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../labs/index';
 import type { ChartSpec } from '../../scenario/types';
-import { figureLane, figureOf, hurts, laneAt, RESPONSE_TIME, steadyAt, timeLane } from './lanes';
+import {
+  figureLane,
+  figureOf,
+  hurts,
+  laneAt,
+  RESPONSE_TIME,
+  steadyAt,
+  timeLane,
+  whileAnswered,
+} from './lanes';
 
 const line = (label: string, ...points: number[]) => ({
   label,
@@ -75,4 +84,15 @@ describe('the lane of the response time', () => {
 it('a rate is not that of a last step that has only begun', () => {
   const points = [1, 2, 3, 3.01].map((sec) => ({ sec, value: sec > 3 ? 0 : 30 }));
   expect(steadyAt(points, 3.01)?.value).toBeCloseTo(29.85);
+});
+
+it('the response time has a gap where nobody was answered', () => {
+  const lane = timeLane({ id: '', lines: [line('p50', 1, 90, 2, 90, 3, 80)] });
+  const columns = [5, 0, 1].map((answered, sec) => ({
+    atUs: sec * 1e6,
+    answered,
+    givenUp: 5 - answered,
+    undecided: 0,
+  }));
+  expect(whileAnswered(lane, columns).line.map(({ value }) => value)).toEqual([90, NaN, 80]);
 });

@@ -2,6 +2,7 @@
 import type { ChartData } from '../../protocol/messages';
 import { isLevel, type ChartSpec, type Lab } from '../../scenario/types';
 import { isShare, shownUnit } from '../charts/shot';
+import type { Column } from './columns';
 
 /** The median as the line, and the slowest of a hundred as the edge above it. */
 export const RESPONSE_TIME: ChartSpec = {
@@ -54,6 +55,17 @@ export function timeLane({ lines }: ChartData): Lane {
   const line = pointsOf(lines.slice(0, 1));
   const edge = pointsOf(lines.slice(1, 2));
   return { line, edge, top: highest([...line, ...edge]), steps: false, unit: 'ms' };
+}
+
+/** Percentiles look some seconds back. Their lines have a gap where all of the newest requests have failed. */
+export function whileAnswered(lane: Lane, columns: readonly Column[]): Lane {
+  const gapped = (point: LanePoint): LanePoint => {
+    const newest = columns.filter(({ atUs }) => atUs < point.sec * 1e6 && atUs >= (point.sec - 1) * 1e6);
+    const isSilent =
+      newest.some(({ givenUp }) => givenUp > 0) && newest.every(({ answered }) => answered === 0);
+    return isSilent ? { sec: point.sec, value: NaN } : point;
+  };
+  return { ...lane, line: lane.line.map(gapped), edge: lane.edge.map(gapped) };
 }
 
 /** A lane of the lab's figure. Of several nodes it shows the one with the most, or the least where the chart is of that. */

@@ -3,7 +3,7 @@ import type { Clip, Told } from '../../protocol/messages';
 import type { ChartSpec } from '../../scenario/types';
 import type { Axis } from './axis';
 import { columnsOf, type Column } from './columns';
-import { figureLane, timeLane, type Lane } from './lanes';
+import { figureLane, timeLane, whileAnswered, type Lane } from './lanes';
 import { stackFor, type Heights, type Stack } from './layout';
 import { endOf, type StoryShot } from './shot';
 
@@ -40,8 +40,12 @@ export function pictureOf({ shot, figure, ...around }: Around): Picture {
   const isAhead = later !== null && later.story !== story;
   const inside = ({ atUs }: Column): boolean => atUs >= endUs && atUs < axis.toUs;
   const ahead = isAhead ? columnsOf(later.story.columns).filter(inside) : [];
-  const lanesOf = ({ lanes }: typeof story): Lane[] =>
-    lanes.map((data, i) => (i === 0 || figure === null ? timeLane(data) : figureLane(figure, data)));
+  const lanesOf = ({ lanes, columns }: typeof story): Lane[] =>
+    lanes.map((data, i) =>
+      i === 0 || figure === null
+        ? whileAnswered(timeLane(data), columnsOf(columns))
+        : figureLane(figure, data),
+    );
   const lanesAhead = isAhead ? lanesOf(later.story) : [];
   const all = [...now, ...ahead];
   const up = Math.max(0, ...all.map(({ answered, undecided }) => answered + undecided));

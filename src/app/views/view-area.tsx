@@ -119,6 +119,8 @@ interface ViewPanelProps {
 
 function ViewPanel({ id, isDivided, share, cards, captioned, corner, onHeight }: ViewPanelProps) {
   const Component = VIEWS[id];
+  // Without a run, a view would say that the system lacks its parts.
+  const isOpen = useLab(({ opened }) => opened !== null);
   return (
     <>
       {isDivided && <Separator aria-label="Resize the views" />}
@@ -133,7 +135,7 @@ function ViewPanel({ id, isDivided, share, cards, captioned, corner, onHeight }:
             />
           </Guard>
         )}
-        {id !== TOPOLOGY && Component && <Component />}
+        {id !== TOPOLOGY && Component && isOpen && <Component />}
       </Panel>
     </>
   );

@@ -78,7 +78,7 @@ describe('who leads', () => {
   it('is said of one, of none and of two', () => {
     expect(sayLeaders([lead('s1', 2), follow('s2')])).toBe('s1 leads term 2');
     expect(sayLeaders([follow('s1'), follow('s2')])).toBe('No leader');
-    expect(sayLeaders([lead('s1', 2), lead('s4', 3)])).toBe('2 lead: s1 in term 2, s4 in term 3');
+    expect(sayLeaders([lead('s1', 2), lead('s4', 3)])).toBe('2 leaders: s1 in term 2, s4 in term 3');
   });
 
   it('is not asked of nodes that have no leader', () => {

@@ -53,7 +53,7 @@ export function sayLeaders(members: readonly Member[]): string {
   if (named.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? 'No leader' : '';
   if (named.length === 1)
     return `${named.join('')} leads`.replace(/^(\S+) in (term \d+) leads$/, '$1 leads $2');
-  return `${String(named.length)} lead: ${named.join(', ')}`;
+  return `${String(named.length)} leaders: ${named.join(', ')}`;
 }
 
 /** The votes of a candidate in words: `2 of 5 votes, s4 refused`. Empty for all who stand in no election. */

@@ -35,8 +35,9 @@ export function View() {
 }
 
 function sayNetwork(stores: readonly StoreScore[]): string {
-  if (stores.some(({ split }) => split)) return 'While the network is split';
-  return stores.some(wasSplit) ? 'While the network was split' : 'Split the network to fill this table';
+  return stores.some((store) => store.split || wasSplit(store))
+    ? 'In all splits so far'
+    : 'Split the network to fill this table';
 }
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
@@ -73,7 +74,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
         ))}
         <Row
           title="Contradictions"
-          help="such as a read of an old value"
+          help="old values read, with or without a split"
           stores={stores}
           says={({ anomalies }) => sayCount(anomalies)}
         />
@@ -87,7 +88,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
         )}
         <Row
           title="Conflicts"
-          help="keys written on both sides"
+          help="found only after the healing"
           stores={stores}
           says={({ conflicts, settled }) => sayCount(conflicts, `${String(settled)} settled`)}
         />
