@@ -57,35 +57,47 @@ export const NodeCard = memo(function NodeCard({
   const face = useFace(data.members[0] ?? id);
   const fault = useLab((state) => (own ? faultOn(state, id) : ''));
   const marks = useMarks(id, own);
+  const isBlamed = useBlamed(({ blamed }) => own && blamed?.nodes.has(id) === true);
   const isNear = useStore((store) => store.transform[2] > NEAR);
   const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
   const room = { id, level, width };
   const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
   return (
-    <Tip
-      text={face && level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title}
-      isPassive
-    >
-      <div className={classes(styles.card, face && looksOf(face), selected && styles.selected, marks)}>
-        <Handle type="target" position={Side.Left} className={styles.handle} isConnectable={false} />
-        <Handle type="source" position={Side.Right} className={styles.handle} isConnectable={false} />
-        <div className={styles.words} data-level={level}>
-          <header className={styles.head}>
-            <span className={styles.name}>
-              <GlyphMark glyph={data.glyph} />
-              {id}
-            </span>
-            {face && level !== 'team' && <State face={face} room={room} isRoomy={isRoomy} fault={fault} />}
-          </header>
-          {level === 'team' ? (
-            <Team members={data.members} />
-          ) : (
-            face && <Body face={face} room={room} isRoomy={isRoomy} />
+    <>
+      <Tip
+        text={face && level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title}
+        isPassive
+      >
+        <div
+          className={classes(
+            styles.card,
+            face && looksOf(face),
+            selected && styles.selected,
+            isBlamed && styles.blamed,
+            marks,
           )}
-          {isNear && own && face?.life !== 'down' && <NodeInside id={id} />}
+        >
+          <Handle type="target" position={Side.Left} className={styles.handle} isConnectable={false} />
+          <Handle type="source" position={Side.Right} className={styles.handle} isConnectable={false} />
+          <div className={styles.words} data-level={level}>
+            <header className={styles.head}>
+              <span className={styles.name}>
+                <GlyphMark glyph={data.glyph} />
+                {id}
+              </span>
+              {face && level !== 'team' && <State face={face} room={room} isRoomy={isRoomy} fault={fault} />}
+            </header>
+            {level === 'team' ? (
+              <Team members={data.members} />
+            ) : (
+              face && <Body face={face} room={room} isRoomy={isRoomy} />
+            )}
+            {isNear && own && face?.life !== 'down' && <NodeInside id={id} />}
+          </div>
         </div>
-      </div>
-    </Tip>
+      </Tip>
+      {isBlamed && <span className={styles.tookPart}>took part</span>}
+    </>
   );
 });
 
@@ -106,11 +118,9 @@ function useMarks(id: string, own: boolean): string {
   const next = useLab((state) => own && state.step !== null && state.next?.node === id);
   const lit = useWhy((state) => state.lit?.nodes.has(id) ?? null);
   const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
-  const isBlamed = useBlamed(({ blamed }) => own && blamed?.nodes.has(id) === true);
   const isAimed = useAimed(({ target }) => own && target === id);
   return classes(
     lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
-    isBlamed && styles.blamed,
     next && styles.next,
     isPointed && styles.glow,
   );

@@ -104,7 +104,7 @@ function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec 
       <span className={styles.title}>{spec.title}</span>
       {point ? (
         <>
-          <b>{short(point.value)}</b>
+          <b>{formatNumber(Number(point.value.toFixed(point.value < 10 ? 1 : 0)))}</b>
           <span className={styles.unit} data-long={lane.unit.length > 2}>
             {lane.unit}
           </span>

@@ -2,6 +2,7 @@
 import { readPalette, type Palette } from '../canvas/palette';
 import { layoutBands } from '../charts/bands';
 import { formatTimeTick, timeTicks } from '../charts/ticks';
+import { formatNumber } from '../format';
 import { pixelOf } from './axis';
 import { bandsFor } from './faults';
 import type { Column } from './columns';
@@ -38,7 +39,7 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
     paintLane(to, { ...lane, top }, foot, picture, ink, 1);
     if (later) paintLane(to, { ...later, top }, foot, picture, ink, FAINT);
   }
-  paintWaiting(to, picture, ink);
+  paintKey(to, picture, ink);
   paintTimes(to, picture, ink);
 }
 
@@ -190,8 +191,8 @@ function linePath(
   return path;
 }
 
-/** The word for the outlines, beside the newest columns. */
-function paintWaiting(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
+/** Beside the newest columns: the word for the outlines, and the scale of the lab's figure. */
+function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
   const { axis, width, now, ahead, stack, pitch } = picture;
   const last = now.at(-1);
   if (!last || ahead.length > 0) return;
@@ -204,6 +205,9 @@ function paintWaiting(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   to.font = `450 12px ${ink.sans}`;
   to.fillStyle = ink.ink3;
   to.fillText(text, x + 12, stack.axis - 5);
+  const top = picture.lanes[1]?.now.top ?? 0;
+  if (top > 0)
+    to.fillText(`0 to ${formatNumber(Number(top.toPrecision(2)))}`, x, picture.heights.lanes[1] - 7);
 }
 
 function paintTimes(to: CanvasRenderingContext2D, { axis, width, heights }: Picture, ink: Ink): void {

@@ -27,6 +27,6 @@ export function orchestratorIsBack({ gone, count }: Absence): string | null {
 export function withoutService({ nodes }: Absence): string {
   const sagas = nodes.flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
   const undoing = sagas.filter(({ mode }) => mode === 'compensating').length;
-  const stuck = 'new orders are still accepted and answered, but get stuck at its step';
+  const stuck = 'even orders that were answered get stuck at its step';
   return undoing > 0 ? `${stuck}. The orchestrator tries to undo ${String(undoing)} of them` : stuck;
 }

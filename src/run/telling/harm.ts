@@ -90,3 +90,19 @@ function countedUp(look: Look, metric: string): Excess | null {
   );
   return { now, usual, goesOn: isUnusual(lately, look.usualCount(metric, LATELY_US)) };
 }
+
+/** The promise that broke last since the deed, with the first sentence of what it says; null when none broke. */
+export function newestBreak({
+  world,
+  session,
+  atUs,
+}: Look): { parts: ToldPart[]; atUs: number; event: number } | null {
+  const broken = world.invariants
+    .map((state, index) => ({ ...state, promise: session.model.invariants[index] }))
+    .filter(({ brokenAtUs }) => brokenAtUs >= atUs)
+    .sort((a, b) => b.brokenAtUs - a.brokenAtUs)
+    .at(0);
+  if (!broken) return null;
+  const [first] = broken.promise.says(broken.memo).split(/(?<=\.) (?=[A-Z])/);
+  return { parts: say`${first.replace(/\.$/, '')}`, atUs: broken.brokenAtUs, event: broken.brokenAtEvent };
+}

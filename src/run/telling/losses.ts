@@ -4,7 +4,7 @@ import { endedBy, newLeader } from './answers';
 import { alsoWords } from './deed-words';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
-import { harmOf } from './harm';
+import { harmOf, newestBreak } from './harm';
 import { link, node, nodes, say } from './parts';
 import { countWords, shareWords } from './quantities';
 import { refuser } from './refuser';
@@ -102,7 +102,7 @@ export function ended(facts: Facts): Said | null {
   if (!by && (quietUs < ENDED_US || fate.silent)) return null;
   const spare = by && look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.spare : undefined;
   const why = spare === undefined ? slowness(look) : say`since then all are answered: ${spare}`;
-  const addition = harmOf(look) ?? why ?? say`since then all are answered`;
+  const addition = newestBreak(look)?.parts ?? harmOf(look) ?? why ?? say`since then all are answered`;
   return by
     ? { rule: 'until', tone: 'warn', parts: say`${lost} until ${by.parts}`, addition }
     : { rule: 'over', tone: 'warn', parts: lost, addition };

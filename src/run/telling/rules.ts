@@ -6,7 +6,7 @@ import { absenceWords } from './absence';
 import { leaderless, newLeader, tellsOf } from './answers';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
-import { harmOf } from './harm';
+import { harmOf, newestBreak } from './harm';
 import type { Look } from './look';
 import { ended, loses, lossWords, outage, waits } from './losses';
 import { link, say } from './parts';
@@ -43,16 +43,9 @@ export const RULES: readonly Rule[] = [
 /** A promise that broke since the deed, and not long ago. */
 export function brokenPromise(facts: Facts): Said | null {
   const { look } = facts;
-  const { model } = look.session;
-  const broken = look.world.invariants
-    .map((state, index) => ({ ...state, promise: model.invariants[index] }))
-    .filter(({ brokenAtUs }) => brokenAtUs >= look.atUs && look.nowUs - brokenAtUs < PROMISE_US)
-    .sort((a, b) => b.brokenAtUs - a.brokenAtUs)
-    .at(0);
-  if (!broken) return null;
-  const { promise, memo, brokenAtEvent } = broken;
-  const [first] = promise.says(memo).split(/(?<=\.) (?=[A-Z])/);
-  const parts = say`${first.replace(/\.$/, '')} ${link('(a broken promise)', { event: brokenAtEvent })}`;
+  const broken = newestBreak(look);
+  if (!broken || look.nowUs - broken.atUs >= PROMISE_US) return null;
+  const parts = say`${broken.parts} ${link('(a broken promise)', { event: broken.event })}`;
   const addition = explanation(look) ?? lostSoFar(facts);
   return { rule: 'promise', tone: 'bad', parts, addition };
 }

@@ -184,7 +184,7 @@ export const kind = defineNodeKind({
   onMembers,
   face,
   tells: {
-    spare: 'the primary goes on',
+    spare: 'another copy is the primary',
     harm: [
       { metric: 'lostWrites', one: 'acknowledged write was lost', many: 'acknowledged writes were lost' },
       {

@@ -174,7 +174,9 @@ export const kind = defineNodeKind({
   }),
   tells: {
     explains: ({ me, it, isGone }) =>
-      isGone && it === me ? 'without {it}, consumers can finish no message' : null,
+      isGone && it === me
+        ? 'without {it} every try fails; after its last try a message is set aside as dead'
+        : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

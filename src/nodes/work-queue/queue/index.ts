@@ -350,8 +350,8 @@ export const kind = defineNodeKind({
       { metric: 'postponed', one: 'message waits for another try', many: 'messages wait for another try' },
       {
         metric: 'dead',
-        one: 'message failed too often and was set aside',
-        many: 'messages failed too often and were set aside',
+        one: 'message failed too often and lies dead',
+        many: 'messages failed too often and lie dead',
         stays: true,
       },
     ],
