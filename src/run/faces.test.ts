@@ -61,6 +61,20 @@ describe('a face', () => {
     ]);
   });
 
+  it('counts the requests of clients that wait overdue, before any has failed', () => {
+    const log = logOf(parseInput('2s crash front'));
+    const session = openSession(chain, { log, knobs: { 'clients.timeoutMs': 10_000 } });
+    const tallyAt = (sec: number) => {
+      session.advance(sec * SEC);
+      return showFace(session.sim, nodeIn(session.sim, 'clients'), session.playheadUs).tally;
+    };
+    const early = tallyAt(4);
+    const late = tallyAt(6);
+    expect(early?.overdue).toBe(0);
+    expect(late?.givenUp).toBe(early?.givenUp);
+    expect(late?.overdue).toBeGreaterThan(60);
+  });
+
   it('has nothing to read at the start', () => {
     const values = (['rate', 'mean', 'p99', 'ratio'] as const).map(
       (stat) =>

@@ -64,7 +64,7 @@ function sufferingOf(cable: Cable, frame: Frame, rates: Float64Array): Suffering
 }
 
 /** The strength of an idle link of a mesh, and the requests per second from which it has its full strength. */
-const MESH = { idle: 0.22, busyRate: 16 };
+const MESH = { idle: 0.3, busyRate: 16 };
 
 /** Links of a mesh are faint unless they carry traffic, a fault or a label. */
 function strengthOf({ isInMesh }: Cable, { rate, ...faults }: Suffering, { detail }: Frame): number {

@@ -101,8 +101,10 @@ export function ringOf(
 ): Ring {
   const half = Math.PI / angles.length;
   const isNarrow = space.width < 2 * card.width + APART_ON_PHONE.x;
+  // Of three, one stands at the right, so that lines from the left reach it between the other two.
+  const offsets = angles.length === 3 ? [Math.PI / 2] : [0, half];
   // On a phone lines come from above, so the top is left free.
-  const seats = seatsFor(angles, space.isPhone ? [isNarrow ? Math.PI / 2 : half] : [0, half]);
+  const seats = seatsFor(angles, space.isPhone ? [isNarrow ? Math.PI / 2 : half] : offsets);
   const [radiusX, radiusY] = radiiOf(seats, card, space);
   const at = seats.map((seat) => ({ x: radiusX * Math.sin(seat), y: -radiusY * Math.cos(seat) }));
   const left = Math.min(-radiusX, ...at.map(({ x }) => x - card.width / 2));
