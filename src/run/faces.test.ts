@@ -62,7 +62,7 @@ describe('a face', () => {
   });
 
   it('counts the requests of clients that wait overdue, before any has failed', () => {
-    const log = logOf(parseInput('2s crash front'));
+    const log = logOf(at(2_000, 'crash', 'front'));
     const session = openSession(chain, { log, knobs: { 'clients.timeoutMs': 10_000 } });
     const tallyAt = (sec: number) => {
       session.advance(sec * SEC);

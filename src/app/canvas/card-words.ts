@@ -65,7 +65,7 @@ export function placeOfSlots(
   { level, width }: CardRoom,
   { headline: { value, unit }, slots }: ShownFace,
 ): 'beside' | 'below' | null {
-  if (level !== 'full' || !slots) return null;
+  if ((level !== 'full' && level !== 'plain') || !slots) return null;
   const label = smallWidth(slots.label.replaceAll(/\d{1,2}/g, '00'));
   const free = width - PX.edges;
   if (headlineWidth(readingOf(value, unit), unit) + Math.max(PX.places, label) <= free) return 'beside';

@@ -145,8 +145,10 @@ function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
   // The smallest cards tell only roles and what is unusual.
   const isSmall = room.level === 'tile' || room.level === 'name';
   const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
-  if (text === '' || (isSmall && isUsual) || !fitsState(room, face, text)) return null;
-  return <span className={classes(styles.state, styles[tone])}>{text}</span>;
+  // Of `primary · term 2` the first part is better than nothing.
+  const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, face, words));
+  if (!shown || (isSmall && isUsual)) return null;
+  return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
 }
 
 function Body({ face, room, isRoomy }: PartProps) {

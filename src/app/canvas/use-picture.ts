@@ -12,7 +12,7 @@ import { useAbsent } from './side';
 
 /** In narrower rooms lanes are rows, as on a phone. */
 const NARROW = 560;
-const NARROW_HEIGHT = 340;
+const NARROW_HEIGHT = 320;
 /** Kept free between the cards and what covers the corner. */
 const CLEAR = 14;
 const NOTHING: Picture = {

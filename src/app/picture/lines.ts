@@ -5,7 +5,7 @@
 import type { Box, Curve, Point } from '../canvas/geometry';
 import type { Arrangement } from './arrange';
 import { aside, isClear, level, middleOf, reversed, straight, turned, turnedBox } from './curves';
-import { betweenMembers, entryOf, toMember, type RingPlan } from './ring-lines';
+import { betweenMembers, toMember, type RingPlan } from './ring-lines';
 import { type Route, type Slot, type Slots } from './slots';
 import type { Line, PictureLink } from './types';
 
@@ -41,8 +41,7 @@ const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
 
 const boxOf = ({ boxes }: Drawing, slot: Slot): Box => boxes.get(slot) ?? NOWHERE;
 
-/** @param wish height at which a line would arrive at a ring if no card were in its way */
-function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null, wish: number): Port {
+function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null): Port {
   const edge = drawing.edges[slot.lane]?.[side === 'left' ? 0 : 1] ?? 0;
   const ring = drawing.rings.get(slot);
   const sideOf = (box: Box): Point => ({
@@ -53,15 +52,15 @@ function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null,
     const at = { x: edge, y: from.y };
     return { at, curves: Math.abs(from.x - edge) > 0.5 ? [straight(from, at)] : [] };
   };
-  if (!ring) return leave(sideOf(boxOf(drawing, slot)));
-  const card = member ? ring.cards.get(member) : undefined;
-  const entry = entryOf(ring, side, card ? middleOf(card).y : wish);
-  if (!member || !card) return leave(entry);
+  const card = member ? ring?.cards.get(member) : undefined;
+  if (!ring || !card) return leave(sideOf(boxOf(drawing, slot)));
   const direct = leave(sideOf(card));
   const others = [...ring.cards.values()].filter((box) => box !== card);
   if (direct.curves.every((curve) => isClear(curve, others))) return direct;
-  const port = leave(entry);
-  return { at: port.at, curves: [...reversed(toMember(ring, entry, member)), ...port.curves] };
+  const way = toMember(ring, side, card);
+  if (!way?.[0]) return direct;
+  const port = leave(way[0].from);
+  return { at: port.at, curves: [...reversed(way), ...port.curves] };
 }
 
 /** From lane to lane, level where it passes one. */
@@ -89,18 +88,18 @@ function withinLane(drawing: Drawing, a: Slot, b: Slot, members: Members): Curve
   }
   const isLast = a.lane === drawing.slots.lanes.length - 1;
   const side = isLast ? 'left' : 'right';
-  const from = portOf(drawing, a, side, members[0], middleOf(boxB).y);
-  const to = portOf(drawing, b, side, members[1], middleOf(boxA).y);
+  const from = portOf(drawing, a, side, members[0]);
+  const to = portOf(drawing, b, side, members[1]);
   const swing = isLast ? -drawing.swing : drawing.swing;
   return [...from.curves, aside(from.at, to.at, swing), ...reversed(to.curves)];
 }
 
 function curvesOf(drawing: Drawing, slots: readonly Slot[], members: Members): Curve[] {
-  const [first, second, beforeLast, last] = [slots[0], slots[1], slots.at(-2), slots.at(-1)];
-  if (!first || !second || !beforeLast || !last) return [];
+  const [first, last] = [slots[0], slots.at(-1)];
+  if (!first || !last) return [];
   if (first.lane === last.lane) return withinLane(drawing, first, last, members);
-  const from = portOf(drawing, first, 'right', members[0], middleOf(boxOf(drawing, second)).y);
-  const to = portOf(drawing, last, 'left', members[1], middleOf(boxOf(drawing, beforeLast)).y);
+  const from = portOf(drawing, first, 'right', members[0]);
+  const to = portOf(drawing, last, 'left', members[1]);
   return [...from.curves, ...between(drawing, from.at, slots.slice(1, -1), to.at), ...reversed(to.curves)];
 }
 

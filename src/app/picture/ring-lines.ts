@@ -9,8 +9,8 @@ export interface RingPlan {
   cards: ReadonlyMap<string, Box>;
 }
 
-/** Distance between a line from outside and the cards it passes. */
-const CLEARANCE = 12;
+/** Distance between a line from outside and the cards it passes, the best first. */
+const CLEARANCES = [12, 4];
 const SEARCH_STEP = 4;
 /** Part of the height of an ellipse at which its sides are steep enough for a line to arrive. */
 const SIDES = 0.85;
@@ -18,10 +18,15 @@ const SIDES = 0.85;
 const PULLS = [0, 0.5, 1, 1.5, 2, 3];
 
 /**
- * The place on the ellipse, at its left or right, that a level line reaches without passing over a card: the nearest to
- * the height it wishes.
+ * The places on the ellipse, at its left or right, that a level line reaches without passing over a card: the nearest to
+ * the height it wishes first.
  */
-export function entryOf({ ellipse, cards }: RingPlan, side: 'left' | 'right', wish: number): Point {
+function* entriesOf(
+  { ellipse, cards }: RingPlan,
+  side: 'left' | 'right',
+  wish: number,
+  clearance: number,
+): Generator<Point> {
   const middle = middleOf(ellipse);
   const [radiusX, radiusY] = [ellipse.width / 2, ellipse.height / 2];
   const sign = side === 'left' ? -1 : 1;
@@ -33,14 +38,12 @@ export function entryOf({ ellipse, cards }: RingPlan, side: 'left' | 'right', wi
       if (Math.abs(y - middle.y) > reach) continue;
       const x = middle.x + sign * radiusX * Math.sqrt(1 - ((y - middle.y) / radiusY) ** 2);
       const isPassed = (box: Box): boolean =>
-        y > box.y - CLEARANCE &&
-        y < box.y + box.height + CLEARANCE &&
+        y > box.y - clearance &&
+        y < box.y + box.height + clearance &&
         (side === 'left' ? box.x < x : box.x + box.width > x);
-      if (!boxes.some(isPassed)) return { x, y };
+      if (!boxes.some(isPassed)) yield { x, y };
     }
   }
-  const outermost = boxes.map((box) => (side === 'left' ? box.x : box.x + box.width));
-  return { x: side === 'left' ? Math.min(...outermost) : Math.max(...outermost), y: middle.y };
 }
 
 /** The curve with the least pull that is clear; the last one when none is. */
@@ -57,24 +60,35 @@ function others({ cards }: RingPlan, ids: readonly string[]): Box[] {
   return [...cards].filter(([id]) => !ids.includes(id)).map(([, box]) => box);
 }
 
-/** From a place on the ellipse to the edge of a member. */
-export function toMember(ring: RingPlan, entry: Point, id: string): Curve[] {
-  const box = ring.cards.get(id);
-  if (!box) return [];
-  const centre = middleOf(ring.ellipse);
-  const curves = PULLS.map((pull) => {
-    const towards = pulledBy(entry, middleOf(box), centre, pull);
-    return bent(entry, borderTowards(box, pull > 0 ? towards : entry), towards);
-  });
-  // The line comes in level, so a curve that begins level has no kink.
+/** Ways from a place on the ellipse to the edge of a card. The line comes in level, so those that begin level are first. */
+function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
   const middle = middleOf(box);
   const side = { x: entry.x < middle.x ? box.x : box.x + box.width, y: middle.y };
-  const corner = { x: middle.x, y: entry.y };
-  const curve = clearest(
-    [level(entry, side), bent(entry, borderTowards(box, corner), corner), ...curves],
-    others(ring, [id]),
-  );
-  return curve ? [curve] : [];
+  const inner = { x: centre.x, y: entry.y };
+  const corners = [
+    { x: middle.x, y: entry.y },
+    inner,
+    ...PULLS.map((pull) => pulledBy(entry, middle, centre, pull)),
+  ];
+  return [
+    [level(entry, side)],
+    ...corners.map((corner) => [bent(entry, borderTowards(box, corner), corner)]),
+    [straight(entry, inner), straight(inner, borderTowards(box, inner))],
+  ];
+}
+
+/** From a side of the ring to a card that stands behind others; null when there is no way between them. */
+export function toMember(ring: RingPlan, side: 'left' | 'right', box: Box): Curve[] | null {
+  const passed = [...ring.cards.values()].filter((other) => other !== box);
+  for (const clearance of CLEARANCES) {
+    for (const entry of entriesOf(ring, side, middleOf(box).y, clearance)) {
+      const way = waysFrom(entry, box, middleOf(ring.ellipse)).find((curves) =>
+        curves.every((curve) => isClear(curve, passed)),
+      );
+      if (way) return way;
+    }
+  }
+  return null;
 }
 
 /** Upright lines between cards that stand above one another. */

@@ -14,6 +14,8 @@ const PASSING = 6;
 const PASSING_GAP = 2;
 /** Between rows: where one card follows another, where lines fan out, and at least. */
 const GAPS = { one: 26, many: 42, least: 24 };
+/** Spare height makes links up to this many times as long. */
+const MOST_STRETCH = 4;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -77,7 +79,7 @@ function placeRows({ room, slots }: Attempt, rows: readonly Row[], width: number
     .slice(1)
     .map(({ bodies }, i) => (bodies.length + (rows[i]?.bodies.length ?? 0) > 2 ? GAPS.many : GAPS.one));
   const spare = (room.height - sum(heights)) / Math.max(1, sum(wishes));
-  const gaps = wishes.map((wish) => Math.max(GAPS.least, wish * Math.min(1, spare)));
+  const gaps = wishes.map((wish) => Math.max(GAPS.least, wish * Math.min(MOST_STRETCH, spare)));
   const lanes = rows.map((row) => ({ ...row, isRow: true, low: 0, high: room.width }));
   const middles = alignLanes(lanes, slots.routes, room.width / 2);
   const stood = new Map<Slot, Stood>();

@@ -8,11 +8,11 @@ import type { Picture, PictureLink, PictureNode, Room } from './types';
 
 const WIDE = { heading: 34, source: 54, node: 44, between: 24, beside: 14 };
 /** In narrow columns headings and the numbers of clients take a line more. */
-const NARROW = { heading: 48, source: 64, node: 40, between: 10, beside: 8 };
+const NARROW = { heading: 44, source: 62, node: 38, between: 10, beside: 8 };
 const WIDE_FROM = 200;
 const INSET = 8;
 /** Between rows. The gap in the middle, where the cut runs, is twice as high. */
-const GAPS = { least: 16, most: 52, phone: 24 };
+const GAPS = { least: 16, most: 52, phone: 18 };
 
 /** A straight line between the sides of two cards that face each other. */
 function join(a: Box, b: Box): Curve {

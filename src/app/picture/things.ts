@@ -25,7 +25,7 @@ const TEAM = { width: 200, phoneWidth: 104, height: 116, beside: 40, behind: 8 }
 
 /** Cells in rows of three at most, with a frame around. */
 export function gridBody(members: readonly PictureNode[], room: { width: number }): Body {
-  const width = Math.max(...members.map(({ id, isSource }) => nameWidth(id) + (isSource ? 136 : 70)));
+  const width = Math.max(...members.map(({ id, isSource }) => nameWidth(id) + (isSource ? 136 : 84)));
   const pitch = width + GRID_GAP;
   const fitting = Math.floor((room.width - GRID_GAP) / pitch);
   const most = Math.max(1, Math.min(CELLS_ACROSS, members.length, fitting));

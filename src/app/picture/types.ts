@@ -29,8 +29,9 @@ export interface Room {
 }
 
 /**
- * The amount that a card says. `full`: name, state, number, meters. `plain`: no meters. `line`: name and state beside the
- * number. `tile`: all below one another. `name`: name and state only. `grid`: a cell of a folded team, with name and
+ * The amount that a card says. `full`: name, state, number, meters. `plain`: meters only where they fit.
+ * `line`: name and state beside the number.
+ * `tile`: all below one another. `name`: name and state only. `grid`: a cell of a folded team, with name and
  * number. `team`: one card for the whole team, which names the worst of its members.
  * A source has two numbers, which are large from 118 px of height on.
  */
