@@ -14,7 +14,7 @@ export function barFor(card: Box, others: readonly Box[], room: Room): Box | nul
   const corner = room.corner ?? { width: 0, height: 0 };
   const taken = [...others, { ...corner, x: 0, y: room.height - corner.height }];
   const heights = [card.y + card.height + BAR.gap, card.y - BAR.gap - BAR.height];
-  for (const least of BAR.widths) {
+  for (const least of BAR.widths.filter((width) => width <= room.width)) {
     const width = Math.max(least, card.width);
     const inRoom = (x: number): number => Math.max(0, Math.min(room.width - width, x));
     const starts = [card.x + (card.width - width) / 2, card.x, card.x + card.width - width].map(inRoom);

@@ -11,6 +11,8 @@ export interface RingPlan {
 
 /** Distance between a line from outside and the cards it passes, the best first. */
 const CLEARANCES = [12, 4];
+/** Lines end no nearer than this to the corner of a card. */
+const CORNER = 8;
 const SEARCH_STEP = 4;
 /** Part of the height of an ellipse at which its sides are steep enough for a line to arrive. */
 const SIDES = 0.85;
@@ -73,7 +75,12 @@ function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
   return [
     [level(entry, side)],
     ...corners.map((corner) => [bent(entry, borderTowards(box, corner), corner)]),
-    [straight(entry, inner), straight(inner, borderTowards(box, inner))],
+    // In a crowded ring only a sharp turn finds a way.
+    ...[centre.x, middle.x].flatMap((x) => {
+      const turn = { x, y: entry.y };
+      const ends = [borderTowards(box, turn), { x: side.x, y: box.y + CORNER }, { x: side.x, y: box.y + box.height - CORNER }];
+      return ends.map((end) => [straight(entry, turn), straight(turn, end)]);
+    }),
   ];
 }
 

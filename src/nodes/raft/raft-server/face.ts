@@ -53,6 +53,7 @@ export function face(state: RaftNodeState, params: ParamsOf<typeof raftServerPar
   return {
     headline: { value: `term ${String(term)}`, unit: '', help: 'the term grows with every election' },
     chip: { text: TITLES[role], tone: TONES[role] },
+    leads: role === 'leader',
     meters,
     slots: {
       label: `the last ${String(entries.length)} entries`,
