@@ -73,3 +73,18 @@ test('every lab invites to break something, and says what followed', async ({ pa
     await expect(line(page).getByRole('button', { name: 'Undo' }), id).toBeVisible();
   }
 });
+
+test('cards explain themselves, and show what the button will hit and who broke a promise', async ({
+  page,
+}) => {
+  await openLab(page, 'cache-stampede');
+  const marked = (mark: string) => page.locator(`.react-flow__node > [class*="${mark}"]`);
+  await expect(marked('aimed')).toHaveText(/^cache/);
+  await node(page, 'db').hover();
+  await expect(page.getByRole('tooltip')).toContainText('Its number:');
+  await expect(marked('blamed')).toHaveCount(0);
+  await line(page).getByRole('button', { name: 'Crash cache' }).click();
+  await expect(marked('blamed').filter({ hasText: /^app/ }).first()).toBeVisible({ timeout: 20_000 });
+  await line(page).getByRole('button', { name: 'Undo' }).click();
+  await expect(marked('blamed')).toHaveCount(0);
+});

@@ -1,7 +1,8 @@
 /** Curves from which lines are put together. */
 import { curvePoint, type Box, type Curve, type Point } from '../canvas/geometry';
 
-const SAMPLES = 24;
+/** A curve is looked at in places about this far apart, so that it cuts no corner of a card unseen. */
+const STEP = 5;
 /** Kept free round a card, as a curve is looked at in places only. */
 const MARGIN = 3;
 
@@ -73,8 +74,10 @@ export function borderTowards(box: Box, point: Point): Point {
 
 /** Tells whether a curve passes over none of these boxes. */
 export function isClear(curve: Curve, boxes: readonly Box[]): boolean {
-  for (let i = 0; i <= SAMPLES; i++) {
-    const { x, y } = curvePoint(curve, i / SAMPLES);
+  const { from, to } = curve;
+  const samples = 1 + Math.ceil((Math.abs(to.x - from.x) + Math.abs(to.y - from.y)) / STEP);
+  for (let i = 0; i <= samples; i++) {
+    const { x, y } = curvePoint(curve, i / samples);
     const isOver = (box: Box): boolean =>
       x > box.x - MARGIN &&
       x < box.x + box.width + MARGIN &&

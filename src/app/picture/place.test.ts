@@ -126,7 +126,10 @@ describe('the first picture of every lab', () => {
       const flaws: string[] = [];
       for (const [id, { scenario, opening, stacks }] of labs) {
         if (!opening || opening.view?.share === 1) continue;
-        const room = beside(ROOMS[name], opening.view?.share ?? 0);
+        const room = {
+          ...beside(ROOMS[name], opening.view?.share ?? 0),
+          ...(opening.isColumn && { lane: opening.cards }),
+        };
         const groups = membersOf(scenario);
         const wanted = opening.cards?.flatMap((card) => groups.get(card) ?? [card]);
         for (const [i, [members, isPresent]] of casesOf(scenario).entries()) {

@@ -78,7 +78,11 @@ function waysFrom(entry: Point, box: Box, centre: Point): Curve[][] {
     // In a crowded ring only a sharp turn finds a way.
     ...[centre.x, middle.x].flatMap((x) => {
       const turn = { x, y: entry.y };
-      const ends = [borderTowards(box, turn), { x: side.x, y: box.y + CORNER }, { x: side.x, y: box.y + box.height - CORNER }];
+      const ends = [
+        borderTowards(box, turn),
+        { x: side.x, y: box.y + CORNER },
+        { x: side.x, y: box.y + box.height - CORNER },
+      ];
       return ends.map((end) => [straight(entry, turn), straight(turn, end)]);
     }),
   ];
