@@ -113,7 +113,7 @@ export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
   );
 }
 
-const MARGIN = 10;
+const MARGIN = 6;
 const LINE_REACH = 420;
 
 /** The line between the sides of a partition, and the areas to tint; null unless both sides are in the picture. */

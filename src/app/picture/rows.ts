@@ -14,6 +14,8 @@ const PASSING = 6;
 const PASSING_GAP = 2;
 /** Between rows: where one card follows another, where lines fan out, and at least. */
 const GAPS = { one: 26, many: 42, least: 24 };
+/** A selected card has an outline. */
+const INSET = 4;
 /** Spare height makes links up to this many times as long. */
 const MOST_STRETCH = 4;
 
@@ -78,13 +80,13 @@ function placeRows({ room, slots }: Attempt, rows: readonly Row[], width: number
   const wishes = rows
     .slice(1)
     .map(({ bodies }, i) => (bodies.length + (rows[i]?.bodies.length ?? 0) > 2 ? GAPS.many : GAPS.one));
-  const spare = (room.height - sum(heights)) / Math.max(1, sum(wishes));
+  const spare = (room.height - 2 * INSET - sum(heights)) / Math.max(1, sum(wishes));
   const gaps = wishes.map((wish) => Math.max(GAPS.least, wish * Math.min(MOST_STRETCH, spare)));
   const lanes = rows.map((row) => ({ ...row, isRow: true, low: 0, high: room.width }));
   const middles = alignLanes(lanes, slots.routes, room.width / 2);
   const stood = new Map<Slot, Stood>();
   const edges: [number, number][] = [];
-  let begin = 0;
+  let begin = INSET;
   for (const [lane, row] of rows.entries()) {
     const height = heights[lane] ?? 0;
     edges.push([begin, begin + height]);
@@ -96,7 +98,7 @@ function placeRows({ room, slots }: Attempt, rows: readonly Row[], width: number
     }
     begin += height + (gaps[lane] ?? 0);
   }
-  return { stood, edges, width, height: begin };
+  return { stood, edges, width, height: begin + INSET };
 }
 
 export function fitRows(attempt: Attempt): Fit {
