@@ -50,7 +50,11 @@ function measure(look: Look, one: SimNode, harm: Harm): Found | null {
   // Of a node that is down only its disk is known.
   if (!place || (!one.up && !look.kindOf(one).metrics?.[harm.metric]?.durable)) return null;
   const isGauge = place.type === 'gauge';
-  const excess = isGauge ? piledUp(look, place.index, harm) : countedUp(look, place.name);
+  // All nodes of the kind count together.
+  const counters = own
+    ? look.world.nodes.filter(({ kind }) => kind === one.kind).map(({ id }) => `${id}.${harm.metric}`)
+    : [harm.metric];
+  const excess = isGauge ? piledUp(look, place.index, harm) : countedUp(look, counters);
   if (!excess) return null;
   const { now, usual, goesOn } = excess;
   const words = countWords(now, harm.one, harm.many);
@@ -77,18 +81,19 @@ function piledUp(look: Look, index: number, { stays }: Harm): Excess | null {
   return { now, usual, goesOn: !stays };
 }
 
-function countedUp(look: Look, metric: string): Excess | null {
+function countedUp(look: Look, metrics: readonly string[]): Excess | null {
   const { atUs, nowUs, deed } = look;
+  const count = (fromUs: number, toUs?: number): number =>
+    metrics.reduce((sum, metric) => sum + look.count(metric, fromUs, toUs), 0);
+  const usualIn = (lengthUs: number): number =>
+    metrics.reduce((sum, metric) => sum + look.usualCount(metric, lengthUs), 0);
   // Where some are counted at any time, those after the healing are not the work of the deed.
-  const untilUs = look.usualCount(metric, 1) > 0 ? (deed.healedUs ?? nowUs) : nowUs;
-  const now = Math.round(look.count(metric, atUs, untilUs));
-  const usual = look.usualCount(metric, untilUs - atUs);
+  const untilUs = usualIn(1) > 0 ? (deed.healedUs ?? nowUs) : nowUs;
+  const now = Math.round(count(atUs, untilUs));
+  const usual = usualIn(untilUs - atUs);
   if (!isUnusual(now, usual)) return null;
-  const lately = look.count(
-    metric,
-    Math.min(nowUs, Math.max((deed.healedUs ?? atUs) + SETTLED_US, nowUs - LATELY_US)),
-  );
-  return { now, usual, goesOn: isUnusual(lately, look.usualCount(metric, LATELY_US)) };
+  const lately = count(Math.min(nowUs, Math.max((deed.healedUs ?? atUs) + SETTLED_US, nowUs - LATELY_US)));
+  return { now, usual, goesOn: isUnusual(lately, usualIn(LATELY_US)) };
 }
 
 /** The promise that broke last since the deed, with the first sentence of what it says; null when none broke. */

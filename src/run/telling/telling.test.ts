@@ -54,6 +54,7 @@ describe('the line', () => {
     ['pub-sub', 16, '10s crash screen', /\d+ messages were lost\. Nothing is kept for screen/],
     ['pub-sub', 16, '10s crash mail', /\d+ messages wait at broker\. Messages are kept for mail/],
     ['health-checks', 18, '10s crash s2', /^s2 crashed, and ops restarted s2 after \d\.\d s\. All is well/],
+    ['rate-limiting', 20, '10s crash store', /2\d\d requests were decided without the store/],
     ['outbox', 22, '10s..20s crash relay', /It is not over yet: \d+ messages wait at broker/],
   ])('gives the reason in %s at %d s after %s', async (id, seconds, input, says) => {
     const lab = await loadLab(id);

@@ -261,8 +261,13 @@ export const kind = defineNodeKind({
     latest: inspectDeciding(deciding),
   }),
   tells: {
-    explains: ({ count, isGone }) =>
-      !isGone && count('refused') > 0 ? 'gateways refuse only those who are over their limit' : null,
+    explains: ({ count, params, isGone }) => {
+      if (count('undecided') > 0)
+        return params.storeDown === 'open'
+          ? 'the gateways fail open: they let everybody in, without a limit'
+          : 'the gateways fail closed: they refuse everybody';
+      return !isGone && count('refused') > 0 ? 'gateways refuse only those who are over their limit' : null;
+    },
     harm: [
       {
         metric: 'undecided',
