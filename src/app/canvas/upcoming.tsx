@@ -9,5 +9,11 @@ const DETAIL_WORDS = {
 /** Says how messages are drawn, when it is not one by one. */
 export function Upcoming() {
   const detail = useLab((state) => (state.life === 'running' ? state.detail : 'single'));
-  return detail !== 'single' && <p className={styles.upcoming}>{DETAIL_WORDS[detail]}</p>;
+  return (
+    detail !== 'single' && (
+      <p className={styles.upcoming}>
+        <span>{DETAIL_WORDS[detail]}</span>
+      </p>
+    )
+  );
 }
