@@ -4,6 +4,8 @@ import { ActionButtons } from '../../canvas/action-buttons';
 import { useBarPlace } from '../../canvas/bar-place';
 import { PartitionTool, PartitionVeils } from '../../canvas/partition';
 import { useLab } from '../../run/store';
+import { THUMB } from '../../shell/sheet';
+import { useMedia } from '../../shell/use-media';
 import { TOPOLOGY } from '../choice';
 import { useShownViews } from '../use-shown-views';
 import styles from './ring.module.css';
@@ -24,7 +26,7 @@ export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
 
 function Bar({ stage }: { stage: Stage }) {
   const node = useLab(({ selection }) => (selection?.kind === 'node' ? selection : null));
-  const place = node && barAt(stage, node.id);
+  const place = useMedia(THUMB) ? null : node && barAt(stage, node.id);
   const isAtThing = place !== null;
   useEffect(() => {
     useBarPlace.setState({ isAtThing });
