@@ -10,10 +10,10 @@ import { declineRun, openRun } from './kept';
 import { useShare } from './state';
 
 /**
- * Lines about the opened moment, about a moment that is being opened, and about a stored run. Each has its own line.
+ * Lines about a moment that is being opened, and about a stored run. Each has its own line.
  */
 export function MomentBar() {
-  const { arrival, offer, replayingUs } = useShare();
+  const { offer, replayingUs } = useShare();
   return (
     <>
       {replayingUs !== null && (
@@ -28,7 +28,6 @@ export function MomentBar() {
           </Button>
         </Line>
       )}
-      {arrival && <ArrivalLine line={arrival.line} warning={arrival.warning} />}
       {offer && (
         <Line text={offer.line}>
           <Button size="small" onClick={() => void openRun(offer)}>
@@ -44,9 +43,12 @@ export function MomentBar() {
   );
 }
 
-function ArrivalLine({ line, warning }: { line: string; warning: string | null }) {
+/** The opened moment. It stands among the notices, so that the picture is as large as it was for the sender. */
+export function ArrivalLine() {
+  const arrival = useShare((state) => state.arrival);
+  if (!arrival) return null;
   return (
-    <Line text={line} warning={warning}>
+    <Line text={arrival.line} warning={arrival.warning}>
       <Button
         size="small"
         look="primary"

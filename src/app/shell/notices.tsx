@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { DismissButton } from '../../ui/dismiss-button';
@@ -12,11 +12,12 @@ const SHOWN_MS = 7_000;
  * Messages to the user, in the bar at the top. They disappear by themselves, except error messages. A calm one gives
  * way to any newer one.
  */
-export function Notices() {
+export function Notices({ children }: { children?: ReactNode }) {
   const notices = useLab((state) => state.notices);
   return (
     <div className={styles.notices}>
       <NewVersion />
+      {children}
       {notices.map((notice) => (
         <NoticeLine
           key={notice.id}

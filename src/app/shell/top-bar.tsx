@@ -5,6 +5,7 @@ import { Button, IconButton } from '../../ui/button';
 import { closeTool, openTool, usePrefs } from '../prefs';
 import { shareMoment } from '../share/actions';
 import type { ToolId } from '../tools';
+import { ArrivalLine } from '../share/moment-bar';
 import { BrandMark } from './brand-mark';
 import { LabsMenu } from './labs-menu';
 import { Notices } from './notices';
@@ -26,7 +27,9 @@ export function TopBar({ labId }: { labId: string }) {
       <h1 className={styles.name}>
         <LabsMenu title={title} wide={wide} />
       </h1>
-      <Notices />
+      <Notices>
+        <ArrivalLine />
+      </Notices>
       {wide ? (
         <>
           <ToolButtons />

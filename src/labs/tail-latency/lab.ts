@@ -40,8 +40,8 @@ function ofAll(metric: string): string[] {
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each answer needs the parts a, b, c and d. For each part, root asks one of two servers.',
-    try: 'Make one server slow and see how many answers come late.',
+    is: 'Each answer needs four parts, each from one of two servers. Any server is slow now and then.',
+    try: 'Make one slow for good and see how many answers come too late.',
   },
   scenario: {
     version: 1,

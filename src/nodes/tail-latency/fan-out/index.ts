@@ -184,7 +184,7 @@ function face({ asked }: FanOutState, params: FanOutContext['params']): Face {
     },
     chip: way === '' ? undefined : { text: way, tone: 'calm' },
     meters: [
-      { label: 'needs', text: `${String(wanted)} of ${String(parts)}` },
+      { label: 'parts needed', text: `${String(wanted)} of ${String(parts)}` },
       { label: 'in flight', text: String(asked.size) },
       ...(hedge ? [COPIES_METER] : []),
     ],
@@ -235,8 +235,10 @@ export const kind = defineNodeKind({
   }),
   noteMeaning: () => 'refusal',
   tells: {
-    explains: ({ me, it, count }) =>
-      it !== '' && it !== me && count('asked') > 0 ? '{me} waits for the slowest part of each answer' : null,
+    explains: ({ me, it, count, params }) =>
+      it !== '' && it !== me && count('asked') > 0
+        ? `{me} waits for the slowest part${params.hedge ? '' : ', and asks no other server for it'}`
+        : null,
   },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
 });
