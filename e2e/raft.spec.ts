@@ -102,7 +102,8 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await expect(
     page.getByRole('region', { name: 'Ring' }).getByRole('button', { name: /^Restart/ }),
   ).toBeVisible();
-  const grid = await openView(page, 'Log grid');
+  await openView(page, 'Log grid');
+  const grid = page.getByRole('region', { name: 'Logs', exact: true });
   // A link brings its own views, so the next visit is to the lab itself.
   await page.goto('/#/raft');
   await page.reload();
