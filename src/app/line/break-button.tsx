@@ -62,6 +62,10 @@ function titleOf({ action, target, args }: Break): string {
     isolate: `Cut off ${target}`,
     spike: `Spike${by}`,
     slow: `Slow ${target}${by}`,
+    loss: 'Lose some messages',
+    latency: 'Delay messages',
+    duplicate: 'Send some twice',
+    reorder: 'Reorder messages',
     partition: 'Split the network',
     cut: `Cut ${target.replace('<->', ' ↔ ').replace('->', ' → ')}`,
   };

@@ -22,7 +22,10 @@ export function Numbers({ picture, shot, figure, atUs, pointed }: NumbersProps) 
   const givenUp = pointed ? (columnOn(shot.story.columns, atUs)?.givenUp ?? 0) : 0;
   const some = [...now, ...ahead].some((column) => column.givenUp > 0);
   const [times, own] = lanes;
-  const faults = clips.map(({ input }) => input.atUs / 1e6).sort((a, b) => a - b);
+  const faults = clips
+    .filter(({ lasts }) => lasts)
+    .map(({ input }) => input.atUs / 1e6)
+    .sort((a, b) => a - b);
   return (
     <div className={styles.numbers} style={{ height: heights.all }}>
       <div className={styles.rate} style={{ top: stack.axis - 37 }}>

@@ -191,7 +191,7 @@ function linePath(
   return path;
 }
 
-/** Beside the newest columns: the word for the outlines, and the scale of the lab's figure. */
+/** Beside the newest columns: the word for the outlines, and what the lanes cover. */
 function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
   const { axis, width, now, ahead, stack, pitch } = picture;
   const last = now.at(-1);
@@ -205,6 +205,7 @@ function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): voi
   to.font = `450 12px ${ink.sans}`;
   to.fillStyle = ink.ink3;
   to.fillText(text, x + 12, stack.axis - 5);
+  to.fillText('answers only', x, picture.heights.lanes[0] - 7);
   const top = picture.lanes[1]?.now.top ?? 0;
   if (top > 0)
     to.fillText(`0 to ${formatNumber(Number(top.toPrecision(2)))}`, x, picture.heights.lanes[1] - 7);

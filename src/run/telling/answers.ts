@@ -21,17 +21,15 @@ export function answersOf(look: Look, sinceUs: number): Answered[] {
     .filter(({ atUs }) => atUs >= sinceUs)
     // A node that is cut off takes all others for dead: that is no answer.
     .filter((mark) => !(action === 'isolate' && mark.node === target));
-  const modes = news.flatMap((mark) => modeWords(look, mark));
+  const turns = news.flatMap((mark) => turnOf(look, mark));
   const notes = news.filter(({ kind, about = '' }) => kind === 'note' && ends.includes(about));
   const about = [
-    ...modes.filter(({ parts }) =>
-      parts.slice(1).some(({ link }) => link && 'node' in link && ends.includes(link.node)),
-    ),
+    ...together(turns.filter(({ it }) => ends.includes(it))),
     ...notes
       .filter((note) => !isUsual(look, note))
       .map((note) => ({ parts: noteWords(look, note), atUs: note.atUs })),
   ];
-  return [...(led ? [led] : []), ...(about.length > 0 ? about : modes)];
+  return [...(led ? [led] : []), ...(about.length > 0 ? about : together(turns))];
 }
 
 /** Tells whether notes of the same sort came before the deed. */
@@ -84,7 +82,23 @@ export function tellsOf(look: Look, one: SimNode): Tells | undefined {
   return look.kindOf(one).tells;
 }
 
-function modeWords(look: Look, mark: Mark): Answered[] {
+/** A change of mode with its declared sentence, and the names in it. */
+interface Turn {
+  says: string;
+  me: string;
+  it: string;
+  atUs: number;
+}
+
+/** Each sentence names all nodes to which the same was done: `ops took s1, s2 and s3 out`. */
+function together(turns: readonly Turn[]): Answered[] {
+  return turns.map(({ says, me, atUs }) => {
+    const same = turns.filter((one) => one.says === says && one.me === me && one.it !== '');
+    return { parts: fill(says, { me, it: [...new Set(same.map(({ it }) => it))].sort() }), atUs };
+  });
+}
+
+function turnOf(look: Look, mark: Mark): Turn[] {
   const index = look.session.model.nodeIndex.get(mark.node);
   if (mark.kind !== 'mode' || mark.moved === undefined || index === undefined) return [];
   const { machine, change } = mark.moved;
@@ -93,7 +107,7 @@ function modeWords(look: Look, mark: Mark): Answered[] {
   const answers = policy === '' ? kind.tells?.answers : look.session.model.policies.get(policy)?.answers;
   if (!answers || !Object.hasOwn(answers, change.to)) return [];
   const it = look.session.model.nodeIndex.has(key) ? key : '';
-  return [{ parts: fill(answers[change.to], { me: mark.node, it }), atUs: mark.atUs }];
+  return [{ says: answers[change.to], me: mark.node, it, atUs: mark.atUs }];
 }
 
 /** An answer is why losses ended when it came as the last lost request was asked, or soon after. */

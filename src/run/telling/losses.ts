@@ -1,5 +1,6 @@
 /** The rules of the line about requests that wait or have failed. */
 import { US_PER_S } from '../../kernel/time';
+import { TALLY_US } from '../faces';
 import { endedBy, newLeader } from './answers';
 import { alsoWords } from './deed-words';
 import { explanation } from './explanation';
@@ -42,6 +43,12 @@ export function lossWords({ look, fate }: Facts): ToldPart[] {
   return say`${requests(since, since.givenUp)}${whose(from)} ${words}${by ? say` by ${node(by.id)}` : ''}`;
 }
 
+/** The cards count their last seconds only. Once the line counts more than these, it says how many. */
+export function soFar({ look, fate }: Facts): string {
+  const countedUs = look.nowUs - fate.since.fromUs;
+  return countedUs > TALLY_US ? `in ${String(Math.ceil(countedUs / US_PER_S))} s` : 'so far';
+}
+
 function requests({ fromUs }: Fate['since'], count: number): ToldPart {
   return link(countWords(count, 'request'), { asked: [fromUs, Infinity] });
 }
@@ -78,7 +85,7 @@ export function outage(facts: Facts): Said | null {
   // Whoever has just taken over has had no time to answer.
   if (newLeader(look, Math.max(look.atUs, look.nowUs - TAKING_OVER_US))) return null;
   const who = from.length === 0 ? say`nobody is` : say`no request${whose(from)} is`;
-  const parts = say`${who} served any more: ${requests(since, since.givenUp)} failed so far`;
+  const parts = say`${who} served any more: ${requests(since, since.givenUp)} failed ${soFar(facts)}`;
   return { rule: 'outage', tone: 'bad', parts, addition: cause(facts) ?? reach(facts) };
 }
 
@@ -112,6 +119,6 @@ export function loses(facts: Facts): Said | null {
   const { fate, look, byDeed } = facts;
   if (fate.since.givenUp === 0) return null;
   const ofThem = byDeed === null ? '' : `, ${byDeed === 0 ? 'none' : String(byDeed)} of them because of this`;
-  const parts = say`${lossWords(facts)} so far${ofThem}`;
+  const parts = say`${lossWords(facts)} ${soFar(facts)}${ofThem}`;
   return { rule: 'loses', tone: 'bad', parts, addition: cause(facts) ?? reach(facts) ?? slowness(look) };
 }

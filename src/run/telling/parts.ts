@@ -35,12 +35,15 @@ export function say(texts: readonly string[], ...pieces: readonly Piece[]): Told
 /**
  * A declared sentence with its names: `{me} stopped asking {it}`. A name that is missing takes the space before it along.
  */
-export function fill(sentence: string, names: Readonly<Record<string, string>>): ToldPart[] {
+export function fill(
+  sentence: string,
+  names: Readonly<Record<string, string | readonly string[]>>,
+): ToldPart[] {
   const pieces = sentence.split(/( ?\{\w+\})/).map((piece): ToldPart[] => {
     const name = /^( ?)\{(\w+)\}$/.exec(piece);
     if (!name) return [{ text: piece }];
-    const id = names[name[2]] ?? '';
-    return id === '' ? [] : [{ text: name[1] }, node(id)];
+    const ids = [names[name[2]] ?? ''].flat().filter((id) => id !== '');
+    return ids.length === 0 ? [] : [{ text: name[1] }, ...nodes(ids)];
   });
   return say(['', ''], pieces.flat());
 }

@@ -8,7 +8,7 @@ import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
 import { harmOf, newestBreak } from './harm';
 import type { Look } from './look';
-import { ended, loses, lossWords, outage, waits } from './losses';
+import { ended, loses, lossWords, outage, soFar, waits } from './losses';
 import { link, say } from './parts';
 import { countWords, lastedWords, timeWords } from './quantities';
 import { sourcesOf } from './requests';
@@ -51,7 +51,7 @@ export function brokenPromise(facts: Facts): Said | null {
 }
 
 function lostSoFar(facts: Facts): ToldPart[] | null {
-  return facts.fate.since.givenUp > 0 ? say`${lossWords(facts)} so far` : null;
+  return facts.fate.since.givenUp > 0 ? say`${lossWords(facts)} ${soFar(facts)}` : null;
 }
 
 function crashedSource({ look }: Facts): Said | null {

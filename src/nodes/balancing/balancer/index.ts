@@ -307,7 +307,7 @@ export const kind = defineNodeKind({
         ? '{it} still passes its health checks, so {me} goes on asking it'
         : null,
     answers: {
-      unhealthy: '{me} stopped asking {it}, which failed its health checks',
+      unhealthy: '{me} stopped asking {it}, which failed the health checks',
       ejected: '{me} stopped asking {it}, which failed too often',
       healthy: '{me} asks {it} now',
       warming: '{me} asks {it} now, a little at first',

@@ -202,5 +202,9 @@ export const kind = defineNodeKind({
     waiting: waitingCount(station),
     asksOthersFor: pending.size,
   }),
+  tells: {
+    explains: ({ params, it, isGone }) =>
+      isGone && it === params.uses ? 'servers wait for {it}, and then answer without it' : null,
+  },
   unaffectedBy: { skew: 'compares no clocks' },
 });
