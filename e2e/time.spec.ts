@@ -224,6 +224,7 @@ test('steps forwards and backwards lead to equal states', async ({ page }) => {
   for (let i = 0; i < 12; i++) await page.keyboard.press('p');
   await expect.poll(() => events(page)).toBe(from + 1);
   expect(await hash(page)).toBe(first);
+  await expect(page.getByText(/^Next in/)).toContainText(/in .*(sent it|after|comes by itself)/);
   await page.keyboard.press('Shift+n');
   await expect.poll(() => events(page)).toBeGreaterThan(from + 1);
   const mattered = await events(page);
@@ -234,8 +235,6 @@ test('steps forwards and backwards lead to equal states', async ({ page }) => {
   const { x, y } = await timelineAt(page, 2 / 20);
   await page.mouse.click(x, y);
   await clock(page).toBeGreaterThan(1.8);
-  await page.keyboard.press('n');
-  await expect(page.getByText(/^Next in/)).toContainText(/in .*(sent it|after|comes by itself)/);
 });
 
 test('adaptive pace is off until it is wanted, and says so', async ({ page }) => {

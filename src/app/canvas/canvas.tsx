@@ -92,13 +92,6 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
     },
     [drag, drop],
   );
-  const onEdgesChange = useCallback((changes: EdgeChange<LinkEdge>[]) => {
-    for (const change of changes) {
-      if (change.type !== 'select' || !change.selected) continue;
-      const [from = '', to = ''] = change.id.split(' ');
-      select({ kind: 'link', from, to });
-    }
-  }, []);
   const messageAt = useCallback(
     (at: Point) =>
       own ? nearestMessage(scene, flow.screenToFlowPosition(at), MESSAGE_REACH / flow.getZoom()) : null,
@@ -153,7 +146,7 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
           nodeTypes={nodeTypes}
           edgeTypes={edgeTypes}
           onNodesChange={onNodesChange}
-          onEdgesChange={onEdgesChange}
+          onEdgesChange={selectLink}
           onEdgeClick={onEdgeClick}
           onPaneClick={onPaneClick}
           minZoom={0.5}
@@ -185,6 +178,14 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
       )}
     </section>
   );
+}
+
+function selectLink(changes: EdgeChange<LinkEdge>[]): void {
+  for (const change of changes) {
+    if (change.type !== 'select' || !change.selected) continue;
+    const [from = '', to = ''] = change.id.split(' ');
+    select({ kind: 'link', from, to });
+  }
 }
 
 /** The data for drawing the picture: the path of every link, and the nodes and links in the format of React Flow. */

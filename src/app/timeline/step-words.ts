@@ -12,7 +12,7 @@ const EFFECTS: readonly Row['kind'][] = ['invariant', 'mode', 'node', 'drop', 'l
  */
 export function stepWords(rows: readonly Row[]): string {
   const [event, ...effects] = rows.toReversed();
-  if (!event) return 'This event changed nothing.';
+  if (!event) return 'The log has no entry for this event.';
   const [effect] = EFFECTS.flatMap((kind) => effects.filter((row) => row.kind === kind));
   if (!effect) return sentence(event.text);
   const more = effect.kind === 'send' ? effects.filter(({ kind }) => kind === 'send').length - 1 : 0;
