@@ -147,7 +147,8 @@ function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
   const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
   // Of `primary · term 2` the first part is better than nothing.
   const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, face, words));
-  if (!shown || (isSmall && isUsual)) return null;
+  if (isSmall && isUsual) return null;
+  if (!shown) return face.life === 'down' && <span className="visually-hidden">{text}</span>;
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
 }
 
