@@ -1,9 +1,9 @@
-/** The words of the line about a group while one of its consumers is gone. */
+/** The words of the line about partitions while a consumer or a broker is gone. */
 import { diskOf } from '../../kernel/kinds';
 import type { Absence } from '../../kernel/tells';
 import { ownedBy } from '../../patterns/partitioned-log/index';
 import { counted, linked, listed } from '../serving/phrases';
-import { GROUP_COORDINATOR, RESULTS } from './kinds';
+import { GROUP_COORDINATOR, LOG_CONTROLLER, RESULTS } from './kinds';
 
 export function withoutConsumer({ gone, nodes, count }: Absence): string | null {
   const coordinator = nodes.find(({ id }) => id === gone.params.coordinator);
@@ -22,4 +22,14 @@ export function withoutConsumer({ gone, nodes, count }: Absence): string | null 
   const tookOver = `${linked(group.members.map(({ id }) => id))} took over its partitions`;
   if (repeats === 0) return `${tookOver}, from its last commit on`;
   return `${tookOver}. ${counted(repeats, 'record was', 'records were')} read twice, because {${gone.id}} had not committed its last reads`;
+}
+
+export function withoutBroker({ gone, nodes }: Absence): string | null {
+  const controller = nodes.find(({ id }) => id === gone.params.controller);
+  const partitions = (controller && diskOf(controller, LOG_CONTROLLER)?.map.partitions) ?? [];
+  const led = partitions.flatMap(({ leader }, i) => (leader === gone.id ? [`p${String(i)}`] : []));
+  if (led.length > 0) return `nobody can write or read ${listed(led)} until another broker takes over`;
+  const heirs = partitions.filter(({ replicas }) => replicas[0] === gone.id).map(({ leader }) => leader);
+  if (heirs.length === 0 || heirs.includes('')) return null;
+  return `${linked([...new Set(heirs)])} had copies of its partitions and took them over`;
 }

@@ -29,6 +29,8 @@ it.each([
     '10.8s crash c2',
     /c1 and c3 took over its partitions\. \d records were read twice/,
   ],
+  ['partitioned-log', 10.5, '10s crash b1', /Nobody can write or read p0 and p3/],
+  ['partitioned-log', 16, '10s crash b1', /b2 had copies of its partitions/],
   ['two-phase-commit', 16, '10s crash car', /without its vote: coordinator has aborted \d+/],
   ['event-sourcing', 26, '10s..16s crash service-1', /It has rebuilt 6 accounts/],
 ])('the line tells the state of %s at %d s after %s', async (id, seconds, input, says) => {

@@ -4,6 +4,7 @@ import { NONE, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
 import { DetailsSwitch } from '../rows/details-switch';
+import { NodeName } from '../rows/node-name';
 import { Strip } from './strip';
 import { firstOf, sayGroup, sayZombies, spanOf, stripsOf, toldBy } from './strips';
 import styles from './topic-partitions.module.css';
@@ -74,6 +75,11 @@ export function View() {
       </div>
       <div className={styles.foot}>
         <Key isDetailed={isDetailed} />
+        {brokers
+          .filter((id) => down.has(id))
+          .map((id) => (
+            <NodeName key={id} id={id} />
+          ))}
         <DetailsSwitch isOn={isDetailed} onChange={setDetailed} />
       </div>
     </section>

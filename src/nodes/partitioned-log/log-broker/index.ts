@@ -18,6 +18,7 @@ import type { FetchRequest, LogMessages, ProduceMessage } from '../messages';
 import { brokerParams } from './params';
 import { sayAlive } from './reporting';
 import { createState, PEER, type BrokerContext, type BrokerDisk, type BrokerState } from './state';
+import { withoutBroker } from '../absence';
 
 export type { BrokerState } from './state';
 
@@ -168,7 +169,7 @@ export const kind = defineNodeKind({
   onTimer,
   onParams: usePolicies,
   face,
-  tells: { spare: 'other brokers have copies' },
+  tells: { whileGone: withoutBroker, spare: 'other brokers have copies' },
   inspect,
   pictures: [picture],
   noteMeaning: ({ type }) => (type === 'produce' ? 'news' : 'beat'),
