@@ -7,6 +7,7 @@ import { canvasWithoutGliding } from './src/build/canvas.ts';
 import { labsToRead } from './src/build/reading.ts';
 import { notices } from './src/build/notices.ts';
 import { site } from './src/build/site.ts';
+import { withoutUnused } from './src/build/unused.ts';
 import type { Lab } from './src/scenario/types';
 
 const POLICY = [
@@ -219,6 +220,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     react(),
     labsToRead(),
     canvasWithoutGliding(),
+    withoutUnused(),
     contentSecurityPolicy(),
     fetchBeforeImport(),
     listsStayFresh(),

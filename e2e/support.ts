@@ -107,6 +107,7 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
     else await (await openTool(page, 'More')).getByRole('button', { name, exact: true }).click();
     await expect(tool).toBeVisible();
   }
+  await expect(tool.getByText('Loading…')).toHaveCount(0);
   const all = tool.getByRole('button', { name: /^All \d+ knobs/ });
   if (name === 'Knobs' && (await all.isVisible())) await all.click();
   return tool;

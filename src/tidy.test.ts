@@ -122,6 +122,7 @@ const GLOB_FILES = [
   'nodes/promises.ts',
   'labs/index.ts',
   'labs/claims.ts',
+  'labs/released.ts',
   'app/views/views.ts',
   'app/panels/story.tsx',
   'app/panels/code.tsx',

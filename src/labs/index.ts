@@ -7,7 +7,6 @@ export type ReleasedLab = Pick<Lab, 'scenario' | 'invariants'>;
 
 const cards = import.meta.glob<LabCard>('./*/card.ts', { eager: true, import: 'card' });
 const labs = import.meta.glob<Lab>('./*/lab.ts', { import: 'lab' });
-const released = import.meta.glob<ReleasedLab>('./*/released/*.json', { import: 'default' });
 
 export interface LabEntry extends LabCard {
   id: string;
@@ -45,6 +44,7 @@ export function releasedRevision(scenario: Scenario): string | null {
 export async function loadReleased(id: string, today: Lab, revision: string): Promise<ReleasedLab | null> {
   const name = revisionName(revision);
   const path = `./${id}/released/${name}.json`;
+  const { released } = await import('./released');
   if (!Object.hasOwn(released, path)) return null;
   const { scenario, invariants } = await released[path]();
   const places = new Map(today.scenario.nodes.map((node) => [node.id, node.at]));

@@ -7,6 +7,7 @@ import { Slots } from '../../ui/meter';
 import { Tip } from '../../ui/tip';
 import { formatNumber } from '../format';
 import { usePointed } from '../line/pointed';
+import { part } from '../loading/part';
 import type { Level } from '../picture/types';
 import { openClips } from '../run/open-clips';
 import { useLab, type LabState } from '../run/store';
@@ -24,9 +25,12 @@ import {
   type CardRoom,
 } from './card-words';
 import styles from './node-card.module.css';
-import { NodeInside } from './node-inside';
 import { useFace, useSide } from './side';
 import { Tally } from './tally';
+
+const NodeInside = part('The inside of the node', async () => (await import('./node-inside')).NodeInside, {
+  waiting: null,
+});
 
 export type CardNode = Node<
   {

@@ -6,11 +6,11 @@ import { part } from '../loading/part';
 import { closeTool, openTool, usePrefs } from '../prefs';
 import { TOOL_TITLES, type ToolId } from '../tools';
 import { WhySection } from '../why/why-section';
-import { Controls } from './controls';
 import styles from './tool-panel.module.css';
 
 const AllCharts = part('The charts', async () => (await import('../charts/all-charts')).AllCharts);
 const Code = part('The code', async () => (await import('./code')).Code);
+const Controls = part('The knobs', async () => (await import('./controls')).Controls);
 const Inspect = part('The inspector', async () => (await import('./inspect')).Inspect);
 const Log = part('The log', async () => (await import('./log')).Log);
 const More = part('This panel', async () => (await import('./more')).More);

@@ -2,7 +2,6 @@ import { useEffect, useRef, useState } from 'react';
 import { classes } from '../../ui/classes';
 import { Group, Panel, Separator } from '../../ui/panels';
 import { ActionMenu } from '../canvas/action-menu';
-import { RunCaption } from '../compare/run-caption';
 import { Canvas } from '../canvas/canvas';
 import { Legend } from '../canvas/legend';
 import { QuietButtons } from '../canvas/quiet-buttons';
@@ -11,6 +10,7 @@ import { ExportMenu } from '../export/export-menu';
 import { Guard } from '../loading/guard';
 import { Missing } from '../loading/missing';
 import type { Opening } from '../../scenario/types';
+import { part } from '../loading/part';
 import { useLab } from '../run/store';
 import { useSize, type Size } from '../charts/use-size';
 import { WIDE } from '../shell/sheet';
@@ -22,6 +22,12 @@ import { useShownViews } from './use-shown-views';
 import { VIEWS } from './views';
 import { PromiseBadge } from './promise-badge';
 import styles from './view-area.module.css';
+
+const RunCaption = part(
+  'The name of the run',
+  async () => (await import('../compare/run-caption')).RunCaption,
+  { waiting: null },
+);
 
 /** The canvas, and at most one more view beside it. */
 export function ViewArea() {
