@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
 import { labEntries } from '../../labs/index';
 import type { Told } from '../../protocol/messages';
+import type { Opening } from '../../scenario/types';
 import { Button, IconButton } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { Canvas } from '../canvas/canvas';
@@ -13,6 +14,9 @@ import { Trouble } from '../loading/trouble';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { LiveRegion } from '../shell/live-region';
+import { WIDE } from '../shell/sheet';
+import { useMedia } from '../shell/use-media';
+import { VIEWS } from '../views/views';
 import styles from './gallery.module.css';
 import { play } from './play';
 import { Still } from './still';
@@ -57,12 +61,25 @@ export function Playing({ labId }: { labId: string }) {
       <div className={styles.picture} style={{ ['--picture' as string]: `${String(Math.ceil(height))}px` }}>
         {/* Only to look at: the wheel and the finger scroll the page, and a click opens the lab. */}
         <Link href={`/${labId}`} className={styles.canvas} tabIndex={-1} aria-hidden="true">
-          <div inert>{lab && <Canvas cards={lab.opening?.cards} onHeight={setHeight} />}</div>
+          <div inert>{lab && <Picture opening={lab.opening} onHeight={setHeight} />}</div>
         </Link>
         <Caption title={entry?.title} isOpen={lab !== null} />
       </div>
     </>
   );
+}
+
+/** The larger part of the lab's first picture. A view needs a wide window; in its place the canvas has all cards. */
+function Picture({
+  opening: { view, cards } = {},
+  onHeight,
+}: {
+  opening?: Opening;
+  onHeight: (height: number) => void;
+}) {
+  const isWide = useMedia(WIDE);
+  const View = view && view.share >= 0.5 ? VIEWS[view.id] : undefined;
+  return View && isWide ? <View /> : <Canvas cards={View ? null : cards} onHeight={onHeight} />;
 }
 
 function Caption({ title, isOpen }: { title?: string; isOpen: boolean }) {

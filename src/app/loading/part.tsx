@@ -28,7 +28,14 @@ interface Fetched<P> {
 export function part<P extends object>(
   what: string,
   load: () => Promise<ComponentType<P>>,
-  { waiting = <p className={styles.waiting}>Loading…</p>, frame = (content) => content }: Options = {},
+  {
+    waiting = (
+      <p className={styles.waiting} data-loading>
+        Loading…
+      </p>
+    ),
+    frame = (content) => content,
+  }: Options = {},
 ): Part<P> {
   const useFetched = create<Fetched<P>>(() => ({ Shown: null, failed: null }));
   let underWay = false;

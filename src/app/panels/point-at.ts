@@ -21,7 +21,8 @@ function whenThere(
   else if (left === 0) notify(missing);
   else {
     requestAnimationFrame(() => {
-      whenThere(selector, found, missing, left - 1);
+      // The time in which a panel loads its code does not count.
+      whenThere(selector, found, missing, document.querySelector('[data-loading]') ? left : left - 1);
     });
   }
 }
