@@ -83,6 +83,17 @@ function namedByLabs(): Promise<string[][]> {
 
 /** Files of the worker that some labs need are called by this word and the numbers of the labs while it is built. */
 const LABS = 'labs';
+/** Small modules that the largest labs need. In files of their own they are compressed badly. */
+const IN_FIRST_FILE = [
+  'nodes/serving/database/index.ts',
+  'nodes/serving/serving.ts',
+  'patterns/consistent-hashing/ring.ts',
+  'patterns/consistent-hashing/capacity.ts',
+].map(src);
+/** For the same reason, these modules bring another one along. */
+const BRINGS = new Map([
+  [src('nodes/balancing/balancer/index.ts'), src('nodes/balancing/promises/no-request-to-removed.ts')],
+]);
 
 /**
  * Divides the worker into files by the labs that need a module to run: what the same labs need is one file, and what
@@ -96,11 +107,13 @@ function filesByLab(): Plugin {
     async buildEnd() {
       const importsOf = (id: string): readonly string[] => this.getModuleInfo(id)?.importedIds ?? [];
       const entries = [...this.getModuleIds()].filter((id) => this.getModuleInfo(id)?.isEntry);
-      for (const id of reach(entries, importsOf)) fileOf.set(id, 'start');
+      for (const id of reach([...entries, ...IN_FIRST_FILE], importsOf)) fileOf.set(id, 'start');
       const labs = await namedByLabs();
       const users = new Map<string, number[]>();
       for (const [lab, named] of labs.entries()) {
-        for (const id of reach(named, importsOf)) users.set(id, [...(users.get(id) ?? []), lab]);
+        const brought = named.flatMap((id) => BRINGS.get(id) ?? []);
+        for (const id of reach([...named, ...brought], importsOf))
+          users.set(id, [...(users.get(id) ?? []), lab]);
       }
       for (const [id, by] of users) {
         if (!fileOf.has(id)) fileOf.set(id, by.length * 2 < labs.length ? `${LABS} ${by.join()}` : 'start');
@@ -108,6 +121,7 @@ function filesByLab(): Plugin {
     },
     outputOptions: (options) => ({
       ...options,
+      comments: false,
       // The first file lists them all, so their names are short.
       chunkFileNames: ({ name }) => (name.startsWith(LABS) ? 'assets/[hash].js' : 'assets/[name]-[hash].js'),
       codeSplitting: {
@@ -230,6 +244,8 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
   ],
   worker: {
     format: 'es',
+    // Reading a field has no effect in the simulator, so unused tables that are made of others are left out.
+    rolldownOptions: { treeshake: { propertyReadSideEffects: false } },
     plugins: () => [filesByLab(), fetchBeforeImport(), machinesWithoutXState(), ofWorker()],
   },
   // The package has no dependencies.

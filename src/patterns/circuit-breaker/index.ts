@@ -14,7 +14,7 @@ export {
 export type { Admission, Breaker, Counted } from './breaker';
 export { breakerChart } from './machine';
 export type { BreakerMode } from './machine';
-export { PRESETS as BREAKER_PRESETS } from './presets';
+export { playground as PLAYGROUND_BREAKER, PRESETS as BREAKER_PRESETS } from './presets';
 export type { BreakerSettings } from './settings';
 export { viewBreaker } from './view';
 export type { BreakerView, WindowSlot } from './view';

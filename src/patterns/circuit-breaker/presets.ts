@@ -5,7 +5,7 @@ const MS = 1_000;
 const S = 1_000_000;
 
 /** Small numbers, so that every step is visible: twenty calls in the window, three trial calls. */
-const playground: BreakerSettings = {
+export const playground: BreakerSettings = {
   tripRule: 'countWindow',
   failuresInARow: 5,
   windowCalls: 20,

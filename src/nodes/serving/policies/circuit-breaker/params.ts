@@ -1,9 +1,11 @@
 /** Parameters of the circuit breaker. The defaults are so small that every step is visible. */
 import { choice, int, onOff, real, type ParamsOf } from '../../../../kernel/params';
 import { US_PER_MS } from '../../../../kernel/time';
-import { BREAKER_PRESETS, type BreakerSettings } from '../../../../patterns/circuit-breaker/index';
+import {
+  PLAYGROUND_BREAKER as playground,
+  type BreakerSettings,
+} from '../../../../patterns/circuit-breaker/index';
 
-const { playground } = BREAKER_PRESETS;
 const RATES = ['countWindow', 'timeWindow'];
 
 const tripParams = {
