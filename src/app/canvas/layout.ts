@@ -2,9 +2,6 @@
 import { fieldsOf, recall, remember, type Form } from '../storage';
 import type { Point } from './geometry';
 
-/** Size of a card, the same for all kinds so that columns line up. */
-export const CARD = { width: 200, height: 124 };
-
 const NAME = 'faultline.layout.';
 /** The first pages wrote the same fields without a version. */
 const FORM: Form = { subject: 'layout', version: 1, migrations: { 0: (old) => old } };
