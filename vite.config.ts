@@ -7,7 +7,6 @@ import { canvasWithoutGliding } from './src/build/canvas.ts';
 import { labsToRead } from './src/build/reading.ts';
 import { notices } from './src/build/notices.ts';
 import { site } from './src/build/site.ts';
-import { withoutUnused } from './src/build/unused.ts';
 import type { Lab } from './src/scenario/types';
 
 const POLICY = [
@@ -234,7 +233,6 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     react(),
     labsToRead(),
     canvasWithoutGliding(),
-    withoutUnused(),
     contentSecurityPolicy(),
     fetchBeforeImport(),
     listsStayFresh(),
