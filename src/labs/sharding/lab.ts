@@ -26,7 +26,7 @@ function source(id: string, y: number, params: ScenarioNode['params']): Scenario
 
 export const lab: Lab = {
   invitation: {
-    is: 'A database is split into four shards. Each key is on one shard only.',
+    is: 'Three kinds of clients use a database that is split into four shards. Each key is on one only.',
     try: 'Crash s1 and see which keys are out of reach.',
   },
   firstBreak: 'crash s1',

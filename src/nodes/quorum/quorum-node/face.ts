@@ -111,13 +111,15 @@ export const copies: Picture<Copies, QuorumNodeState | Pick<QuorumNodeState, 'du
   },
 };
 
-/** Why the store goes on without one node, as long as no other is silent. */
+/** Why a node goes on alone, or the store without one node as long as no other is silent. */
 export function explains({
   state,
   params,
   it,
   isGone,
 }: Trouble<QuorumNodeState, QuorumParams>): string | null {
+  if (state?.split?.side.length === 1 && takenNow(state, params) === 'all')
+    return '{me} answers alone, with old data';
   if (!isGone || state?.split !== null || state.silent.size !== 1 || !state.silent.has(it)) return null;
   const n = replicaCount(state, params);
   const { read, write } = needsOf(params, n);

@@ -18,7 +18,7 @@ import { handOver, onHandOffEnd } from './handoff';
 import { quorumNodeParams } from './params';
 import { beginRead, noteOwnRepair, onGetEnd, onRepairEnd } from './reading';
 import { findConflicts, settle, settleNext } from './settling';
-import { takenNow, beat, onBeat, turnedAway, watchSplits } from './splitting';
+import { beat, onBeat, turnedAway, watchSplits } from './splitting';
 import { endOfWrite, onGet, onHandOff, onPut, showCounts } from './replica';
 import { createNode, emptyDisk, type QuorumContext, type QuorumNodeState } from './state';
 import { beginWrite, noteOwnCopy, onPutEnd } from './writing';
@@ -241,10 +241,6 @@ export const kind = defineNodeKind({
   inspect,
   pictures: [copies],
   tells: {
-    explains: ({ state, params }) =>
-      state?.split?.side.length === 1 && takenNow(state, params) === 'all'
-        ? '{me} answers alone, with old data'
-        : null,
     spare: 'enough copies are left',
     explains,
     harm: [
