@@ -17,7 +17,11 @@ export interface ExperimentSetup {
  * @param beside the run beside it, with the knobs of the comparison
  * @throws Error when an input of the experiment is invalid, which is an error in the lab
  */
-export function experimentSetup(lab: Lab, experiment: Experiment, beside: boolean): ExperimentSetup {
+export function experimentSetup(
+  lab: Lab,
+  experiment: Pick<Experiment, 'knobs' | 'seed' | 'inputs' | 'beside'>,
+  beside: boolean,
+): ExperimentSetup {
   const inputs = (experiment.inputs ?? []).map((text, index) => {
     const parsed = parseInput(text, `e${String(index + 1)}`);
     if (!parsed.ok) throw new Error(parsed.problem);

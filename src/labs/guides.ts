@@ -1,0 +1,24 @@
+/** The guides of all labs, found by their files. Each is loaded when it is opened. */
+import type { Guide } from '../scenario/guide';
+
+const files = import.meta.glob<Guide>(['./*/guide.ts', './*/talk.ts'], { import: 'guide' });
+
+/** The file of each guide that a lab may have, by the id of the guide. */
+const FILES = new Map([
+  ['tour', 'guide.ts'],
+  ['talk', 'talk.ts'],
+]);
+
+function pathOf(labId: string, id: string): string {
+  return `./${labId}/${FILES.get(id) ?? ''}`;
+}
+
+/** Ids of the guides of a lab. */
+export function guideIds(labId: string): string[] {
+  return [...FILES.keys()].filter((id) => Object.hasOwn(files, pathOf(labId, id)));
+}
+
+/** Loads a guide; null when the lab has none with this id. */
+export function loadGuide(labId: string, id: string): Promise<Guide> | null {
+  return guideIds(labId).includes(id) ? files[pathOf(labId, id)]() : null;
+}

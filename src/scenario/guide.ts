@@ -1,0 +1,98 @@
+/** Guides as data: prepared runs with stops, for a newcomer, a talk or a class. */
+import type { Input } from '../kernel/input';
+import { US_PER_S } from '../kernel/time';
+import { experimentSetup, type ExperimentSetup } from './experiment';
+import type { Experiment, Lab } from './types';
+import { parseInput } from './words';
+
+/** A statement about a run at its playhead. */
+export type Fact =
+  /** A figure from `fromSec` on, or from the start of the run. `now` is the present value of a gauge. */
+  | {
+      metric: string;
+      stat: 'count' | 'rate' | 'mean' | 'p50' | 'p99' | 'now';
+      fromSec?: number;
+      atLeast?: number;
+      atMost?: number;
+    }
+  /** The node runs, and one of its machines is in this mode. */
+  | { node: string; mode: string }
+  | { node: string; up: boolean }
+  | { promise: string; held: boolean };
+
+export interface GuideAnswer {
+  text: string;
+  /** A click on this node gives the answer too. */
+  node?: string;
+  /** The answer is right when all of these hold at the next stop. */
+  when: readonly Fact[];
+}
+
+export interface Stop {
+  /** A new run of the lab begins with this stop. Its inputs are in the words of the command line: `10s crash s1`. */
+  run?: Pick<Experiment, 'knobs' | 'seed' | 'inputs'>;
+  /** Simulated time. It never falls within one run. */
+  atSec: number;
+  /** At most two short sentences. On a stage they stand alone. */
+  caption: string;
+  /** One or two more sentences for those who read. */
+  text?: string;
+  /** What to look at: views by id (the lab's first picture when left out), nodes, a link, a chart by id. */
+  look?: {
+    views?: readonly string[];
+    nodes?: readonly string[];
+    link?: readonly [from: string, to: string];
+    chart?: string;
+  };
+  /** Simulated seconds per real second on the way to the next stop; the scenario's pace when left out. */
+  pace?: number;
+  /** An input right after the stop, without its time: `crash s2`. The visitor does it, or else the guide does. */
+  task?: { says: string; does: string };
+  /** A prediction. The run gives the verdict at the next stop. */
+  question?: { asks: string; answers: readonly GuideAnswer[] };
+  /** Notes for the speaker. */
+  notes?: string;
+  /** What caption and text claim. A test checks it against the run. */
+  shows?: readonly Fact[];
+}
+
+export interface Guide {
+  /** Part of its address. Every lab has a `tour`; some have a `talk` for a stage. */
+  id: string;
+  title: string;
+  stops: readonly Stop[];
+}
+
+export function stopUs({ atSec }: Stop): number {
+  return Math.round(atSec * US_PER_S);
+}
+
+/** The index of the stop at which the run of a stop begins. */
+export function runStartOf({ stops }: Guide, index: number): number {
+  return Math.max(
+    0,
+    stops.findLastIndex(({ run }, i) => i <= index && run !== undefined),
+  );
+}
+
+/**
+ * The input of a stop's task, a microsecond after the stop, as if the visitor had done it there; null without a task.
+ * @throws Error when its words cannot be read
+ */
+export function taskInput({ stops }: Guide, index: number): Input | null {
+  const stop = stops[index];
+  if (!stop.task) return null;
+  const parsed = parseInput(`0s ${stop.task.does}`, `t${String(index + 1)}`);
+  if (!parsed.ok) throw new Error(parsed.problem);
+  const atUs = stopUs(stop) + 1;
+  const { untilUs } = parsed.value;
+  return { ...parsed.value, atUs, untilUs: untilUs === null ? null : atUs + untilUs };
+}
+
+/** The run that leads to a stop, with the tasks of all stops before it. */
+export function stopSetup(lab: Lab, guide: Guide, index: number): ExperimentSetup {
+  const first = runStartOf(guide, index);
+  const setup = experimentSetup(lab, guide.stops[first].run ?? {}, false);
+  const tasks = guide.stops.slice(first, index).flatMap((_, i) => taskInput(guide, first + i) ?? []);
+  return { ...setup, inputs: [...setup.inputs, ...tasks].sort((a, b) => a.atUs - b.atUs) };
+}
