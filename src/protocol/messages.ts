@@ -26,6 +26,7 @@ import type { RunSummary } from '../run/view';
 import type { Until } from '../run/until';
 import type { Why, WhyAsk } from '../run/why';
 import type { TraceQuery, TraceRow } from '../run/rows';
+import type { Fact } from '../scenario/guide';
 import type { ChartSpec, Scenario } from '../scenario/types';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
 
@@ -133,6 +134,8 @@ export interface Requests {
     ask: { lab: string; experiment: string; beside: RunId | null };
     answer: { held: boolean; says: string };
   };
+  /** Tells for each list of facts whether all of them hold at the playhead. */
+  holds: { ask: { claims: readonly (readonly Fact[])[] }; answer: boolean[] };
   /** Prepares a search for an outcome. The number of the run identifies the search. */
   openSearch: { ask: { plan: SearchPlan }; answer: null };
   /** Tries seeds in order, for about this many milliseconds or up to the first hit. */
@@ -181,6 +184,8 @@ export interface TickMessage {
   speed: number;
   /** The speed adapts: slow while many events happen, fast while few happen. */
   adaptive?: boolean;
+  /** The tick does not take the run beyond this time. */
+  untilUs?: number;
 }
 
 /** Moves a run to the position of another one, forward or back. */

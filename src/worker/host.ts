@@ -231,6 +231,8 @@ export class Host {
         );
       case 'judge':
         return this.judge(run, message);
+      case 'holds':
+        return message.claims.map((facts) => facts.every((fact) => PARTS.facts.code.holds(session, fact)));
       case 'moment':
         return momentFacts(run);
       case 'scenario':

@@ -48,6 +48,7 @@ export const PARTS = {
   tasks: new Part(() => import('./tasks')),
   longTasks: new Part(() => import('./long-tasks')),
   view: new Part(() => import('../run/view')),
+  facts: new Part(() => import('../run/facts')),
   telling: new Part(() => import('./teller')),
 };
 
@@ -116,6 +117,9 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
     case 'spaceTime':
     case 'shiviz':
       return PARTS.lookingBack.load();
+    case 'holds':
+      // All that a guide needs comes at its first stop, so that it goes on without a network.
+      return together(PARTS.facts.load(), together(PARTS.longTasks.load(), PARTS.telling.load()));
     case 'summary':
     case 'judge':
       return PARTS.view.load();

@@ -89,7 +89,7 @@ export class ShownRun {
   }
 
   /** Real time has passed. If the run is too slow, the missed time is dropped and not made up later. */
-  tick({ elapsedMs, speed, adaptive = false }: TickMessage): void {
+  tick({ elapsedMs, speed, adaptive = false, untilUs = Infinity }: TickMessage): void {
     const { playheadUs } = this.session;
     this.following = false;
     this.tickedAtMs = this.clockMs();
@@ -101,7 +101,10 @@ export class ShownRun {
     this.speed = speed;
     const elapsedUs = Math.min(elapsedMs, LONGEST_TICK_MS) * US_PER_MS;
     const factor = adaptive && elapsedMs > 0 ? this.adapt(elapsedMs) : 1;
-    this.targetUs = Math.max(playheadUs, Math.round(playheadUs + elapsedUs * speed * factor));
+    this.targetUs = Math.max(
+      playheadUs,
+      Math.min(untilUs, Math.round(playheadUs + elapsedUs * speed * factor)),
+    );
   }
 
   /** Another run has moved, and this one must reach the same position. */

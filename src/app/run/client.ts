@@ -105,11 +105,11 @@ export class WorkerClient {
     });
   }
 
-  tick(run: RunId, elapsedMs: number, speed: number, adaptive?: boolean): void {
+  tick(run: RunId, elapsedMs: number, speed: number, adaptive?: boolean, untilUs?: number): void {
     // The time of the first unanswered tick is kept. So a repeated tick does not make a hanging worker look alive.
     if (!this.ticking) this.tickSinceMs = performance.now();
     this.ticked = run;
-    this.post({ type: 'tick', run, elapsedMs, speed, adaptive });
+    this.post({ type: 'tick', run, elapsedMs, speed, adaptive, untilUs });
   }
 
   /** Moves a run that is not on screen to the time of the current run. */

@@ -226,7 +226,7 @@ export class RunController {
   /** Advances the run by real time. With 0 the run only sends its current state. */
   tick(elapsedMs: number): void {
     const { speed, adaptive } = useLab.getState();
-    if (this.run > 0) this.client?.tick(this.run, elapsedMs, speed, adaptive);
+    if (this.run > 0) this.client?.tick(this.run, elapsedMs, speed, adaptive, this.alarm?.atUs);
   }
 
   private take(frame: Frame): void {
@@ -259,7 +259,7 @@ export class RunController {
     if (latest) useLab.setState({ ...positionOf(latest), next: latest.next });
   }
 
-  /** Calls back once when the playhead has passed a time. A new alarm or another run replaces it. */
+  /** Calls back once at a time, which no tick jumps over. A new alarm or another run replaces it. */
   whenPast(atUs: number, action: () => void): void {
     this.alarm = { atUs, action };
   }
