@@ -1,0 +1,83 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'tour',
+  title: 'Answer or be right',
+  stops: [
+    {
+      atSec: 10,
+      caption: 'The stores CP, AP and CA keep copies of their data in the north and the south.',
+      text: 'To answer, CP needs a majority of its nodes. AP needs one node, and CA needs all.',
+      pace: 0.1,
+      task: {
+        says: 'Split the network between north and south.',
+        does: 'partition north-cp,north-ap,north-ca,cp1,ap1,ca1 | cp2,ap2,ca2,cp3,ap3,ca3,south-cp,south-ap,south-ca',
+      },
+      shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
+    },
+    {
+      atSec: 10.5,
+      caption: 'No message crosses the cut. This is a network partition.',
+      text: 'Each store has one node in the north and two in the south.',
+      question: {
+        asks: 'Which store still answers in the north?',
+        answers: [
+          { text: 'CP', when: [{ metric: 'north-cp.answered', stat: 'count', fromSec: 12, atLeast: 1 }] },
+          { text: 'AP', when: [{ metric: 'north-ap.answered', stat: 'count', fromSec: 12, atLeast: 1 }] },
+          { text: 'CA', when: [{ metric: 'north-ca.answered', stat: 'count', fromSec: 12, atLeast: 1 }] },
+        ],
+      },
+      shows: [
+        { node: 'cp1', up: true },
+        { node: 'ap1', up: true },
+        { node: 'ca1', up: true },
+      ],
+    },
+    {
+      atSec: 16,
+      caption: 'AP answers on both sides, CP only in the south. CA answers nobody.',
+      text: 'AP stays available: every client gets an answer.',
+      question: {
+        asks: 'Do the reads of AP return the newest write?',
+        answers: [
+          {
+            text: 'Yes, always',
+            when: [{ metric: 'north-ap.staleReads', stat: 'count', fromSec: 16, atMost: 0 }],
+          },
+          {
+            text: 'No, some are old',
+            when: [{ metric: 'north-ap.staleReads', stat: 'count', fromSec: 16, atLeast: 1 }],
+          },
+        ],
+      },
+      shows: [
+        { metric: 'north-ap.answered', stat: 'count', fromSec: 12, atLeast: 1 },
+        { metric: 'south-ap.answered', stat: 'count', fromSec: 12, atLeast: 1 },
+        { metric: 'north-cp.answered', stat: 'count', fromSec: 12, atMost: 0 },
+        { metric: 'south-cp.answered', stat: 'count', fromSec: 12, atLeast: 1 },
+        { metric: 'north-ca.answered', stat: 'count', fromSec: 12, atMost: 0 },
+        { metric: 'south-ca.answered', stat: 'count', fromSec: 12, atMost: 0 },
+      ],
+    },
+    {
+      atSec: 22,
+      caption: 'AP returns old values. CP stays consistent: it never contradicts itself.',
+      text: 'A write in the south cannot reach the north. The north can only refuse, or answer without it.',
+      pace: 2,
+      task: { says: 'Heal the network.', does: 'heal' },
+      shows: [
+        { metric: 'north-ap.staleReads', stat: 'count', fromSec: 10, atLeast: 1 },
+        { promise: 'refusing-stores-do-not-err', held: true },
+      ],
+    },
+    {
+      atSec: 36,
+      caption: 'All stores answer again. AP had to settle conflicting writes.',
+      text: 'This is the CAP theorem: during a partition, a store can be consistent or available, but not both.',
+      shows: [
+        { metric: 'errorsPerSec', stat: 'count', fromSec: 26, atMost: 0 },
+        { metric: 'ap1.conflictsSettled', stat: 'count', atLeast: 1 },
+      ],
+    },
+  ],
+};

@@ -1,0 +1,71 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'tour',
+  title: 'Undo instead of lock',
+  stops: [
+    {
+      run: { knobs: { 'app.ratePerSec': 0 } },
+      atSec: 10,
+      caption: 'Each row is an order that takes its steps at four services.',
+      text: 'No transaction covers them all. The orchestrator calls one step after the other: this is a saga.',
+      pace: 0.05,
+      task: { says: 'Make shipping refuse every order.', does: 'set shipping.refusalRatio 1' },
+      shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 10 }],
+    },
+    {
+      atSec: 10.4,
+      caption: 'shipping now refuses. But an order holds money and goods before it gets there.',
+      question: {
+        asks: 'What happens to the held money?',
+        answers: [
+          {
+            text: 'It stays held',
+            when: [{ metric: 'payments.undone', stat: 'count', fromSec: 10, atMost: 0 }],
+          },
+          {
+            text: 'It is given back',
+            when: [{ metric: 'payments.undone', stat: 'count', fromSec: 10, atLeast: 1 }],
+          },
+        ],
+      },
+      shows: [{ metric: 'payments.effects', stat: 'count', atLeast: 10 }],
+    },
+    {
+      atSec: 16,
+      caption: '14 orders were undone, step by step, in reverse.',
+      text: 'Each early step has a second step that undoes it: its compensation.',
+      shows: [
+        { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 14, atLeast: 14 },
+        { promise: 'undone-in-reverse', held: true },
+      ],
+    },
+    {
+      run: { knobs: { 'app.ratePerSec': 0 } },
+      atSec: 6,
+      caption: 'We start again. This time the orchestrator fails.',
+      text: 'It writes the result of each step to a log on its disk.',
+      task: { says: 'Crash the orchestrator.', does: 'crash orchestrator' },
+      shows: [{ metric: 'orchestrator.underway', stat: 'now', atLeast: 1 }],
+    },
+    {
+      atSec: 10,
+      caption: 'Orders are stuck halfway, and money of customers is held.',
+      task: { says: 'Restart the orchestrator.', does: 'restart orchestrator' },
+      shows: [
+        { node: 'orchestrator', up: false },
+        { metric: 'payments.held', stat: 'now', atLeast: 1 },
+      ],
+    },
+    {
+      atSec: 14,
+      caption: 'The orchestrator read its log and continued 4 orders.',
+      text: 'A saga ends all done or all undone. The price: others can see it half done, and you must write every undo.',
+      shows: [
+        { metric: 'orchestrator.sagasResumed', stat: 'count', atMost: 4, atLeast: 4 },
+        { promise: 'no-saga-forgotten', held: true },
+        { promise: 'sagas-end-whole', held: true },
+      ],
+    },
+  ],
+};

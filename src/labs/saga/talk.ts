@@ -1,0 +1,141 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'talk',
+  title: 'Sagas: one order across four services',
+  stops: [
+    {
+      run: { knobs: { 'app.ratePerSec': 0 } },
+      atSec: 6,
+      caption: 'One order needs four services. No transaction covers them all.',
+      notes:
+        'Orders, payments, inventory and shipping each have their own database. Each row is one order, and each box is a small local transaction. Such a chain is a saga. Follow one row from left to right.',
+      shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 5 }],
+    },
+    {
+      atSec: 10,
+      caption: 'The orchestrator calls one step after the other.',
+      pace: 0.05,
+      task: { says: 'Make shipping refuse every order.', does: 'set shipping.refusalRatio 1' },
+      notes:
+        'Open the order, hold the money, reserve the goods, book the delivery. Each step commits at once, so no service keeps a lock while it waits for another. Now we run out of vans.',
+      shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 10 }],
+    },
+    {
+      atSec: 10.4,
+      caption: 'shipping now refuses. The steps before it are already committed.',
+      question: {
+        asks: 'What happens to the held money?',
+        answers: [
+          {
+            text: 'It stays held',
+            when: [{ metric: 'payments.undone', stat: 'count', fromSec: 10, atMost: 0 }],
+          },
+          {
+            text: 'It is given back',
+            when: [{ metric: 'payments.undone', stat: 'count', fromSec: 10, atLeast: 1 }],
+          },
+        ],
+      },
+      notes:
+        'In one database we would roll back. Here there is nothing to roll back: payments has finished its transaction.',
+      shows: [{ metric: 'payments.effects', stat: 'count', atLeast: 10 }],
+    },
+    {
+      atSec: 16,
+      caption: '14 orders were undone, step by step, in reverse.',
+      notes:
+        'Each early step has a compensation: release the goods, return the money, cancel the order. You write these yourself. Booking the delivery is the point of no return, the pivot. Steps after it are retried, never undone.',
+      shows: [
+        { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 14, atLeast: 14 },
+        { promise: 'undone-in-reverse', held: true },
+      ],
+    },
+    {
+      run: { knobs: { 'app.ratePerSec': 0 } },
+      atSec: 6,
+      caption: 'We start again. Only the orchestrator knows how far each order is.',
+      task: { says: 'Crash the orchestrator.', does: 'crash orchestrator' },
+      notes:
+        'A refusal is the polite way to fail. A process can also die between any two steps, for example in a deployment.',
+      shows: [{ metric: 'orchestrator.underway', stat: 'now', atLeast: 1 }],
+    },
+    {
+      atSec: 10,
+      caption: 'Orders are stuck halfway, and money of customers is held.',
+      task: { says: 'Restart the orchestrator.', does: 'restart orchestrator' },
+      notes:
+        'Point at the stuck rows. Anyone who looks now sees an order half done. A saga has no isolation, so show such orders as pending.',
+      shows: [
+        { node: 'orchestrator', up: false },
+        { metric: 'payments.held', stat: 'now', atLeast: 1 },
+      ],
+    },
+    {
+      atSec: 14,
+      caption: 'The orchestrator read its log and continued 4 orders.',
+      notes:
+        'It writes each result to disk before it goes on. After a restart it repeats the last command of each open order. So a service can get the same command twice.',
+      shows: [
+        { metric: 'orchestrator.sagasResumed', stat: 'count', atMost: 4, atLeast: 4 },
+        { promise: 'no-saga-forgotten', held: true },
+      ],
+    },
+    {
+      run: {
+        knobs: { 'participants.idempotent': false },
+        inputs: [
+          '5s..12s loss orchestrator<->payments 40%',
+          '15s..24s spike web 0x',
+          '15s..24s spike app 0x',
+        ],
+      },
+      atSec: 5,
+      caption: 'A new run: messages to payments get lost. Services do not recognise repeats.',
+      pace: 2,
+      question: {
+        asks: 'The orchestrator retries. Does the money still add up?',
+        answers: [
+          { text: 'No', when: [{ promise: 'money-and-stock', held: false }] },
+          { text: 'Yes', when: [{ promise: 'money-and-stock', held: true }] },
+        ],
+      },
+      notes:
+        'When no answer comes, either the command or its answer was lost. The orchestrator cannot tell which, so it sends the command again.',
+      shows: [{ promise: 'money-and-stock', held: true }],
+    },
+    {
+      atSec: 20,
+      caption: 'The orders look fine, but payments has taken money twice.',
+      notes:
+        'Nothing in these rows warns you. The simulation checks the sums, and they are wrong. In production a customer would tell you.',
+      shows: [{ promise: 'money-and-stock', held: false }],
+    },
+    {
+      run: {
+        knobs: { 'participants.idempotent': true },
+        inputs: [
+          '5s..12s loss orchestrator<->payments 40%',
+          '15s..24s spike web 0x',
+          '15s..24s spike app 0x',
+        ],
+      },
+      atSec: 5,
+      caption: 'The same losses. Now each service remembers the steps that it has done.',
+      pace: 2,
+      notes:
+        'Order and step together form an idempotency key. A repeated command gets the old answer and changes nothing.',
+      shows: [{ promise: 'money-and-stock', held: true }],
+    },
+    {
+      atSec: 20,
+      caption: 'payments recognised 18 repeats. The money adds up.',
+      notes:
+        'Sum up. A saga needs an undo for each early step, a log that survives a crash, and steps that are safe to repeat. If one database can hold all the data, use a transaction instead.',
+      shows: [
+        { metric: 'payments.repeats', stat: 'count', atMost: 18, atLeast: 18 },
+        { promise: 'money-and-stock', held: true },
+      ],
+    },
+  ],
+};
