@@ -124,7 +124,7 @@ const GLOB_FILES = [
   'labs/claims.ts',
   'labs/released.ts',
   'app/views/views.ts',
-  'app/panels/story.tsx',
+  'app/panels/stories.ts',
   'app/panels/code.tsx',
 ];
 /** Entry files, files that a glob finds, and files that the build uses as replacements. */

@@ -67,9 +67,16 @@ usePrefs.subscribe((prefs, before) => {
 
 const light = matchMedia('(prefers-color-scheme: light)');
 
+let imposed: Theme | null = null;
+
+/** Sets the theme of this visit, and leaves the preference as it is. */
+export function imposeTheme(theme: Theme): void {
+  imposed = document.documentElement.dataset.theme = theme;
+}
+
 /** The theme in force. */
 export function themeInForce(): Theme {
-  return usePrefs.getState().theme ?? (light.matches ? 'light' : 'dark');
+  return imposed ?? usePrefs.getState().theme ?? (light.matches ? 'light' : 'dark');
 }
 
 /** Keeps the document's theme in step with the preference and the system. */

@@ -1,7 +1,7 @@
 /** The tools at the right of the picture, and those that stored preferences had open. */
 
-/** The last three are reached through *More*. */
-export const TOOLS = ['story', 'controls', 'charts', 'more', 'inspect', 'code', 'log'] as const;
+/** The last four are reached through *More*. */
+export const TOOLS = ['story', 'controls', 'charts', 'more', 'inspect', 'code', 'log', 'interview'] as const;
 export type ToolId = (typeof TOOLS)[number];
 
 export const TOOL_TITLES: Readonly<Record<ToolId, string>> = {
@@ -12,6 +12,7 @@ export const TOOL_TITLES: Readonly<Record<ToolId, string>> = {
   inspect: 'Inspect',
   code: 'Code',
   log: 'Log',
+  interview: 'Interview',
 };
 
 function toolsIn(list: unknown): ToolId[] {

@@ -86,6 +86,10 @@ export interface Requests {
   runTo: { ask: { until: Until; withinUs: number }; answer: RanTo };
   /** Ends a `runTo` at its current position. */
   stop: { ask: Nothing; answer: null };
+  /** Loads all code of the simulator now, for a time without a network. */
+  prepare: { ask: Nothing; answer: null };
+  /** Advances a run that is not shown to a time, and gives one picture of a film. */
+  still: { ask: { us: number; speed: number }; answer: Still };
   /** Changes the log, except for new actions, which have their own request. The playhead stays where it is. */
   editLog: { ask: { edit: LogEdit }; answer: LogChanged };
   /** Replaces the log, for example to undo a change. */
@@ -388,3 +392,9 @@ export type { RunSummary } from '../run/view';
 export type { Awaited, Until } from '../run/until';
 export type { EntryName, Why, WhyAsk, WhyStep } from '../run/why';
 export type { EntryRow, TraceQuery, TraceRow } from '../run/rows';
+
+/** The part of a frame from which links and messages are drawn. */
+export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
+
+/** A run at one moment. Unlike a frame, it depends on nothing that was sent before. */
+export type Still = Traffic & Pick<Frame, 'faces' | 'told'>;

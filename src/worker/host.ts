@@ -192,7 +192,10 @@ export class Host {
       case 'runTo':
         return this.openLongTasks().runTo(run, message.until, message.withinUs);
       case 'stop':
+      case 'prepare':
         return null;
+      case 'still':
+        return PARTS.stills.code.stillOf(session, finite(message.us), message.speed);
       case 'editLog':
         return this.openLongTasks().edit(run, message.edit);
       case 'setLog':

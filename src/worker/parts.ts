@@ -49,6 +49,7 @@ export const PARTS = {
   longTasks: new Part(() => import('./long-tasks')),
   view: new Part(() => import('../run/view')),
   facts: new Part(() => import('../run/facts')),
+  stills: new Part(() => import('./stills')),
   telling: new Part(() => import('./teller')),
 };
 
@@ -106,6 +107,10 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
     case 'diverge':
     case 'divergeFrom':
       return PARTS.longTasks.load();
+    case 'prepare':
+      return Promise.all(Object.values(PARTS).flatMap((part) => part.load() ?? []));
+    case 'still':
+      return PARTS.stills.load();
     case 'inspect':
       return PARTS.inspecting.load();
     case 'operations':

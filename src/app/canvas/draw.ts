@@ -1,5 +1,5 @@
 /** Draws links, messages and flashes of a frame. The canvas shows only what was simulated. */
-import { LINK_FRAME_STRIDE, LOOK, MESSAGE_STRIDE, type Frame } from '../../protocol/messages';
+import { LINK_FRAME_STRIDE, LOOK, MESSAGE_STRIDE, type Traffic } from '../../protocol/messages';
 import type { Pen } from '../export/pen';
 import { formatNumber, formatSpan } from '../format';
 import { curvePoint, headingOnTrack, placeOnTrack, type Curve, type Point } from './geometry';
@@ -49,7 +49,7 @@ interface Suffering {
   rate: number;
 }
 
-function sufferingOf(cable: Cable, frame: Frame, rates: Float64Array): Suffering {
+function sufferingOf(cable: Cable, frame: Traffic, rates: Float64Array): Suffering {
   const read = (link: number, field: number): number =>
     link < 0 ? 0 : (frame.links[link * LINK_FRAME_STRIDE + field] ?? 0);
   return {
@@ -67,12 +67,12 @@ function sufferingOf(cable: Cable, frame: Frame, rates: Float64Array): Suffering
 const MESH = { idle: 0.3, busyRate: 16 };
 
 /** Links of a mesh are faint unless they carry traffic, a fault or a label. */
-function strengthOf({ isInMesh }: Cable, { rate, ...faults }: Suffering, { detail }: Frame): number {
+function strengthOf({ isInMesh }: Cable, { rate, ...faults }: Suffering, { detail }: Traffic): number {
   if (!isInMesh || Object.values(faults).some(Boolean) || (detail === 'flow' && rate >= 1)) return 1;
   return MESH.idle + (1 - MESH.idle) * Math.min(1, rate / MESH.busyRate);
 }
 
-export function drawLinks(context: Pen, scene: Scene, frame: Frame, view: View): void {
+export function drawLinks(context: Pen, scene: Scene, frame: Traffic, view: View): void {
   for (const cable of scene.cables) {
     const state = sufferingOf(cable, frame, view.rates);
     const lit = view.lit === null ? null : view.lit.links.has(cable.there) || view.lit.links.has(cable.back);
@@ -175,14 +175,14 @@ function label(context: Pen, at: Point, text: string, palette: Palette): void {
 }
 
 /** The share of its way that a message has covered. */
-export function shareOfWay(frame: Frame, row: number): number {
+export function shareOfWay(frame: Traffic, row: number): number {
   const base = row * MESSAGE_STRIDE;
   const sentUs = frame.messages[base + 2] ?? 0;
   const span = (frame.messages[base + 3] ?? 0) - sentUs;
   return span > 0 ? (frame.position.us - sentUs) / span : 1;
 }
 
-export function drawMessages(context: Pen, scene: Scene, frame: Frame, view: View): void {
+export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: View): void {
   const at = { x: 0, y: 0 };
   const rows = frame.messages.length / MESSAGE_STRIDE;
   for (let row = 0; row < rows; row++) {

@@ -1,4 +1,5 @@
 /** Measures the traffic of each link from its total number of messages. */
+import { LINK_FRAME_STRIDE, type Traffic } from '../../protocol/messages';
 
 /** Rates are smoothed over about 1.5 seconds of simulated time. Only the display uses them. */
 const RATE_SEC = 1.5;
@@ -30,4 +31,11 @@ export function measureLinks(known: LinkRates | null, us: number, sent: Float64A
     return rate + (now - rate) * weight;
   });
   return { us, sent, rates };
+}
+
+/** The total number of messages of each link. */
+export function sentOn(links: Traffic['links']): Float64Array {
+  const sent = new Float64Array(links.length / LINK_FRAME_STRIDE);
+  for (let i = 0; i < sent.length; i++) sent[i] = links[i * LINK_FRAME_STRIDE + 1] ?? 0;
+  return sent;
 }

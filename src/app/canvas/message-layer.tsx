@@ -1,6 +1,6 @@
 import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
-import { LINK_FRAME_STRIDE, type Flash, type Frame } from '../../protocol/messages';
+import { type Flash, type Frame } from '../../protocol/messages';
 import type { Pen } from '../export/pen';
 import { useLab } from '../run/store';
 import { useWhy } from '../why/why-store';
@@ -9,7 +9,7 @@ import { fitCanvas } from './fit-canvas';
 import { placeOnTrack, type Box } from './geometry';
 import { shownAge } from './stillness';
 import styles from './canvas.module.css';
-import { measureLinks, type LinkRates } from './link-rates';
+import { measureLinks, sentOn, type LinkRates } from './link-rates';
 import { readPalette } from './palette';
 import type { Scene } from './scene';
 import { framesOf, useDown, useSide } from './side';
@@ -48,9 +48,7 @@ class Painter {
   }
 
   private measure({ links, position }: Frame): void {
-    const sent = new Float64Array(links.length / LINK_FRAME_STRIDE);
-    for (let i = 0; i < sent.length; i++) sent[i] = links[i * LINK_FRAME_STRIDE + 1] ?? 0;
-    this.traffic = measureLinks(this.traffic, position.us, sent);
+    this.traffic = measureLinks(this.traffic, position.us, sentOn(links));
   }
 
   /** Requests one redraw in the next animation frame. */

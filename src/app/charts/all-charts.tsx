@@ -10,7 +10,7 @@ export function AllCharts() {
   const specs = useLab((state) => state.lab?.charts) ?? NONE;
   // Loads the code early, so that it is ready when there is something to draw.
   useEffect(() => {
-    Plot.preload();
+    void Plot.preload();
   }, []);
   useEffect(() => new ChartFeed(specs).start(), [specs]);
   if (specs.length === 0) return <p className={styles.none}>This lab has no charts.</p>;

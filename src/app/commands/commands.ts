@@ -12,6 +12,7 @@ import { startWith } from '../run/baseline';
 import { controller } from '../run/controller';
 import { leaveExperiment, skipToVerdict, startExperiment, startOver } from '../run/experiments';
 import { notify, select, useLab, type LabState } from '../run/store';
+import { enterStage } from '../stage/state';
 import { shareCommands } from '../share/actions';
 import { showCanvas, showPanel, type SheetId } from '../shell/sheet';
 import { nextStop, SPEED_STOPS } from '../timeline/speed';
@@ -72,6 +73,7 @@ export function keyCommands(state: LabState): Command[] {
     ...compareCommands(state),
     make('fit', 'Show everything', requestFit),
     make('palette', 'All commands', togglePalette),
+    make('stage', 'Present', enterStage),
     make('help', 'Keys', openHelp),
     make('leave', 'Leave', () => {
       if (usePartitionTool.getState().armed) disarmPartition();
@@ -346,6 +348,7 @@ function pageCommands(): Command[] {
     make('theme', themeInForce() === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme, {
       keywords: ['colours', 'mode'],
     }),
+    make('stage', 'Present', enterStage, { keywords: ['stage', 'talk', 'full screen'] }),
     make('help', 'Keys', openHelp, { keywords: ['shortcuts', 'help', 'keyboard'] }),
     make('single keys', singleKeys ? 'Switch single keys off' : 'Switch single keys on', () => {
       usePrefs.setState({ singleKeys: !singleKeys });

@@ -26,6 +26,7 @@ const ShareDialog = dialog(
   async () => (await import('../share/share-dialog')).ShareDialog,
 );
 const KeptRuns = dialog('Your kept runs', async () => (await import('../share/kept-runs')).KeptRuns);
+const Film = dialog('Save a film', async () => (await import('../film/film-dialog')).FilmDialog);
 const Trouble = dialog('Find a failure', async () => (await import('./trouble')).Trouble);
 
 /** After this time in milliseconds, the lab itself has loaded its code. */
@@ -37,7 +38,7 @@ export function Dialogs() {
   useEffect(() => {
     const end = listenToKeys();
     // The palette is loaded in advance. Otherwise the text that the user types during loading would be lost.
-    const fetching = setTimeout(Palette.preload, PALETTE_AFTER_MS);
+    const fetching = setTimeout(() => void Palette.preload(), PALETTE_AFTER_MS);
     return () => {
       end();
       clearTimeout(fetching);
@@ -54,6 +55,7 @@ export function Dialogs() {
       {open === 'trouble' && <Trouble />}
       {open === 'share' && <ShareDialog />}
       {open === 'kept' && <KeptRuns />}
+      {open === 'film' && <Film />}
     </>
   );
 }

@@ -1,13 +1,13 @@
 /**
- * The open dialog: the command palette, the list of keys, the sides of a partition, *Find a failure*, sharing, or the
- * kept runs.
+ * The open dialog: the command palette, the list of keys, the sides of a partition, *Find a failure*, sharing, the
+ * kept runs, or a film.
  */
 import { create } from 'zustand';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 
 interface Dialogs {
-  open: 'palette' | 'help' | 'sides' | 'trouble' | 'share' | 'kept' | null;
+  open: 'palette' | 'help' | 'sides' | 'trouble' | 'share' | 'kept' | 'film' | null;
   /** The run continues when the dialog is closed. */
   resume: boolean;
   /** The outcome that is selected when *Find a failure* opens; null selects the first one. */
@@ -47,6 +47,12 @@ export function openKeptRuns(): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open: 'kept', resume });
+}
+
+/** Opens the dialog for a film. The run pauses, so that its end stays where it is. */
+export function openFilm(): void {
+  controller.pause();
+  useDialogs.setState({ open: 'film', resume: false });
 }
 
 /**

@@ -1,4 +1,5 @@
 /** The exports of the current view. Their code is loaded on demand. */
+import { openFilm } from '../commands/dialogs';
 import { withCode } from '../loading/on-demand';
 
 export interface ExportChoice {
@@ -27,6 +28,7 @@ export const EXPORTS: readonly ExportChoice[] = [
   choice('export space-time png', 'Space-time as PNG', (to) => to.exportSpaceTime('png')),
   choice('export shiviz', 'Trace as a ShiViz log', (to) => to.exportShiviz()),
   choice('export metrics', 'Metrics as CSV', (to) => to.exportMetrics()),
+  { id: 'export film', title: 'Film as GIF or video…', run: openFilm },
 ];
 
 /** Tells whether a lab has the view that an export needs. */

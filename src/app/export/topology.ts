@@ -1,13 +1,14 @@
 /** Draws the topology as a picture: the links and messages of the canvas, and cards with the same readings. */
 import type { ShownFace, Tone } from '../../protocol/messages';
+import { readingOf, stateOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';
 import type { Palette } from '../canvas/palette';
-import { formatNumber, formatSince, formatWithUnit } from '../format';
+import { formatNumber } from '../format';
 import type { Pen } from './pen';
+import { widthOf, write, type Word } from './words';
 
 /** The space around the cards. */
 const PAD = 40;
-const LINE_PX = 20;
 
 /** The frame that holds all cards. */
 export function frameOf(boxes: Iterable<Box>): Box {
@@ -25,78 +26,63 @@ function toneOf(tone: Tone | undefined, palette: Palette): string {
   return tone === 'chosen' ? palette.you : tone === 'calm' ? palette.acc : palette.ink2;
 }
 
-/** The text on the chip of a card. */
-function chipOf(face: ShownFace): { text: string; tone: Tone } | null {
-  if (face.life === 'down') return { text: face.died === '' ? 'crashed' : 'died', tone: 'bad' };
-  if (face.paused) return { text: 'paused', tone: 'chosen' };
-  if (face.slow > 1) return { text: `slow ×${formatNumber(face.slow)}`, tone: 'warn' };
-  if (face.isolated) return { text: 'cut off', tone: 'chosen' };
-  return face.chip ?? null;
-}
+/** A card that is lower than this has its number beside its name. */
+const LOW = 60;
 
-/** Draws the card of a node. */
+/** Draws the card of a node: its name, its state, and its large numbers. */
 export function drawCard(pen: Pen, box: Box, face: ShownFace, palette: Palette): void {
-  const down = face.life === 'down';
-  const chip = chipOf(face);
-  pen.beginPath();
-  pen.rect(box.x, box.y, box.width, box.height);
-  pen.fillStyle = down ? palette.ground : palette.raised;
+  const isDown = face.life === 'down';
+  const [state, tone] = stateOf(face, '');
+  outline(pen, box);
+  pen.fillStyle = isDown ? palette.ground : palette.raised;
   pen.fill();
-  pen.lineWidth = 1.2;
-  pen.strokeStyle =
-    chip && chip.tone !== 'muted' && chip.tone !== 'calm' ? toneOf(chip.tone, palette) : palette.line;
-  if (down || face.isolated) pen.setLineDash([5, 4]);
+  pen.lineWidth = 1.5;
+  pen.strokeStyle = isDown || tone === 'chosen' ? palette.you : face.leads ? palette.acc : palette.line;
+  if (isDown || face.isolated) pen.setLineDash([5, 4]);
   pen.stroke();
   pen.setLineDash([]);
   const [left, right] = [box.x + 12, box.x + box.width - 12];
-  words(pen, face.id, left, box.y + 20, { font: `650 14px ${palette.sans}`, colour: palette.ink });
-  if (chip)
-    words(pen, chip.text, right, box.y + 20, {
-      font: `550 11px ${palette.sans}`,
-      colour: toneOf(chip.tone, palette),
-      right: true,
-    });
-  if (down) {
-    words(pen, `down since ${formatSince(face.sinceUs)}`, left, box.y + 44, {
-      font: `450 12px ${palette.sans}`,
-      colour: palette.ink2,
-    });
-    return;
-  }
-  const { value, unit } = face.headline;
-  words(pen, `${formatNumber(value)} ${unit}`, left, box.y + 46, {
-    font: `650 18px ${palette.sans}`,
-    colour: palette.ink,
-  });
-  for (const [i, meter] of face.meters.slice(0, 3).entries()) {
-    const y = box.y + 70 + i * LINE_PX;
-    const text = formatWithUnit(meter.text, meter.unit);
-    words(pen, meter.label, left, y, { font: `450 11px ${palette.sans}`, colour: palette.ink2 });
-    words(pen, text, right, y, { font: `550 11px ${palette.sans}`, colour: palette.ink, right: true });
-    if (typeof meter.ratio !== 'number') continue;
-    pen.fillStyle = palette.line;
-    pen.fillRect(left, y + 7, right - left, 3);
-    pen.fillStyle = meter.tone === 'muted' ? palette.acc : toneOf(meter.tone, palette);
-    pen.fillRect(left, y + 7, (right - left) * Math.min(1, Math.max(0, meter.ratio)), 3);
-  }
+  const isLow = box.height < LOW;
+  const y = isLow ? box.y + box.height / 2 : box.y + 20;
+  const name: Word = { text: face.id, size: 15, colour: palette.ink, isBold: true };
+  const numbers = numbersOf(face, palette, isLow ? 20 : 26);
+  const beside = isLow ? numbers : isDown ? [] : [{ text: state, size: 12, colour: toneOf(tone, palette) }];
+  const free = right - left - widthOf(pen, [name], palette) - 8;
+  const fitting = (words: Word[], room: number): Word[] =>
+    [words, words.filter(({ isBold }) => isBold)].find((some) => widthOf(pen, some, palette) <= room) ?? [];
+  const shown = fitting(beside, free);
+  write(pen, [name], { x: left, y }, palette);
+  write(pen, shown, { x: right - widthOf(pen, shown, palette), y }, palette);
+  if (!isLow)
+    write(pen, fitting(numbers, right - left), { x: left, y: box.y + (box.height + 28) / 2 }, palette);
 }
 
-interface WordLook {
-  font: string;
-  colour: string;
-  right?: boolean;
+function numbersOf({ life, died, tally, headline }: ShownFace, palette: Palette, size: number): Word[] {
+  if (life === 'down')
+    return [{ text: died === '' ? 'crashed' : 'died', size: 15, colour: palette.you, isBold: true }];
+  const reading = (text: string, unit: string, colour = palette.ink): Word[] => [
+    { text: `${text} `, size, colour, isBold: true },
+    { text: `${unit}  `, size: 12, colour: palette.ink2 },
+  ];
+  if (!tally) return reading(readingOf(headline.value, headline.unit), headline.unit);
+  return [
+    ...reading(formatNumber(tally.answered), 'answered'),
+    ...reading(formatNumber(tally.givenUp), 'failed', tally.givenUp > 0 ? palette.bad : palette.ink3),
+  ];
 }
 
-function words(
-  pen: Pen,
-  text: string,
-  x: number,
-  y: number,
-  { font, colour, right = false }: WordLook,
-): void {
-  pen.font = font;
-  pen.fillStyle = colour;
-  pen.textAlign = right ? 'right' : 'left';
-  pen.textBaseline = 'middle';
-  pen.fillText(text, x, y);
+const CORNER = 16;
+
+function outline(pen: Pen, { x, y, width, height }: Box): void {
+  const [right, bottom] = [x + width, y + height];
+  pen.beginPath();
+  pen.moveTo(right - CORNER, y);
+  pen.bezierCurveTo(right, y, right, y, right, y + CORNER);
+  pen.lineTo(right, bottom - CORNER);
+  pen.bezierCurveTo(right, bottom, right, bottom, right - CORNER, bottom);
+  pen.lineTo(x + CORNER, bottom);
+  pen.bezierCurveTo(x, bottom, x, bottom, x, bottom - CORNER);
+  pen.lineTo(x, y + CORNER);
+  pen.bezierCurveTo(x, y, x, y, x + CORNER, y);
+  pen.closePath();
 }

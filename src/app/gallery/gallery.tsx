@@ -6,6 +6,7 @@ import { part } from '../loading/part';
 import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
+import { Doors } from './doors';
 import styles from './gallery.module.css';
 import { LabIndex } from './lab-index';
 import { FIRST_LAB, Still } from './still';
@@ -51,6 +52,7 @@ export function Gallery({ notice }: { notice?: string }) {
           <h1>Break distributed systems on purpose</h1>
           <Playing labId={labId} />
         </div>
+        {search === '' && <Doors />}
         <LabIndex search={search} playing={labId} onPlay={setLabId} />
       </main>
       <Notices />

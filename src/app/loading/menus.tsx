@@ -15,7 +15,8 @@ const useCode = create<{ Menu: ComponentType<MenuProps> | null }>(() => ({ Menu:
 
 const load = () => import('../../ui/menu');
 
-function getReady(): void {
+/** Loads the code of menus. */
+export function loadMenus(): void {
   const take = ({ Menu }: Awaited<ReturnType<typeof load>>): void => {
     useCode.setState({ Menu });
   };
@@ -40,7 +41,7 @@ export function MenuButton({
     },
     onClick: () => {
       setOpen(true);
-      getReady();
+      loadMenus();
     },
   });
 }
@@ -50,7 +51,7 @@ export function MenuAt({ x, y, ...menu }: Omit<MenuProps, 'trigger'> & { x: numb
   const { Menu } = useCode();
   const { open } = menu;
   useEffect(() => {
-    if (open) getReady();
+    if (open) loadMenus();
   }, [open]);
   const place = <span style={{ position: 'fixed', left: x, top: y }} aria-hidden="true" />;
   return Menu && <Menu {...menu} trigger={place} />;

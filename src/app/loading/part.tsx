@@ -6,7 +6,7 @@ import styles from './loading.module.css';
 import { Missing } from './missing';
 
 /** A component with a function that loads its code in advance. */
-export type Part<P> = ComponentType<P> & { preload: () => void };
+export type Part<P> = ComponentType<P> & { preload: () => Promise<void> };
 
 interface Options {
   /** The content during loading. */
@@ -38,16 +38,15 @@ export function part<P extends object>(
   }: Options = {},
 ): Part<P> {
   const useFetched = create<Fetched<P>>(() => ({ Shown: null, failed: null }));
-  let underWay = false;
+  let underWay: Promise<void> | null = null;
   const fetch = (): void => {
     if (underWay || useFetched.getState().Shown) return;
-    underWay = true;
     useFetched.setState({ failed: null });
     const keep = (fetched: Partial<Fetched<P>>): void => {
-      underWay = false;
+      underWay = null;
       useFetched.setState(fetched);
     };
-    load().then(
+    underWay = load().then(
       (Shown) => {
         keep({ Shown });
       },
@@ -68,5 +67,9 @@ export function part<P extends object>(
     }
     return failed ? frame(<Missing what={what} error={failed.error} again={fetch} />) : waiting;
   }
-  return Object.assign(Later, { preload: fetch });
+  const preload = async (): Promise<void> => {
+    fetch();
+    await underWay;
+  };
+  return Object.assign(Later, { preload });
 }

@@ -5,6 +5,7 @@ import {
   Command,
   Keyboard,
   Moon,
+  MessagesSquare,
   ScrollText,
   Search,
   SearchCheck,
@@ -80,6 +81,9 @@ export function More() {
         >
           {outcomes > 0 ? `${String(outcomes)} outcomes worth finding` : 'search for a broken promise'}
         </Door>
+        <ToolDoor id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
+          answer a question, then run it
+        </ToolDoor>
       </nav>
       <Speed />
       <PageButtons />

@@ -1,19 +1,17 @@
 import { useRef } from 'react';
 import type { Story as StoryData, StorySection } from '../../scenario/story';
+import { Button } from '../../ui/button';
 import { Missing } from '../loading/missing';
 import { useLab } from '../run/store';
+import { showPanel } from '../shell/sheet';
 import panels from './panels.module.css';
+import { loadStory } from './stories';
 import { Experiments, StoryNodes } from './story-nodes';
 import styles from './story.module.css';
 import { useLoaded } from './use-loaded';
 
-const stories = import.meta.glob<StoryData>('../../labs/*/story.md', { query: '?story', import: 'default' });
 /** A list of sections is shown from this number on. Fewer sections are visible at once. */
 const SECTIONS_TO_LIST = 3;
-
-async function loadStory(labId: string): Promise<StoryData | null> {
-  return (await stories[`../../labs/${labId}/story.md`]?.()) ?? null;
-}
 
 /** The story of the lab: it explains the pattern, links to the running system, and offers experiments. */
 export function Story() {
@@ -55,6 +53,15 @@ function Told({ story }: { story: StoryData }) {
           </h3>
           <StoryNodes nodes={section.body} />
           <Questions questions={section.questions} />
+          {section.questions.length > 0 && (
+            <Button
+              onClick={() => {
+                showPanel('interview');
+              }}
+            >
+              Answer them as in an interview
+            </Button>
+          )}
         </section>
       ))}
     </article>

@@ -12,6 +12,7 @@ const AllCharts = part('The charts', async () => (await import('../charts/all-ch
 const Code = part('The code', async () => (await import('./code')).Code);
 const Controls = part('The knobs', async () => (await import('./controls')).Controls);
 const Inspect = part('The inspector', async () => (await import('./inspect')).Inspect);
+const Interview = part('The interview', async () => (await import('../interview/interview')).Interview);
 const Log = part('The log', async () => (await import('./log')).Log);
 const More = part('This panel', async () => (await import('./more')).More);
 const Story = part('The story', async () => (await import('./story')).Story);
@@ -24,10 +25,11 @@ const CONTENTS: Readonly<Record<ToolId, ComponentType>> = {
   inspect: Inspect,
   code: Code,
   log: Log,
+  interview: Interview,
 };
 
 /** These are reached through *More*. */
-const FURTHER: readonly ToolId[] = ['inspect', 'code', 'log'];
+const FURTHER: readonly ToolId[] = ['inspect', 'code', 'log', 'interview'];
 
 /** A tool without its frame; above it the chain of causes that is lit. */
 export function ToolContent({ id }: { id: ToolId }) {

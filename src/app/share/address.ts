@@ -18,10 +18,30 @@ const NAMED = new Map([
   ...['nbsp', 'shy', 'zwj', 'zwnj', 'ZeroWidthSpace'].map((name) => [name, ''] as const),
 ]);
 
+/** The parts after the lab that choose another form of the page: `/embed/dark/paused`. */
+const FORM = /^\/(?:stage|interview|embed(?:\/(?:dark|light|paused|locked|speed-[\d.]+))*)(?![\w-])/;
+
 /** The path in the fragment of an address, such as `/raft/m/1.abc`. Other text of a sentence may follow it. */
 export function pathOf(fragment: string): string {
+  const [lab, rest] = partsOf(fragment);
+  return `/${lab}${rest.replace(FORM, '')}`;
+}
+
+/** The form of the page with its options, such as `embed`, `dark`; empty for the whole page. */
+export function formOf(fragment: string): string[] {
+  return FORM.exec(partsOf(fragment)[1])?.[0].slice(1).split('/') ?? [];
+}
+
+/** The address of a page with another form. */
+export function withForm(address: string, form: readonly string[]): string {
+  const at = address.indexOf('#');
+  const [lab, rest] = partsOf(address.slice(at));
+  return `${address.slice(0, at)}#/${[lab, ...form].join('/')}${rest.replace(FORM, '')}`;
+}
+
+function partsOf(fragment: string): [lab: string, rest: string] {
   const [, lab = '', rest = ''] = /^#?\/*([\w-]*)(\/.*)?/s.exec(plain(fragment)) ?? [];
-  return `/${lab}${rest}`;
+  return [lab, rest];
 }
 
 function plain(text: string): string {

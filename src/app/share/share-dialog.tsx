@@ -5,6 +5,7 @@ import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { pickScenarioFile } from '../commands/pick-file';
 import { closeShare, copyText, saveRecording, saveScenario } from './actions';
+import { withForm } from './address';
 import styles from './share-dialog.module.css';
 import { useShare, type Shared } from './state';
 import { momentParts } from './words';
@@ -28,20 +29,48 @@ export function ShareDialog() {
         ))}
         {moment.selection && <li>the selection</li>}
       </ul>
-      {link === null ? <p className={styles.reason}>{reason}</p> : <LinkField link={link} copied={copied} />}
+      {link === null ? (
+        <p className={styles.reason}>{reason}</p>
+      ) : (
+        <CopyField name="Link to this moment" what="link" text={link} copied={copied}>
+          The link contains everything: nothing is stored elsewhere.
+        </CopyField>
+      )}
+      {link !== null && (
+        <details className={styles.files}>
+          <summary>Embed in a page or in slides</summary>
+          <CopyField name="Code of the frame" what="code" text={frameOf(link, title)}>
+            The frame shows the picture and the line, paused at this moment.
+          </CopyField>
+        </details>
+      )}
       <Files shared={shared} />
     </Dialog>
   );
 }
 
-function LinkField({ link, copied }: { link: string; copied: boolean }) {
+function frameOf(link: string, title: string): string {
+  const frame = document.createElement('iframe');
+  const src = withForm(link, ['embed']);
+  return Object.assign(frame, { src, title: `${title} in Faultline`, width: 800, height: 450 }).outerHTML;
+}
+
+interface CopyFieldProps {
+  name: string;
+  what: 'link' | 'code';
+  text: string;
+  copied?: boolean;
+  children: string;
+}
+
+function CopyField({ name, what, text, copied = false, children }: CopyFieldProps) {
   const field = useRef<HTMLInputElement>(null);
   const [said, setSaid] = useState(copied ? COPIED : '');
   const copy = async (): Promise<void> => {
-    if (await copyText(link)) setSaid(COPIED);
+    if (await copyText(text)) setSaid(COPIED);
     else {
       field.current?.select();
-      setSaid('The browser does not allow copying here. The link is selected: copy it with the keyboard.');
+      setSaid(`The browser does not allow copying here. The ${what} is selected: copy it with the keyboard.`);
     }
   };
   return (
@@ -49,19 +78,19 @@ function LinkField({ link, copied }: { link: string; copied: boolean }) {
       <div className={styles.link}>
         <input
           ref={field}
-          aria-label="Link to this moment"
+          aria-label={name}
           readOnly
-          value={link}
+          value={text}
           onFocus={({ currentTarget }) => {
             currentTarget.select();
           }}
         />
         <Button look="primary" onClick={() => void copy()}>
-          <Copy size={14} aria-hidden="true" /> Copy link
+          <Copy size={14} aria-hidden="true" /> Copy {what}
         </Button>
       </div>
       <p className={styles.said} role="status">
-        {said} The link contains everything: nothing is stored elsewhere.
+        {said} {children}
       </p>
     </>
   );

@@ -24,6 +24,8 @@ export interface Shared {
 interface Share {
   /** The current lab with its own scenario, even while the user has opened a file or a moment in it. */
   home: Home | null;
+  /** All that the address asks for is open. */
+  hasArrived: boolean;
   arrival: Arrival | null;
   /** The line that offers a stored run. */
   offer: (Draft & { kept: Kept; line: string }) | null;
@@ -34,6 +36,7 @@ interface Share {
 
 export const useShare = create<Share>(() => ({
   home: null,
+  hasArrived: false,
   arrival: null,
   offer: null,
   shared: null,

@@ -14,9 +14,10 @@ import { momentAt } from './take';
 /**
  * Opens a lab at the moment of the address. It also follows later changes of the address, and stores drafts of the
  * lab's runs.
+ * @param keepsRuns false in a frame of another page, whose runs are not the visitor's own work
  * @returns the reason why the lab could not be loaded, or null
  */
-export function useArrival(labId: string): string | null {
+export function useArrival(labId: string, keepsRuns: boolean): string | null {
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     let ended = false;
@@ -33,9 +34,12 @@ export function useArrival(labId: string): string | null {
         if (!alive() || !lab) return;
         await enterLab(labId, lab, alive);
         if (!alive()) return;
-        endDrafts = keepDrafts();
-        void offerRun(labId);
+        if (keepsRuns) {
+          endDrafts = keepDrafts();
+          void offerRun(labId);
+        }
         window.addEventListener('hashchange', follow);
+        useShare.setState({ hasArrived: true });
       })
       .catch((error: unknown) => {
         setProblem(`The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`);
@@ -44,9 +48,10 @@ export function useArrival(labId: string): string | null {
       ended = true;
       endDrafts();
       window.removeEventListener('hashchange', follow);
+      useShare.setState({ hasArrived: false });
       controller.leave();
     };
-  }, [labId]);
+  }, [labId, keepsRuns]);
   useEffect(() => beforeReload(linkAddress), []);
   useForgottenArrival();
   return problem;

@@ -1,40 +1,67 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { labEntries } from '../../labs/index';
 import { TipProvider } from '../../ui/tip-provider';
 import { Dialogs } from '../commands/dialog-host';
 import { Guard } from '../loading/guard';
+import { part } from '../loading/part';
 import { useLab } from '../run/store';
+import { formOf } from '../share/address';
 import { MomentBar } from '../share/moment-bar';
 import { useArrival } from '../share/use-arrival';
+import { leaveStage, useOnStage } from '../stage/state';
 import { Failure } from './failure';
 import { LiveRegion } from './live-region';
 import { Phone } from './phone';
 import { RunLines } from './run-lines';
-import { WIDE } from './sheet';
+import { showPanel, WIDE } from './sheet';
 import styles from './shell.module.css';
 import { TopBar } from './top-bar';
 import { useMedia } from './use-media';
 import { Workbench } from './workbench';
 
-/** The page of one lab. */
+const Embed = part('The lab', async () => (await import('../embed/embed')).Embed);
+const Stage = part('The stage', async () => (await import('../stage/stage')).Stage);
+
+/** The page of one lab: whole, on a stage, or in a frame of another page. */
 export function LabPage({ labId }: { labId: string }) {
-  const problem = useArrival(labId);
+  const [[form, ...options]] = useState(() => formOf(location.hash));
+  const problem = useArrival(labId, form !== 'embed');
+  const failure = useLab((state) => problem ?? state.failure);
+  const isOnStage = useOnStage(({ isOn }) => isOn) && failure === null;
   const wide = useMedia(WIDE);
   const title = labEntries.find((entry) => entry.id === labId)?.title ?? labId;
   useEffect(() => {
     document.title = `${title} · Faultline`;
   }, [title]);
+  useEffect(() => {
+    if (form === 'stage') useOnStage.setState({ isOn: true });
+    if (form === 'interview') showPanel('interview');
+    return leaveStage;
+  }, [form]);
+  if (form === 'embed') {
+    return (
+      <TipProvider>{failure === null ? <Embed options={options} /> : <Failure text={failure} />}</TipProvider>
+    );
+  }
   return (
     <TipProvider>
       <div className={styles.page}>
-        <div>
-          <Guard what="The bar at the top">
-            <TopBar labId={labId} />
-            <RunLines />
-            <MomentBar />
-          </Guard>
-        </div>
-        <Guard what="The lab">{problem !== null ? <Failure text={problem} /> : <Main wide={wide} />}</Guard>
+        {isOnStage ? (
+          <Stage />
+        ) : (
+          <>
+            <div>
+              <Guard what="The bar at the top">
+                <TopBar labId={labId} />
+                <RunLines />
+                <MomentBar />
+              </Guard>
+            </div>
+            <Guard what="The lab">
+              {failure !== null ? <Failure text={failure} /> : wide ? <Workbench /> : <Phone />}
+            </Guard>
+          </>
+        )}
         <Guard what="The dialog">
           <LiveRegion />
           <Dialogs />
@@ -42,10 +69,4 @@ export function LabPage({ labId }: { labId: string }) {
       </div>
     </TipProvider>
   );
-}
-
-function Main({ wide }: { wide: boolean }) {
-  const failure = useLab((state) => state.failure);
-  if (failure !== null) return <Failure text={failure} />;
-  return wide ? <Workbench /> : <Phone />;
 }

@@ -1,9 +1,10 @@
-import { Ellipsis, Share2 } from 'lucide-react';
+import { Ellipsis, Presentation, Share2 } from 'lucide-react';
 import { Link } from 'wouter';
 import { labEntries } from '../../labs/index';
 import { Button, IconButton } from '../../ui/button';
 import { closeTool, openTool, usePrefs } from '../prefs';
 import { shareMoment } from '../share/actions';
+import { enterStage } from '../stage/state';
 import type { ToolId } from '../tools';
 import { ArrivalLine } from '../share/moment-bar';
 import { BrandMark } from './brand-mark';
@@ -36,6 +37,9 @@ export function TopBar({ labId }: { labId: string }) {
           <span className={styles.rule} />
           <Button look="ghost" onClick={share}>
             <Share2 size={16} aria-hidden="true" /> Share
+          </Button>
+          <Button look="ghost" title="Key: F" onClick={enterStage}>
+            <Presentation size={16} aria-hidden="true" /> Present
           </Button>
         </>
       ) : (
@@ -81,7 +85,7 @@ const BUTTONS: readonly { id: ToolId; title: string; leadsTo?: readonly ToolId[]
   { id: 'story', title: 'Story' },
   { id: 'controls', title: 'Knobs' },
   { id: 'charts', title: 'Charts' },
-  { id: 'more', title: 'More', leadsTo: ['inspect', 'code', 'log'] },
+  { id: 'more', title: 'More', leadsTo: ['inspect', 'code', 'log', 'interview'] },
 ];
 
 /** A button for each tool: it opens the tool, and closes it again. */

@@ -1,4 +1,5 @@
 import { useEffect, useRef, type PointerEvent } from 'react';
+import { pixelRatioOf } from '../canvas/fit-canvas';
 import { formatSince } from '../format';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
@@ -55,7 +56,7 @@ function Drawing({ picture }: { picture: Picture }) {
 function draw(canvas: HTMLCanvasElement | null, picture: Picture, ink: Ink): void {
   const to = canvas?.getContext('2d');
   if (!canvas || !to) return;
-  const ratio = window.devicePixelRatio;
+  const ratio = pixelRatioOf(canvas);
   const [wide, tall] = [Math.round(picture.width * ratio), Math.round(picture.heights.all * ratio)];
   if (canvas.width !== wide || canvas.height !== tall) Object.assign(canvas, { width: wide, height: tall });
   to.setTransform(ratio, 0, 0, ratio, 0, 0);

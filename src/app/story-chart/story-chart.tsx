@@ -16,6 +16,8 @@ import { WholeRun } from './whole-run';
 interface StoryChartProps {
   /** The clock and its buttons: they stand at the left, above the numbers. Not shown where there is little room. */
   children?: ReactNode;
+  /** Only the requests are shown, and nothing can be dragged. */
+  isBare?: boolean;
 }
 
 /** Narrower than this the chart has the low heights, as on a phone. */
@@ -25,11 +27,11 @@ const NARROW = 480;
  * The requests of the run at the time they were asked, with what the user did and how the system felt. It is the
  * timeline, too.
  */
-export function StoryChart({ children }: StoryChartProps) {
+export function StoryChart({ children, isBare = false }: StoryChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const width = size?.width ?? 0;
-  const isLow = useMedia('(max-height: 799px)') || width < NARROW;
+  const isLow = useMedia('(max-height: 799px)') || width < NARROW || isBare;
   const lab = useLab((state) => state.lab);
   const shot = useStoryChart((state) => state.shot);
   const cursorUs = useStoryChart((state) => state.cursorUs);
@@ -60,6 +62,13 @@ export function StoryChart({ children }: StoryChartProps) {
         : null,
     [shot, figure, width, heights, clips, headUs, told, showsLosses],
   );
+  if (isBare) {
+    return (
+      <div ref={box} inert style={{ height: heights.bottom + 4, overflow: 'clip' }}>
+        {picture && <Plot picture={picture} />}
+      </div>
+    );
+  }
   return (
     <div className={styles.story}>
       <div className={styles.parts}>

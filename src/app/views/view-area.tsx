@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { classes } from '../../ui/classes';
 import { Group, Panel, Separator } from '../../ui/panels';
 import { ActionMenu } from '../canvas/action-menu';
@@ -9,13 +9,12 @@ import { Upcoming } from '../canvas/upcoming';
 import { ExportMenu } from '../export/export-menu';
 import { Guard } from '../loading/guard';
 import { Missing } from '../loading/missing';
-import type { Opening } from '../../scenario/types';
 import { part } from '../loading/part';
 import { useLab } from '../run/store';
 import { useSize, type Size } from '../charts/use-size';
 import { WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
-import { useShownCards } from './open-views';
+import { shareOf, useOpeningCards } from './opening';
 import { TOPOLOGY } from './choice';
 import { ViewButtons } from './view-buttons';
 import { useShownViews } from './use-shown-views';
@@ -83,30 +82,6 @@ export function ViewArea() {
       <ActionMenu />
     </main>
   );
-}
-
-/**
- * The nodes that the first picture is limited to; null for all. Without another view beside them, a selected node that
- * the picture lacks brings all of them.
- */
-function useOpeningCards(opening: Opening | null): readonly string[] | null {
-  const cards = opening?.cards ?? null;
-  const isOutside = useLab(({ selection, opened }) => {
-    if (!cards || opening?.view || selection?.kind !== 'node') return false;
-    const node = opened?.nodes.find(({ id }) => id === selection.id);
-    return node !== undefined && !cards.includes(node.id) && !cards.includes(node.group);
-  });
-  const shown = isOutside ? null : cards;
-  useEffect(() => {
-    useShownCards.setState({ cards: shown });
-  }, [shown]);
-  return shown;
-}
-
-/** The part of the width that a view has in the first picture. */
-function shareOf(id: string, opening: Opening | null): number | undefined {
-  if (!opening?.view) return undefined;
-  return id === opening.view.id ? opening.view.share : 1 - opening.view.share;
 }
 
 interface ViewPanelProps {

@@ -16,6 +16,12 @@ export class Without {
   private inputs: Branch['inputs'] | null = null;
   private id = '';
   private atUs = 0;
+  private readonly mostEvents: number;
+
+  /** @param mostEvents the events that one look may handle */
+  constructor(mostEvents = MOST_EVENTS) {
+    this.mostEvents = mostEvents;
+  }
 
   /** Its numbers at the playhead; null while it has not come there yet: the next look takes it further. */
   at(session: Session, { input }: Deed): Metrics | null {
@@ -26,7 +32,7 @@ export class Without {
     const { sim } = this;
     if (!sim) return null;
     try {
-      const isThere = sim.advance(playheadUs, MOST_EVENTS) < MOST_EVENTS;
+      const isThere = sim.advance(playheadUs, this.mostEvents) < this.mostEvents;
       this.atUs = isThere ? playheadUs : sim.world.nowUs;
       return isThere ? sim.world.metrics : null;
     } catch (error) {

@@ -1,0 +1,135 @@
+import { ExternalLink, Pause, Play } from 'lucide-react';
+import { useEffect, useLayoutEffect } from 'react';
+import { Button, IconButton } from '../../ui/button';
+import { ActionButtons } from '../canvas/action-buttons';
+import { useBarPlace } from '../canvas/bar-place';
+import { formatSince } from '../format';
+import { goToStop, nextStop, previousStop } from '../guide/player';
+import { useGuide } from '../guide/store';
+import { BreakButton } from '../line/break-button';
+import { CureButton } from '../line/cure-button';
+import { followLine, useHeldLine } from '../line/held-line';
+import { imposeTheme } from '../prefs';
+import { controller } from '../run/controller';
+import { healRefusal } from '../run/open-clips';
+import { useLab } from '../run/store';
+import { withForm } from '../share/address';
+import { useShare } from '../share/state';
+import { LiveRegion } from '../shell/live-region';
+import { Notices } from '../shell/notices';
+import { BarePicture } from '../views/bare-picture';
+import { WhySection } from '../why/why-section';
+import styles from './embed.module.css';
+import { talkToParent } from './messages';
+
+/** A lab in a frame of another page: the picture, the line, and one row of buttons. */
+export function Embed({ options }: { options: readonly string[] }) {
+  useOptions(options);
+  useEffect(followLine, []);
+  const isLocked = options.includes('locked');
+  const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
+  const told = useHeldLine(({ held }) => held?.told?.parts.map(({ text }) => text).join(''));
+  const lab = useLab((state) => state.lab);
+  return (
+    <main className={styles.embed}>
+      <div inert={isLocked} className={styles.picture}>
+        <BarePicture />
+      </div>
+      <h1 className={styles.line}>
+        {stop?.caption ?? told ?? lab?.invitation?.is ?? lab?.scenario.title ?? 'Loading…'}
+      </h1>
+      <div className={styles.buttons}>
+        <Time />
+        {!isLocked && <Breaking />}
+        <Button
+          look="ghost"
+          className={styles.reset}
+          onClick={() => {
+            location.reload();
+          }}
+        >
+          Reset
+        </Button>
+        <a href={withForm(location.href, [])} target="_blank" rel="noopener">
+          Open in Faultline <ExternalLink size={14} aria-hidden="true" />
+        </a>
+      </div>
+      <div className={styles.over}>
+        <Notices />
+        <WhySection />
+      </div>
+      <LiveRegion />
+    </main>
+  );
+}
+
+function useOptions(options: readonly string[]): void {
+  const hasArrived = useShare((share) => share.hasArrived);
+  const theme = options.find((option) => option === 'dark' || option === 'light');
+  const speed = Number(options.find((option) => option.startsWith('speed-'))?.slice('speed-'.length));
+  const isPaused = options.includes('paused');
+  useLayoutEffect(() => {
+    if (theme) imposeTheme(theme);
+  }, [theme]);
+  useEffect(() => {
+    if (!hasArrived) return;
+    if (isPaused) controller.pause();
+    if (speed > 0) controller.setSpeed(speed);
+    return talkToParent();
+  }, [hasArrived, isPaused, speed]);
+}
+
+/** Play and the clock, or the stops of a guide. */
+function Time() {
+  const { guide, index, phase } = useGuide();
+  const isPlaying = useLab(({ life }) => life === 'running');
+  const clock = useLab(({ position }) => formatSince(position.us));
+  if (!guide) {
+    return (
+      <>
+        <IconButton
+          label={isPlaying ? 'Pause' : 'Play'}
+          icon={isPlaying ? <Pause size={16} /> : <Play size={16} />}
+          onClick={() => {
+            controller.togglePlay();
+          }}
+        />
+        <span className={styles.clock}>{clock}</span>
+      </>
+    );
+  }
+  if (phase === 'astray') return <Button onClick={() => void goToStop(index)}>Back to the guide</Button>;
+  const { length } = guide.stops;
+  return (
+    <>
+      <Button refusal={index === 0 ? 'This is the first stop.' : null} onClick={() => void previousStop()}>
+        Back
+      </Button>
+      <Button
+        look="primary"
+        refusal={index === length - 1 ? 'This is the last stop.' : null}
+        onClick={() => void nextStop()}
+      >
+        Next
+      </Button>
+      <span>
+        {index + 1} of {length}
+      </span>
+    </>
+  );
+}
+
+function Breaking() {
+  const hasGuide = useGuide(({ guide }) => guide !== null);
+  const isHealed = useLab((state) => healRefusal(state) !== null);
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const selection = useLab((state) => state.selection);
+  if (!isAtThing && selection && selection.kind !== 'message')
+    return (
+      <div className={styles.actions}>
+        <ActionButtons about={selection} />
+      </div>
+    );
+  if (hasGuide) return null;
+  return <span className={styles.break}>{isHealed ? <BreakButton /> : <CureButton />}</span>;
+}

@@ -1,0 +1,89 @@
+/** The messages between an embedded lab and the page around it. `docs/embedding.md` describes them. */
+import { US_PER_S } from '../../kernel/time';
+import { MOMENT_LIMITS } from '../../scenario/moment';
+import { goToStop, nextStop, previousStop } from '../guide/player';
+import { useGuide } from '../guide/store';
+import { controller } from '../run/controller';
+import { useLab } from '../run/store';
+import { fieldsOf, type Fields } from '../storage';
+
+const MOST_SEC = MOMENT_LIMITS.us / US_PER_S;
+
+function stateNow(): Fields {
+  const { labId, life, position, told } = useLab.getState();
+  const { guide, index } = useGuide.getState();
+  return {
+    faultline: 'state',
+    lab: labId,
+    playing: life === 'running',
+    seconds: position.us / US_PER_S,
+    events: position.events,
+    line: told?.parts.map(({ text }) => text).join('') ?? null,
+    stop: guide ? index + 1 : null,
+    stops: guide?.stops.length ?? 0,
+  };
+}
+
+/** @returns the reason why the command was refused; null when it is done */
+async function obey({ faultline: command, seconds, back, to }: Fields): Promise<string | null> {
+  if (command === 'play') controller.play();
+  else if (command === 'pause') controller.pause();
+  else if (command === 'step') await controller.step('event', back === true);
+  else if (command === 'seek') return seek(seconds);
+  else if (command === 'stop') return goTo(to);
+  else if (command !== 'state') return '“faultline” must be play, pause, seek, step, stop or state.';
+  return null;
+}
+
+async function seek(seconds: unknown): Promise<string | null> {
+  if (typeof seconds !== 'number' || !(seconds >= 0 && seconds <= MOST_SEC))
+    return `“seconds” of seek must be a number from 0 to ${String(MOST_SEC)}.`;
+  const us = Math.round(seconds * US_PER_S);
+  controller.pause();
+  await (us > useLab.getState().headUs ? controller.runUntil(us) : controller.seek(us));
+  return null;
+}
+
+async function goTo(to: unknown): Promise<string | null> {
+  const count = useGuide.getState().guide?.stops.length;
+  if (count === undefined) return 'There are no stops without a guide: add /guide/tour to the address.';
+  if (to === 'next') await nextStop();
+  else if (to === 'previous') await previousStop();
+  else if (typeof to === 'number' && Number.isInteger(to) && to >= 1 && to <= count) await goToStop(to - 1);
+  else return `“to” of stop must be next, previous, or a whole number from 1 to ${String(count)}.`;
+  return null;
+}
+
+/**
+ * Obeys the page around the frame, one command after the other, and tells it of every change. Any origin may hear
+ * that: an embedded lab shows only what its address says, and none of the visitor's runs.
+ * @returns a function that ends it
+ */
+export function talkToParent(): () => void {
+  if (window.parent === window) return () => undefined;
+  const post = (message: Fields): void => {
+    window.parent.postMessage(message, '*');
+  };
+  let sent = '';
+  const tellNews = (): void => {
+    const state = stateNow();
+    if (JSON.stringify(state) !== sent) post(state);
+    sent = JSON.stringify(state);
+  };
+  let last = Promise.resolve();
+  const onMessage = ({ source, data }: MessageEvent): void => {
+    const message = fieldsOf(data);
+    if (source !== window.parent || !('faultline' in message)) return;
+    last = last.then(async () => {
+      const says = await obey(message);
+      post({ ...(says === null ? stateNow() : { faultline: 'error', says }), id: message.id });
+    });
+  };
+  window.addEventListener('message', onMessage);
+  const ends = [useLab.subscribe(tellNews), useGuide.subscribe(tellNews)];
+  tellNews();
+  return () => {
+    window.removeEventListener('message', onMessage);
+    for (const end of ends) end();
+  };
+}

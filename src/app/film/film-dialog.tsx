@@ -1,0 +1,82 @@
+import { useState } from 'react';
+import { US_PER_S } from '../../kernel/time';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { closeDialogs, useDialogs } from '../commands/dialogs';
+import { useLab } from '../run/store';
+import { gifEncoder, videoEncoder, videoType } from './encoders';
+import { saveFilm } from './film';
+import styles from './film.module.css';
+import { timesOf } from './stretch';
+
+const FIELDS = [
+  ['from', 'From (s)'],
+  ['to', 'To (s)'],
+  ['speed', 'Speed'],
+] as const;
+
+/** The length of the film that is offered. */
+const OFFERED_SEC = 10;
+
+const tenthsOf = (us: number): number => Math.floor((10 * us) / US_PER_S) / 10;
+const numberIn = (text: string): number => (text.trim() === '' ? NaN : Number(text.replace(',', '.')));
+
+function offered(): Record<(typeof FIELDS)[number][0], string> {
+  const { position, speed } = useLab.getState();
+  const fromUs = Math.max(0, position.us - OFFERED_SEC * speed * US_PER_S);
+  return { from: String(tenthsOf(fromUs)), to: String(tenthsOf(position.us)), speed: String(speed) };
+}
+
+/** Asks for a stretch of the run, and saves it as a GIF or a video. */
+export function FilmDialog() {
+  const [form, setForm] = useState(offered);
+  const [done, setDone] = useState<number | null>(null);
+  const [said, setSaid] = useState('');
+  const endSec = useLab(({ headUs }) => tenthsOf(headUs));
+  const speed = numberIn(form.speed);
+  const times = timesOf({ fromSec: numberIn(form.from), toSec: numberIn(form.to), speed }, endSec);
+  const refusal = !times.ok ? times.problem : done === null ? null : 'The film is being drawn.';
+  const save = async (encode: typeof gifEncoder): Promise<void> => {
+    if (!times.ok) return;
+    const dialog = useDialogs.getState();
+    const goesOn = (share: number): boolean => {
+      setDone(share);
+      return useDialogs.getState() === dialog;
+    };
+    setDone(0);
+    const isSaved = await saveFilm(times.value, speed, encode, goesOn).catch(() => false);
+    setSaid(isSaved ? 'The film is saved.' : 'The film could not be made. Try a shorter stretch.');
+    setDone(null);
+  };
+  return (
+    <Dialog title="Save a film" onClose={closeDialogs}>
+      <p>The film shows the topology and the line, for a stretch of simulated time.</p>
+      <div className={styles.row}>
+        {FIELDS.map(([name, title]) => (
+          <label key={name}>
+            {title}
+            <input
+              inputMode="decimal"
+              value={form[name]}
+              onChange={({ target }) => {
+                setForm({ ...form, [name]: target.value });
+              }}
+            />
+          </label>
+        ))}
+      </div>
+      <div className={styles.row}>
+        <Button look="primary" refusal={refusal} onClick={() => void save(gifEncoder)}>
+          Save GIF
+        </Button>
+        {videoType() !== undefined && (
+          <Button refusal={refusal} onClick={() => void save(videoEncoder)}>
+            Save video
+          </Button>
+        )}
+        {done !== null && <progress aria-label="Pictures drawn" value={done} />}
+      </div>
+      <p role="status">{refusal ?? said}</p>
+    </Dialog>
+  );
+}

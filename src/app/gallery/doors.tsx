@@ -1,0 +1,37 @@
+import { ArrowRight, MessagesSquare, Presentation, Signpost } from 'lucide-react';
+import { Link } from 'wouter';
+import styles from './doors.module.css';
+import { FIRST_LAB } from './still';
+
+const DOORS = [
+  {
+    Icon: Signpost,
+    title: 'Take a tour',
+    says: 'Predict, break, see: two minutes',
+    to: `/${FIRST_LAB}/guide/tour`,
+  },
+  { Icon: Presentation, title: 'Give a talk', says: 'Stops, captions, remote', to: '/raft/stage/guide/talk' },
+  {
+    Icon: MessagesSquare,
+    title: 'Prepare an interview',
+    says: 'Questions you answer by running',
+    to: `/${FIRST_LAB}/interview`,
+  },
+];
+
+/** Ways into the labs for a newcomer, a speaker and a student. */
+export function Doors() {
+  return (
+    <div className={styles.doors}>
+      {DOORS.map(({ Icon, title, says, to }) => (
+        <Link key={to} href={to}>
+          <Icon size={22} aria-hidden="true" />
+          <span>
+            <b>{title}</b> {says}
+          </span>
+          <ArrowRight size={18} aria-hidden="true" />
+        </Link>
+      ))}
+    </div>
+  );
+}

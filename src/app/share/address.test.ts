@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest';
+import { formOf, pathOf, withForm } from './address';
+
+it.each([
+  ['#/raft', [], '/raft'],
+  ['#/raft/stage/guide/talk', ['stage'], '/raft/guide/talk'],
+  ['#/raft/embed/dark/speed-0.5/m/1.abc', ['embed', 'dark', 'speed-0.5'], '/raft/m/1.abc'],
+  ['#%2Fraft%2Fembed', ['embed'], '/raft'],
+  ['#/raft/embedded', [], '/raft/embedded'],
+])('%s has a form and a path', (fragment, form, path) => {
+  expect([formOf(fragment), pathOf(fragment)]).toEqual([form, path]);
+});
+
+it('replaces the form of an address, and keeps its moment', () => {
+  expect(withForm('/a/#/raft/m/1.x', ['embed', 'dark'])).toBe('/a/#/raft/embed/dark/m/1.x');
+  expect(withForm('/a/#/raft/embed/dark/m/1.x', [])).toBe('/a/#/raft/m/1.x');
+});

@@ -1,0 +1,115 @@
+import { useEffect, useState } from 'react';
+import { Button } from '../../ui/button';
+import { classes } from '../../ui/classes';
+import { ActionButtons } from '../canvas/action-buttons';
+import { useBarPlace } from '../canvas/bar-place';
+import { useGuide } from '../guide/store';
+import { followLine, useHeldLine } from '../line/held-line';
+import { useLab } from '../run/store';
+import { Notices } from '../shell/notices';
+import { StoryChart } from '../story-chart/story-chart';
+import { BarePicture } from '../views/bare-picture';
+import { WhySection } from '../why/why-section';
+import { goOn, listenToRemote } from './remote';
+import { SpeakerNotes } from './speaker-notes';
+import styles from './stage.module.css';
+import { leaveStage, useOnStage } from './state';
+import { usePrepared } from './use-prepared';
+
+/** The lab for the last row of a hall: the picture, a caption, and the stops as dots. */
+export function Stage() {
+  useEffect(() => listenToRemote(window), []);
+  useEffect(followLine, []);
+  const isPrepared = usePrepared();
+  const isBlank = useOnStage((stage) => stage.isBlank);
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const selection = useLab((state) => state.selection);
+  return (
+    <main className={styles.stage} aria-label="Stage" aria-busy={!isPrepared}>
+      <BarePicture enlarges below={<StoryChart isBare />} />
+      <Caption />
+      <footer className={styles.foot}>
+        <Progress />
+        {!isAtThing && selection && selection.kind !== 'message' && (
+          <div className={styles.actions}>
+            <ActionButtons about={selection} />
+          </div>
+        )}
+      </footer>
+      <Controls />
+      <div className={styles.why}>
+        <WhySection />
+      </div>
+      {isBlank && <div className={styles.blank} role="img" aria-label="Blank screen" />}
+    </main>
+  );
+}
+
+/** The caption of the stop. Without a guide, and beside it, the line speaks. */
+function Caption() {
+  const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
+  const told = useHeldLine(({ held }) => held?.told);
+  const invitation = useLab(({ lab }) => lab?.invitation?.is ?? lab?.scenario.title);
+  const text = stop?.caption ?? told?.parts.map((part) => part.text).join('') ?? invitation;
+  return (
+    <div className={styles.caption}>
+      <h1 className={classes((!stop || stop.question !== undefined) && styles.long)}>{text}</h1>
+      {stop?.question && (
+        <p>
+          <b>{stop.question.asks}</b> {stop.question.answers.map((answer) => answer.text).join(' · ')}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Progress() {
+  const { guide, index, phase } = useGuide();
+  const deed = useLab(({ told }) => told?.deed);
+  if (!guide) return null;
+  return (
+    <>
+      <div
+        className={styles.dots}
+        role="img"
+        aria-label={`Stop ${String(index + 1)} of ${String(guide.stops.length)}`}
+        data-phase={phase}
+      >
+        {guide.stops.map((_, i) => (
+          <i key={i} className={classes(i < index && styles.past, i === index && styles.here)} />
+        ))}
+      </div>
+      <span className={styles.deed}>{phase === 'astray' ? 'Home leads back to this stop' : deed}</span>
+    </>
+  );
+}
+
+/** The controls fade after this time without a move of the pointer. */
+const SHOWN_MS = 5_000;
+
+function Controls() {
+  const hasGuide = useGuide(({ guide }) => guide !== null);
+  const [isShown, setShown] = useState(true);
+  useEffect(() => {
+    let timer = setTimeout(setShown, SHOWN_MS, false);
+    const show = (): void => {
+      setShown(true);
+      clearTimeout(timer);
+      timer = setTimeout(setShown, SHOWN_MS, false);
+    };
+    window.addEventListener('pointermove', show);
+    return () => {
+      clearTimeout(timer);
+      window.removeEventListener('pointermove', show);
+    };
+  }, []);
+  return (
+    <div className={classes(styles.controls, !isShown && styles.faded)}>
+      <Notices />
+      <span>PageDown: next · PageUp: back · Home: this stop again · B: blank</span>
+      <Button onClick={() => void goOn()}>{hasGuide ? 'Next stop' : 'Start the talk'}</Button>
+      <SpeakerNotes />
+      <Button onClick={leaveStage}>Leave the stage</Button>
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+import { useEffect, useState } from 'react';
+import { loadMenus } from '../loading/menus';
+import { controller } from '../run/controller';
+import { useLab } from '../run/store';
+import { VIEWS } from '../views/views';
+import { stageGuide } from './remote';
+
+/**
+ * Loads all that a talk can need, so that it goes on without a network.
+ * @returns whether the loading is over
+ */
+export function usePrepared(): boolean {
+  const isOpen = useLab(({ opened }) => opened !== null);
+  const [isPrepared, setPrepared] = useState(false);
+  useEffect(() => {
+    if (!isOpen) return;
+    const { lab, labId } = useLab.getState();
+    loadMenus();
+    void Promise.allSettled([
+      controller.ask('prepare', {}),
+      stageGuide(labId),
+      ...(lab?.views ?? []).map(async (id) => VIEWS[id]?.preload()),
+      document.fonts.load(`1em ${getComputedStyle(document.body).getPropertyValue('--mono')}`),
+    ]).then(() => {
+      setPrepared(true);
+    });
+  }, [isOpen]);
+  return isPrepared;
+}

@@ -1,0 +1,69 @@
+import { useRef, type ReactNode } from 'react';
+import { ActionMenu } from '../canvas/action-menu';
+import { Canvas } from '../canvas/canvas';
+import { useSize, type Size } from '../charts/use-size';
+import { Missing } from '../loading/missing';
+import { useLab } from '../run/store';
+import styles from './bare-picture.module.css';
+import { TOPOLOGY } from './choice';
+import { shareOf, useOpeningCards } from './opening';
+import { useShownViews } from './use-shown-views';
+import { VIEWS } from './views';
+
+/** So few cards stand in one row, and leave room below them. */
+const FEW = 3;
+
+/** The least room in which a picture loses nothing that matters. */
+function leastRoom(open: readonly string[], cards: number): Size {
+  if (open.length > 1) return { width: 980, height: 400 };
+  if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
+  return cards <= FEW ? { width: 290 * Math.max(2, cards), height: 262 } : { width: 780, height: 330 };
+}
+
+interface BarePictureProps {
+  /** The picture grows with its room. Otherwise it only shrinks, where it must. */
+  enlarges?: boolean;
+  /** It stands below a picture of few cards. */
+  below?: ReactNode;
+}
+
+/** The open views without any control around them, scaled to their room. */
+export function BarePicture({ enlarges = false, below }: BarePictureProps) {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const { open, opening } = useShownViews();
+  const cards = useOpeningCards(opening);
+  const missing = useLab((state) => state.missing);
+  const nodes = useLab((state) => state.opened?.nodes);
+  const count =
+    nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group)).length ?? 0;
+  const least = leastRoom(open, count);
+  const scale = size
+    ? Math.min(size.width / least.width, size.height / least.height, enlarges ? Infinity : 1)
+    : 0;
+  return (
+    <div ref={box} className={styles.room}>
+      {missing && <Missing {...missing} />}
+      {size && nodes && scale > 0 && (
+        <div
+          className={styles.scaled}
+          data-scale={scale}
+          style={{ width: size.width / scale, height: size.height / scale, scale }}
+        >
+          <div className={styles.views}>
+            {open.map((id) => {
+              const View = VIEWS[id];
+              return (
+                <div key={id} style={{ flexGrow: shareOf(id, opening) ?? 1 }}>
+                  {View ? <View /> : <Canvas cards={cards} />}
+                </div>
+              );
+            })}
+          </div>
+          {count <= FEW && open.every((id) => id === TOPOLOGY) && below}
+        </div>
+      )}
+      <ActionMenu />
+    </div>
+  );
+}
