@@ -143,7 +143,7 @@ test('files that are broken leave the run as it is, with one sentence', async ({
     ['{"faultline":"recording"}', 'The moment has no version'],
     ['{"faultline":"recording","version":0}', 'older than any this page knows'],
     ['{"faultline":"recording","version":1,"lab":"no-such"}', 'of the moment is missing'],
-    ['{"faultline":"poem"}', 'says neither that it is a recording'],
+    ['{"faultline":"poem"}', 'must be "recording" or "guide"'],
     ['{ "version": 1,', 'not JSON'],
     [scenario('"kind":"service","evil":1'), 'evil'],
     [scenario('"kind":"teapot"'), 'teapot'],

@@ -19,6 +19,7 @@ export async function openFile(path: string): Promise<Subject> {
   const bytes = bytesOf(path);
   const read = readFile(path, bytes);
   if (!read.ok) throw new UsageError(read.problem);
+  if ('guide' in read.value) throw new UsageError(`${path} is a guide: drop it on the page to open it.`);
   const { scenario, moment } = read.value;
   const subject = moment
     ? await openRecording(path, moment)

@@ -12,7 +12,10 @@ import type { Lab } from '../scenario/types';
  * The lab with the scenario that was used for a moment; null when that scenario no longer exists.
  * @throws Error when it cannot be loaded now
  */
-export async function labMadeWith({ lab: id, scenario, revision }: Moment, lab: Lab): Promise<Lab | null> {
+export async function labMadeWith(
+  { lab: id, scenario, revision }: Pick<Moment, 'lab' | 'scenario' | 'revision'>,
+  lab: Lab,
+): Promise<Lab | null> {
   if (scenario) return labWith(lab, scenario);
   if (revision === labRevision(lab)) return lab;
   const released = await loadReleased(id, lab, revision);

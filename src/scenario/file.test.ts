@@ -122,7 +122,7 @@ describe('what makes no sense is refused when a model is made of it, with its pl
     if (!checked.ok) throw new Error(checked.problem);
     const { scenario: own, moment } = checked.value;
     try {
-      buildModel(own ?? moment.scenario ?? scenario, moment?.knobs);
+      buildModel(own ?? moment?.scenario ?? scenario, moment?.knobs);
     } catch (error) {
       if (error instanceof ScenarioProblem) return placedInFile(bytes, error.message, error.path);
       throw error;

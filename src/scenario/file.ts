@@ -1,5 +1,6 @@
-/** Reads a file that a user opens: a scenario or a recording, saved by any program. This file has no side effects. */
+/** Reads a file that a user opens: a scenario, a recording or a guide, saved by any program. Pure. */
 import { withPlace } from './checking';
+import { checkGuide, type OwnGuide } from './guide-file';
 import { readJson, type Path } from './json';
 import type { Moment } from './moment';
 import { isRecording, readRecording } from './recording';
@@ -10,7 +11,10 @@ import type { Scenario } from './types';
 const BYTES_PER_MB = 1_000_000;
 
 /** The possible contents of a file. */
-export type FileContent = { scenario: Scenario; moment: null } | { scenario: null; moment: Moment };
+export type FileContent =
+  | { scenario: Scenario; moment: null }
+  | { scenario: null; moment: Moment }
+  | { scenario: null; moment: null; guide: OwnGuide };
 
 /** The reason why a file is too large, or null. @param bytes its size */
 export function sizeProblem(name: string, bytes: number): string | null {
@@ -53,6 +57,10 @@ function contentOf(bytes: Uint8Array): Checked<FileContent> {
   if (!json.ok) return { ok: false, problem: `it is not JSON (${json.problem}).` };
   const whereabouts = (path: readonly PropertyKey[]): string => ` (${json.value.placeOf(path)})`;
   const content = withoutSchema(json.value.value);
+  if (isRecording(content) && content.faultline === 'guide') {
+    const guide = checkGuide(content, whereabouts);
+    return guide.ok ? { ok: true, value: { scenario: null, moment: null, guide: guide.value } } : guide;
+  }
   if (isRecording(content)) {
     const recording = readRecording(content, whereabouts);
     return recording.ok ? { ok: true, value: { scenario: null, moment: recording.value } } : recording;

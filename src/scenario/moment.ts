@@ -123,7 +123,7 @@ const bookmark = v.strictObject({
 });
 
 const KNOB = /^[A-Za-z][A-Za-z0-9_-]*\.[A-Za-z][A-Za-z0-9_-]*$/;
-const knobs = v.pipe(
+export const knobs = v.pipe(
   v.record(
     v.pipe(textOf(2 * LIMITS.idLength), v.regex(KNOB, 'must be a knob such as lb.strategy')),
     paramValue,
@@ -134,6 +134,8 @@ const knobs = v.pipe(
     `must hold at most ${String(MOMENT_LIMITS.knobs)} knobs`,
   ),
 );
+
+export const revisionText = v.pipe(textOf(16), v.regex(/^[0-9a-f]*$/, 'must be hexadecimal'));
 
 const selection = v.variant(
   'kind',
@@ -155,7 +157,7 @@ const written = v.strictObject({
   lab: idText,
   scenario: v.optional(v.unknown()),
   engine: wholeBetween(0, 1e9),
-  revision: v.pipe(textOf(16), v.regex(/^[0-9a-f]*$/, 'must be hexadecimal')),
+  revision: revisionText,
   knobs,
   seed: wholeBetween(0, 4294967295),
   inputs: listOf(input, MOMENT_LIMITS.inputs, 'inputs'),

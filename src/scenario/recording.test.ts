@@ -34,7 +34,7 @@ describe('a recording file', () => {
     });
     const other = readRecording({ ...content, faultline: 'poem' });
     expect(!other.ok && other.problem).toBe(
-      'Its field faultline says neither that it is a recording nor anything else known.',
+      'Its field faultline must be "recording" or "guide".',
     );
   });
 });

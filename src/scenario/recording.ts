@@ -33,7 +33,7 @@ export function readRecording(
   if (kind !== 'recording')
     return {
       ok: false,
-      problem: `Its field ${MARK} says neither that it is a recording nor anything else known${whereabouts([MARK])}.`,
+      problem: `Its field ${MARK} must be "recording" or "guide"${whereabouts([MARK])}.`,
     };
   return checkMoment(moment, undefined, undefined, whereabouts);
 }

@@ -124,7 +124,7 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       return PARTS.lookingBack.load();
     case 'holds':
       // All that a guide needs comes at its first stop, so that it goes on without a network.
-      return together(PARTS.facts.load(), together(PARTS.longTasks.load(), PARTS.telling.load()));
+      return together(PARTS.facts.load(), PARTS.longTasks.load(), PARTS.telling.load());
     case 'summary':
     case 'judge':
       return PARTS.view.load();

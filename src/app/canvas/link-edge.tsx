@@ -1,6 +1,7 @@
 import { BaseEdge, type Edge, type EdgeProps } from '@xyflow/react';
 import { memo } from 'react';
 import { classes } from '../../ui/classes';
+import { lookOf, useGuide } from '../guide/store';
 import { isLinkBetween, useAimed } from './aimed';
 import { useBlamed } from './blamed';
 import styles from './canvas.module.css';
@@ -18,6 +19,7 @@ export const LinkEdgeView = memo(function LinkEdgeView({
 }: EdgeProps<LinkEdge>) {
   const isAimed = useAimed((aimed) => isLinkBetween(aimed.target ?? '', source, target));
   const isBlamed = useBlamed(({ blamed }) => data?.links.some((link) => blamed?.links.has(link)) === true);
+  const isShown = useGuide((state) => isLinkBetween(lookOf(state)?.link?.join('->') ?? '', source, target));
   if (!data) return null;
   return (
     <BaseEdge
@@ -26,6 +28,7 @@ export const LinkEdgeView = memo(function LinkEdgeView({
       interactionWidth={18}
       className={classes(
         styles.edge,
+        isShown && styles.edgeShown,
         isBlamed && styles.edgeBlamed,
         isAimed && styles.edgeAimed,
         selected && styles.edgeChosen,

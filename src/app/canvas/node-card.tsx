@@ -6,7 +6,7 @@ import { GlyphMark } from '../../ui/glyph';
 import { Slots } from '../../ui/meter';
 import { Tip } from '../../ui/tip';
 import { formatNumber } from '../format';
-import { usePointed } from '../line/pointed';
+import { useIsPointed } from '../line/pointed';
 import { part } from '../loading/part';
 import type { Level } from '../picture/types';
 import { openClips } from '../run/open-clips';
@@ -121,7 +121,7 @@ function looksOf(face: ShownFace): string {
 function useMarks(id: string, own: boolean): string {
   const next = useLab((state) => own && state.step !== null && state.next?.node === id);
   const lit = useWhy((state) => state.lit?.nodes.has(id) ?? null);
-  const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
+  const isPointed = useIsPointed(id);
   const isAimed = useAimed(({ target }) => own && target === id);
   return classes(
     lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NodeDetails, ShownFace } from '../../protocol/messages';
 import type { Lab } from '../../scenario/types';
+import { NO_GUIDE, useGuide } from '../guide/store';
 import { useLab, type LabState } from '../run/store';
 import { allCommands, keyCommands, type Command } from './commands';
 import { findCommands } from './find';
@@ -155,7 +156,9 @@ describe('all commands', () => {
 
 describe('keys', () => {
   it('run commands that exist', () => {
+    useGuide.setState({ guide: { id: 'tour', title: 'A tour', stops: [] } });
     const ids = new Set(keyCommands(stateWith()).map(({ id }) => id));
+    useGuide.setState(NO_GUIDE);
     const wanted = KEY_ROWS.flatMap(({ commands }) => Object.values(commands));
     // The system has two nodes, so seven of the nine commands that select a node by number do not exist.
     const known = wanted.filter((id) => !/^node [3-9]$/.test(id));

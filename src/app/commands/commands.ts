@@ -7,6 +7,7 @@ import { requestFit } from '../canvas/fit';
 import { compareCommands } from '../compare/compare-commands';
 import { disarmPartition, usePartitionTool } from '../canvas/partition-tool';
 import { formatSpeed } from '../format';
+import { guideCommands } from '../guide/guide-commands';
 import { closeTool, themeInForce, toggleTheme, usePrefs } from '../prefs';
 import { startWith } from '../run/baseline';
 import { controller } from '../run/controller';
@@ -69,6 +70,7 @@ export function keyCommands(state: LabState): Command[] {
     ...timeCommands(state),
     ...timeToolCommands(state),
     ...systemCommands(state),
+    ...guideCommands(state),
     ...digitCommands(state),
     ...compareCommands(state),
     make('fit', 'Show everything', requestFit),
@@ -97,6 +99,7 @@ export function allCommands(state: LabState, details: ReadonlyMap<string, NodeDe
     ...timeToolCommands(state),
     ...systemCommands(state),
     ...selectionCommands(state, details),
+    ...guideCommands(state),
     ...experimentCommands(state),
     ...troubleCommands(state),
     ...presetCommands(state),

@@ -20,6 +20,7 @@ function dialog(title: string, load: () => Promise<ComponentType<object>>) {
 
 const Palette = dialog('Commands', async () => (await import('./palette')).Palette);
 const Help = dialog('Keys', async () => (await import('./help')).Help);
+const GuideMaker = dialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
 const Sides = dialog('Partition', async () => (await import('./sides')).Sides);
 const ShareDialog = dialog(
   'Share this moment',
@@ -51,6 +52,7 @@ export function Dialogs() {
       <FileDrop />
       {open === 'palette' && <Palette />}
       {open === 'help' && <Help />}
+      {open === 'guide' && <GuideMaker />}
       {open === 'sides' && <Sides />}
       {open === 'trouble' && <Trouble />}
       {open === 'share' && <ShareDialog />}

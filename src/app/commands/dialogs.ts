@@ -7,7 +7,7 @@ import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 
 interface Dialogs {
-  open: 'palette' | 'help' | 'sides' | 'trouble' | 'share' | 'kept' | 'film' | null;
+  open: 'palette' | 'help' | 'sides' | 'trouble' | 'share' | 'kept' | 'film' | 'guide' | null;
   /** The run continues when the dialog is closed. */
   resume: boolean;
   /** The outcome that is selected when *Find a failure* opens; null selects the first one. */
@@ -61,6 +61,12 @@ export function openFilm(): void {
  */
 export function openShareDialog(resume: boolean): void {
   useDialogs.setState({ open: 'share', resume });
+}
+
+/** Opens the dialog that makes a guide. The run pauses. */
+export function openGuideMaker(): void {
+  controller.pause();
+  useDialogs.setState({ open: 'guide', resume: false });
 }
 
 export function closeDialogs(): void {

@@ -37,6 +37,12 @@ export const KEY_ROWS: readonly KeyRow[] = [
   },
   { group: 'Time', title: 'To the start, to the newest moment', commands: { Home: 'start', End: 'live' } },
   { group: 'Time', title: 'Faster, slower', commands: { '+': 'faster', '-': 'slower' }, repeats: true },
+  {
+    group: 'Time',
+    title: 'Next, previous stop of a guide',
+    commands: { PageDown: 'next stop', PageUp: 'previous stop' },
+    always: true,
+  },
   { group: 'Time', title: 'Bookmark this moment', commands: { b: 'bookmark' } },
   { group: 'Time', title: 'Run until something happens', commands: { u: 'run until' } },
   {

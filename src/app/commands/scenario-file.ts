@@ -1,9 +1,10 @@
-/** Opens a scenario file or a recording in place of the run on screen. If this fails, the run stays. */
+/** Opens a scenario, a recording or a guide in place of the run on screen. If this fails, the run stays. */
 import { createLog } from '../../run/log';
 import { placedInFile, readFile, sizeProblem } from '../../scenario/file';
 import { labWith } from '../../scenario/fitted';
 import type { Checked } from '../../scenario/schema';
 import type { Scenario } from '../../scenario/types';
+import { withGuides } from '../guide/with-guides';
 import { controller } from '../run/controller';
 import type { Placed } from '../run/place';
 import { notify, useLab } from '../run/store';
@@ -18,6 +19,10 @@ export async function openFile(file: File): Promise<void> {
   if (!bytes.ok || !checked.ok) {
     if (!checked.ok) notify(checked.problem, 'bad');
     return;
+  }
+  if ('guide' in checked.value) {
+    const { guide } = checked.value;
+    return withGuides((code) => code.openOwnGuide(guide, name));
   }
   const placed: Placed = (sentence, path) => placedInFile(bytes.value, sentence, path);
   const { scenario, moment } = checked.value;

@@ -80,7 +80,13 @@ export function restartGuide(): Promise<void> {
 /** Closes the guide. Its run stays on screen. */
 export function leaveGuide(): void {
   visit++;
+  if (useGuide.getState().guide) resetPace();
   useGuide.setState(NO_GUIDE);
+}
+
+function resetPace(): void {
+  const { lab, trial, spec } = useLab.getState();
+  if (lab && spec && !trial) controller.setSpeed(lab.scenario.pace);
 }
 
 /** Takes a prediction. The run goes on to the verdict, unless the stop still has a task. */
@@ -211,6 +217,7 @@ function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void 
   const deed = deedIn(inputs, given, task, sameKnob(state, task?.target ?? ''));
   if (deed === 'other') {
     useGuide.setState({ phase: 'astray' });
+    resetPace();
     // Whoever does something wants to see what follows.
     controller.play();
   } else if (deed === 'task' && task) {

@@ -16,6 +16,7 @@ export interface GuideState {
   right: Readonly<Record<number, readonly number[]>>;
   /** The stops whose task the visitor has done. */
   done: readonly number[];
+  showsResult: boolean;
 }
 
 export const NO_GUIDE: GuideState = {
@@ -26,6 +27,7 @@ export const NO_GUIDE: GuideState = {
   guesses: {},
   right: {},
   done: [],
+  showsResult: false,
 };
 
 export const useGuide = create<GuideState>(() => NO_GUIDE);
@@ -33,4 +35,9 @@ export const useGuide = create<GuideState>(() => NO_GUIDE);
 /** What the guide points at now. */
 export function lookOf({ guide, index, phase }: GuideState): Stop['look'] {
   return phase === 'astray' ? undefined : guide?.stops[index]?.look;
+}
+
+/** Tells whether the card of a guide stands in place of the line and the chart. */
+export function isLed({ guide, phase }: GuideState): boolean {
+  return guide !== null && phase !== 'astray';
 }

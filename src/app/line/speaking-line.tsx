@@ -6,6 +6,7 @@ import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
+import { ShowMe } from '../guide/show-me';
 import { useHistory } from '../run/history';
 import { undo } from '../run/log-changes';
 import { healRefusal } from '../run/open-clips';
@@ -58,6 +59,7 @@ function Invitation() {
         )}
       </p>
       <div className={styles.buttons}>
+        <ShowMe />
         <BreakButton isFirst />
       </div>
     </>

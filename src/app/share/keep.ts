@@ -2,6 +2,7 @@
 import type { Frame, RunSpec } from '../../protocol/messages';
 import { createLog } from '../../run/log';
 import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../scenario/moment';
+import { isLed, useGuide } from '../guide/store';
 import { controller } from '../run/controller';
 import { placeOf } from '../run/place';
 import { runOf } from '../run/same-run';
@@ -98,6 +99,8 @@ function takeRun(state: LabState, latest: Frame | null): Taken | null {
   const place = placeOf(state, latest);
   const here = place && momentAt(place, null);
   if (!home || !here || !state.spec) return null;
+  // The run of a guide can be had again from the guide.
+  if (isLed(useGuide.getState()) && useGuide.getState().run === runOf(state.spec)) return null;
   const moment = writeMoment(here);
   const work = workIn(moment);
   const run = followed.get(runOf(state.spec)) ?? follow(state.spec, here);

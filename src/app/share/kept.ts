@@ -4,6 +4,7 @@
  */
 import type { Checked } from '../../scenario/schema';
 import { saveBlob } from '../export/save';
+import { useGuide } from '../guide/store';
 import { controller } from '../run/controller';
 import { readText, removeText } from '../storage';
 import { isOfNewerPage, keptFrom, readDraft, workOf, type Draft, type Kept } from './drafts';
@@ -64,7 +65,7 @@ export async function offerRun(lab: string): Promise<void> {
   const last = runs.find(({ changed }) => changed === 1) ?? runs[0];
   const place = controller.place();
   const here = place && momentAt(place, null);
-  if (!last?.draft.ok || last.declined || here?.lab !== lab) return;
+  if (!last?.draft.ok || last.declined || here?.lab !== lab || useGuide.getState().guide) return;
   const { draft, ...kept } = last;
   if (workOf(draft.value.moment) === workOf(here)) return;
   useShare.setState({ offer: { ...draft.value, kept, line: draftLine(draft.value, Date.now()) } });

@@ -12,7 +12,7 @@ export const LINK_CHARS = 2_000;
  * The end of the packed moment. It separates the moment from text that other programs add. Early links have no such
  * end.
  */
-const END = '.e';
+export const END = '.e';
 
 /**
  * A mark that protects the end of a link. Programs remove some characters there or add others: Markdown uses such lines
@@ -35,10 +35,16 @@ export function codeOf(fragment: string, lab: string): string | null {
 
 /** Reads the moment of a link. The result is the moment, or one sentence about the error and its position. */
 export async function readLink(lab: string, code: string): Promise<Checked<Moment>> {
+  const { version, content } = await unpackCode(code);
+  const checked = content.ok ? readShortMoment(lab, version, content.value) : content;
+  return checked.ok ? checked : problem(`The link was not opened: ${checked.problem}`);
+}
+
+/** The version and the unchecked content of `1.<packed>.e`. */
+export async function unpackCode(code: string): Promise<{ version: number; content: Checked<unknown> }> {
   const [, version = '', rest = ''] = /^(\d{1,9})\.(.*)$/s.exec(code) ?? [];
   const content = version === '' ? problem('its version is missing.') : await contentOf(packings(rest));
-  const checked = content.ok ? readShortMoment(lab, Number(version), content.value) : content;
-  return checked.ok ? checked : problem(`The link was not opened: ${checked.problem}`);
+  return { version: Number(version), content };
 }
 
 /** The content of the first valid text among some packed ones; otherwise the problem with the first. */

@@ -5,6 +5,7 @@ import { isSameRun, OTHER_VERSION } from '../../run/made-with';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
 import type { Lab } from '../../scenario/types';
+import { withGuides } from '../guide/with-guides';
 import { loadOrSay } from '../loading/on-demand';
 import { controller } from '../run/controller';
 import { takeUp } from '../run/experiments';
@@ -13,6 +14,7 @@ import type { Placed } from '../run/place';
 import { notify, select, useLab } from '../run/store';
 import { untilThere } from '../run/until-there';
 import { setOpenViews } from '../views/open-views';
+import { pathOf } from './address';
 import { codeOf, readLink } from './link';
 import { startOf, type MomentStart } from './start';
 import { useShare } from './state';
@@ -57,13 +59,22 @@ export async function enterLab(id: string, lab: Lab, alive: () => boolean): Prom
   if (!alive()) return;
   if (linked?.ok === false) notify(linked.problem, 'bad');
   if (opened && moment && start) await arrive(moment, start, name);
+  else await followGuide(id);
+}
+
+/** Opens the guide that the address names, if it names one. */
+async function followGuide(lab: string): Promise<void> {
+  const path = pathOf(location.hash);
+  if (path.startsWith(`/${lab}/guide/`) || path.startsWith(`/${lab}/g/`))
+    await withGuides((code) => code.openGuidePath(path));
 }
 
 /** Opens the moment of the address in the current lab when the address has changed. */
 export async function followAddress(): Promise<void> {
   const { home } = useShare.getState();
   const code = home ? codeOf(location.hash, home.id) : null;
-  if (code === null || !home) return;
+  if (!home) return;
+  if (code === null) return followGuide(home.id);
   const linked = await readLink(home.id, code);
   if (linked.ok) await openMoment(linked.value, 'The link');
   else notify(linked.problem, 'bad');

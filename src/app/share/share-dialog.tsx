@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import { labEntries } from '../../labs/index';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
+import { openGuideMaker } from '../commands/dialogs';
 import { pickScenarioFile } from '../commands/pick-file';
 import { closeShare, copyText, saveRecording, saveScenario } from './actions';
 import { withForm } from './address';
@@ -45,6 +46,17 @@ export function ShareDialog() {
         </details>
       )}
       <Files shared={shared} />
+      <section className={styles.files} aria-label="For a class">
+        <h3>Or with stops, tasks and predictions, for a class or a talk</h3>
+        <Button
+          onClick={() => {
+            closeShare();
+            openGuideMaker();
+          }}
+        >
+          Make a guide…
+        </Button>
+      </section>
     </Dialog>
   );
 }

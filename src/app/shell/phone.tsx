@@ -2,6 +2,8 @@ import { Dialog } from 'radix-ui';
 import { useEffect, useRef } from 'react';
 import { classes } from '../../ui/classes';
 import { useSize } from '../charts/use-size';
+import { GuideCard } from '../guide/lazy-card';
+import { isLed, useGuide } from '../guide/store';
 import { SpeakingLine } from '../line/speaking-line';
 import { Guard } from '../loading/guard';
 import { ToolContent } from '../panels/tool-panel';
@@ -18,6 +20,8 @@ const LINE_PX = 180;
 
 /** A narrow screen: picture, line and time from top to bottom. The line stays in sight, and a tool is a sheet below. */
 export function Phone() {
+  const hasGuide = useGuide(({ guide }) => guide !== null);
+  const isGuided = useGuide(isLed);
   const open = useSheet((state) => state.open);
   const scroller = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
@@ -41,14 +45,13 @@ export function Phone() {
         </div>
         <div ref={effect} className={styles.effect}>
           <Guard what="The line below the picture">
-            {picturePx + LINE_PX > roomPx && <ClientsRow />}
-            <SpeakingLine />
+            {hasGuide && <GuideCard />}
+            {!isGuided && picturePx + LINE_PX > roomPx && <ClientsRow />}
+            {!isGuided && <SpeakingLine />}
           </Guard>
         </div>
         <div className={styles.time}>
-          <Guard what="The timeline">
-            <Transport />
-          </Guard>
+          <Guard what="The timeline">{!isGuided && <Transport />}</Guard>
         </div>
       </div>
       {open !== null && <Sheet id={open} />}

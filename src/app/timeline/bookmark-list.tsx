@@ -2,6 +2,7 @@ import { Trash2 } from 'lucide-react';
 import { useId } from 'react';
 import type { Bookmark } from '../../protocol/messages';
 import { Button, IconButton } from '../../ui/button';
+import { openGuideMaker } from '../commands/dialogs';
 import { shortcutOf } from '../commands/keys';
 import { formatMoment } from '../format';
 import { NONE, useLab } from '../run/store';
@@ -28,6 +29,17 @@ export function BookmarkList() {
           <BookmarkRow key={mark.id} mark={mark} />
         ))}
       </ul>
+      {sorted.length > 0 && (
+        <Button
+          size="small"
+          onClick={() => {
+            useTimeTools.setState({ open: null });
+            openGuideMaker();
+          }}
+        >
+          Make a guide of these
+        </Button>
+      )}
     </>
   );
 }

@@ -1,13 +1,13 @@
 import type { MouseEvent } from 'react';
 import { useAimed } from '../../canvas/aimed';
-import { usePointed } from '../../line/pointed';
+import { useIsPointed } from '../../line/pointed';
 import { select, useLab } from '../../run/store';
 import { useWhy } from '../../why/why-store';
 
 /** The properties of a button that stands for a node: it selects the node, and is lit with it. */
 export function useNodeButton(id: string) {
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
-  const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
+  const isPointed = useIsPointed(id);
   const isLit = useWhy(({ lit }) => lit?.nodes.has(id) === true);
   const isAimed = useAimed(({ target }) => target === id);
   return {

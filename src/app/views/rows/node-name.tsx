@@ -1,5 +1,5 @@
 import { openActionMenu } from '../../canvas/open-menu';
-import { usePointed } from '../../line/pointed';
+import { useIsPointed } from '../../line/pointed';
 import { select, useLab, type LabState } from '../../run/store';
 import styles from './rows.module.css';
 
@@ -7,7 +7,7 @@ import styles from './rows.module.css';
 export function NodeName({ id }: { id: string }) {
   const fault = useLab((state) => faultOf(state, id));
   const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
-  const isPointed = usePointed(({ at }) => at !== null && 'node' in at && at.node === id);
+  const isPointed = useIsPointed(id);
   return (
     <button
       type="button"

@@ -1,0 +1,256 @@
+import { ArrowLeft, ArrowRight, Check, RotateCcw, X, Zap } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { stopUs, taskInput, type Guide, type Stop } from '../../scenario/guide';
+import { Button } from '../../ui/button';
+import { classes } from '../../ui/classes';
+import { ActionButtons } from '../canvas/action-buttons';
+import { useAimAt } from '../canvas/aimed';
+import { useBarPlace } from '../canvas/bar-place';
+import { formatSince } from '../format';
+import { followLine, useHeldLine } from '../line/held-line';
+import line from '../line/speaking-line.module.css';
+import { part } from '../loading/part';
+import { controller } from '../run/controller';
+import { useLab } from '../run/store';
+import { WIDE } from '../shell/sheet';
+import styles from './guide-card.module.css';
+import { doTask, goToStop, guess, leaveGuide, nextStop, previousStop, restartGuide } from './player';
+import { scoreOf, verdictOf } from './result';
+import { ResultDialog, VerdictLine } from './result-dialog';
+import { useGuide } from './store';
+
+const GuideChart = part('The chart', async () => (await import('./guide-chart')).GuideChart);
+
+interface AtStop {
+  guide: Guide;
+  index: number;
+  stop: Stop;
+}
+
+/** The open guide, in place of the line and the chart. For a visitor on a way of their own, it offers the way back. */
+export function GuideCard() {
+  const { guide, index, phase } = useGuide();
+  const stop = guide?.stops[index];
+  if (!guide || !stop) return null;
+  if (phase !== 'astray') return <Card guide={guide} index={index} stop={stop} />;
+  return (
+    <section className={styles.astray} aria-label="Guide">
+      <p>You are trying your own idea. The guide waits at stop {index + 1}.</p>
+      <Button look="primary" onClick={() => void goToStop(index)}>
+        Back to the guide
+      </Button>
+      <Leave />
+    </section>
+  );
+}
+
+function Card(at: AtStop) {
+  const { guide, index, stop } = at;
+  const state = useGuide();
+  const card = useRef<HTMLElement>(null);
+  const isPlaying = state.phase === 'playing';
+  const verdict = verdictOf(guide, index - 1, state);
+  const asks = !isPlaying && (stop.question ?? stop.task) !== undefined;
+  const chart = stop.look?.chart;
+  useEffect(followLine, []);
+  useEffect(() => {
+    // The button that was pressed may be gone.
+    if (document.activeElement === document.body) card.current?.focus({ preventScroll: true });
+  }, [state]);
+  useEffect(() => {
+    // On a phone, a high picture lies partly behind the card.
+    const id = stop.look?.nodes?.[0];
+    if (id !== undefined && !matchMedia(WIDE).matches)
+      document.querySelector(`[data-id="${CSS.escape(id)}"]`)?.scrollIntoView({ block: 'nearest' });
+  }, [stop]);
+  return (
+    <section ref={card} className={styles.card} aria-label="Guide" tabIndex={-1}>
+      <div className={styles.columns}>
+        <div className={styles.column} aria-live="polite">
+          {isPlaying ? (
+            <OnTheWay {...at} />
+          ) : (
+            <>
+              {index === 0 && <p className={styles.hint}>{guide.title}</p>}
+              {verdict && <VerdictLine verdict={verdict} />}
+              <h2 className={styles.caption}>{stop.caption}</h2>
+              {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
+            </>
+          )}
+        </div>
+        {asks && <Asking {...at} />}
+        {(isPlaying || (!asks && verdict && chart === undefined)) && <Told />}
+        {chart !== undefined && (
+          <div className={styles.chart}>
+            <GuideChart id={chart} />
+          </div>
+        )}
+      </div>
+      <Foot {...at} />
+      {state.showsResult && <ResultDialog guide={guide} />}
+    </section>
+  );
+}
+
+/** What the visitor waits for, and how long. */
+function OnTheWay({ guide, index, stop }: AtStop) {
+  const { guesses, done } = useGuide();
+  const us = useLab(({ position }) => position.us);
+  const { question, task } = stop;
+  const [fromUs, toUs] = [stopUs(stop), stopUs(guide.stops[index + 1] ?? stop)];
+  const guessed = question?.answers[guesses[index] ?? -1];
+  return (
+    <>
+      {task && (
+        <p className={classes(styles.verdict, done.includes(index) && styles.good)}>
+          <Check size={18} aria-hidden="true" /> {done.includes(index) ? 'Done' : 'The guide did it'}:{' '}
+          {task.says}
+        </p>
+      )}
+      <h2 className={styles.caption}>{question?.asks ?? (task ? 'Watch what follows.' : stop.caption)}</h2>
+      {guessed && <p className={styles.text}>Your guess: {guessed.text}</p>}
+      <p className={styles.way} aria-live="off">
+        <progress
+          aria-label="The way to the next stop"
+          max={Math.max(1, toUs - fromUs)}
+          value={us - fromUs}
+        />
+        {formatSince(us)}
+      </p>
+    </>
+  );
+}
+
+/** The words of the line that speaks. */
+function Told() {
+  const parts = useHeldLine(({ held }) => held?.told?.parts);
+  if (!parts) return null;
+  return (
+    <p className={styles.told}>{parts.map(({ text, link }, i) => (link ? <b key={i}>{text}</b> : text))}</p>
+  );
+}
+
+function Asking({ guide, index, stop: { question, task } }: AtStop) {
+  const guessed = useGuide(({ guesses }) => guesses[index]);
+  const input = taskInput(guide, index);
+  useAimAt(input?.target ?? null);
+  const hasNodes = question?.answers.some(({ node }) => node !== undefined) === true;
+  const way = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';
+  return (
+    <div className={styles.column} role="group" aria-label={question ? 'Prediction' : 'Task'}>
+      <h3 className={styles.asks}>{question?.asks ?? 'Your turn'}</h3>
+      {question && (
+        <div className={styles.answers}>
+          {question.answers.map(({ text }, i) => (
+            <Button key={i} aria-pressed={guessed === i} onClick={() => void guess(i)}>
+              {text}
+            </Button>
+          ))}
+        </div>
+      )}
+      {task && (
+        <Button className={styles.task} onClick={() => void doTask()}>
+          <Zap size={18} aria-hidden="true" /> {question && 'Then: '}
+          {task.says.replace(/\.$/, '')}
+        </Button>
+      )}
+      {!question && <p className={styles.hint}>{way}</p>}
+      {!task && (
+        <p className={styles.hint}>
+          {hasNodes ? 'Or click it in the picture.' : 'Make a guess. The run will show the answer.'}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Foot({ guide, index, stop }: AtStop) {
+  const state = useGuide();
+  const isRunning = useLab(({ life }) => life === 'running');
+  const isPlaying = state.phase === 'playing';
+  const isLast = index === guide.stops.length - 1;
+  const hasResult = scoreOf(guide, state) !== '';
+  const waits =
+    stop.question && !(index in state.guesses) ? 'Go on without a guess' : stop.task && 'Let the guide do it';
+  const quiet = isPlaying ? 'Skip ahead' : waits;
+  return (
+    <div className={styles.foot}>
+      <div className={styles.where}>
+        <span className={styles.dots} aria-hidden="true">
+          {guide.stops.map((_, i) => (
+            <i key={i} className={classes(i < index && styles.past, i === index && styles.here)} />
+          ))}
+        </span>
+        {index + 1} of {guide.stops.length}
+        <Leave />
+      </div>
+      <Actions />
+      <div className={styles.moves}>
+        {(index > 0 || isPlaying) && (
+          <Button look="ghost" title="PageUp" onClick={() => void previousStop()}>
+            <ArrowLeft size={16} aria-hidden="true" /> Back
+          </Button>
+        )}
+        {isPlaying && (
+          <Button
+            look="ghost"
+            onClick={() => {
+              controller.togglePlay();
+            }}
+          >
+            {isRunning ? 'Pause' : 'Play'}
+          </Button>
+        )}
+        {isLast ? (
+          <>
+            <Button look="ghost" onClick={() => void restartGuide()}>
+              <RotateCcw size={16} aria-hidden="true" /> Start over
+            </Button>
+            <Button look={hasResult ? 'plain' : 'primary'} onClick={goOnAlone}>
+              Explore on your own
+            </Button>
+            {hasResult && (
+              <Button
+                look="primary"
+                onClick={() => {
+                  useGuide.setState({ showsResult: true });
+                }}
+              >
+                Your result
+              </Button>
+            )}
+          </>
+        ) : (
+          <Button look={quiet ? 'ghost' : 'primary'} title="PageDown" onClick={() => void nextStop()}>
+            {quiet ?? 'Next'} <ArrowRight size={16} aria-hidden="true" />
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** The action bar, where the picture has no room for it. */
+function Actions() {
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const selection = useLab((state) => state.selection);
+  if (isAtThing || !selection || selection.kind === 'message') return null;
+  return (
+    <div className={line.actions}>
+      <ActionButtons about={selection} />
+    </div>
+  );
+}
+
+function goOnAlone(): void {
+  leaveGuide();
+  controller.play();
+}
+
+function Leave() {
+  return (
+    <Button look="ghost" className={styles.leave} onClick={goOnAlone}>
+      Leave the guide <X size={14} aria-hidden="true" />
+    </Button>
+  );
+}

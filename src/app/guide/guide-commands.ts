@@ -1,0 +1,43 @@
+/** The commands of guides, for the palette and the keys. */
+import { guideIds } from '../../labs/guides';
+import type { Command } from '../commands/commands';
+import { openGuideMaker } from '../commands/dialogs';
+import { shortcutOf } from '../commands/keys';
+import type { LabState } from '../run/store';
+import { useGuide } from './store';
+import { withGuides } from './with-guides';
+
+export function guideCommands({ labId }: LabState): Command[] {
+  const keywords = ['guide', 'tour', 'tutorial', 'lesson', 'class'];
+  const make = (id: string, title: string, run: () => void): Command => ({
+    id,
+    group: 'Guide',
+    title,
+    run,
+    keywords,
+    shortcut: shortcutOf(id),
+  });
+  const moves = [
+    make('next stop', 'Next stop', () => void withGuides((code) => code.nextStop())),
+    make('previous stop', 'Previous stop', () => void withGuides((code) => code.previousStop())),
+    make(
+      'leave guide',
+      'Leave the guide',
+      () =>
+        void withGuides((code) => {
+          code.leaveGuide();
+        }),
+    ),
+  ];
+  return [
+    ...(useGuide.getState().guide ? moves : []),
+    ...guideIds(labId).map((id) =>
+      make(
+        `guide ${id}`,
+        id === 'tour' ? 'Show me this lab' : 'Show me the long talk',
+        () => void withGuides((code) => code.showGuide(id)),
+      ),
+    ),
+    make('make guide', 'Make a guide of this run…', openGuideMaker),
+  ];
+}

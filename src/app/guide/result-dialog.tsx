@@ -1,0 +1,58 @@
+import { Check, Minus, X } from 'lucide-react';
+import type { Guide } from '../../scenario/guide';
+import { classes } from '../../ui/classes';
+import { Dialog } from '../../ui/dialog';
+import { CopyButton } from './copy-button';
+import styles from './dialogs.module.css';
+import card from './guide-card.module.css';
+import { linkTo } from './link';
+import { pathTo } from './open';
+import { resultText, scoreOf, verdictsOf, workCode, type Verdict } from './result';
+import { useGuide } from './store';
+
+const ICONS = { good: Check, bad: X, skipped: Minus };
+
+export function VerdictLine({ verdict: { outcome, says } }: { verdict: Verdict }) {
+  const Icon = ICONS[outcome];
+  return (
+    <p className={classes(card.verdict, card[outcome])}>
+      <Icon size={18} aria-hidden="true" /> {says}
+    </p>
+  );
+}
+
+/** What was predicted and done, to be sent back as text or as a link. */
+export function ResultDialog({ guide }: { guide: Guide }) {
+  const state = useGuide();
+  const path = pathTo(guide);
+  return (
+    <Dialog
+      title="Result"
+      onClose={() => {
+        useGuide.setState({ showsResult: false });
+      }}
+    >
+      <div className={styles.parts}>
+        <p className={styles.lead}>
+          {guide.title}: <b>{scoreOf(guide, state)}</b>
+        </p>
+        <ol className={styles.parts}>
+          {verdictsOf(guide, state).map((verdict, i) => (
+            <li key={i}>
+              {verdict.about}
+              <VerdictLine verdict={verdict} />
+            </li>
+          ))}
+        </ol>
+        <div className={styles.buttons}>
+          <CopyButton look="primary" text={resultText(guide, state)}>
+            Copy as text
+          </CopyButton>
+          {path !== null && (
+            <CopyButton text={linkTo(`${path}/r/${workCode(guide, state)}`)}>Copy as link</CopyButton>
+          )}
+        </div>
+      </div>
+    </Dialog>
+  );
+}
