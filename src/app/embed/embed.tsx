@@ -9,6 +9,7 @@ import { useGuide } from '../guide/store';
 import { BreakButton } from '../line/break-button';
 import { CureButton } from '../line/cure-button';
 import { followLine, useHeldLine } from '../line/held-line';
+import { textOf } from '../line/hold';
 import { imposeTheme } from '../prefs';
 import { controller } from '../run/controller';
 import { healRefusal } from '../run/open-clips';
@@ -28,7 +29,7 @@ export function Embed({ options }: { options: readonly string[] }) {
   useEffect(followLine, []);
   const isLocked = options.includes('locked');
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
-  const told = useHeldLine(({ held }) => held?.told?.parts.map(({ text }) => text).join(''));
+  const told = useHeldLine(({ held }) => held?.told && textOf(held.told));
   const lab = useLab((state) => state.lab);
   return (
     <main className={styles.embed}>

@@ -3,6 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { MOMENT_LIMITS } from '../../scenario/moment';
 import { goToStop, nextStop, previousStop } from '../guide/player';
 import { useGuide } from '../guide/store';
+import { textOf } from '../line/hold';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { fieldsOf, type Fields } from '../storage';
@@ -18,7 +19,7 @@ function stateNow(): Fields {
     playing: life === 'running',
     seconds: position.us / US_PER_S,
     events: position.events,
-    line: told?.parts.map(({ text }) => text).join('') ?? null,
+    line: told && textOf(told),
     stop: guide ? index + 1 : null,
     stops: guide?.stops.length ?? 0,
   };

@@ -52,7 +52,7 @@ export function aloud(held: Held, nowMs: number): { words: string; text: string 
   return { words: wordsOf(held.told), text: textOf(held.told) };
 }
 
-function textOf({ parts }: Told): string {
+export function textOf({ parts }: Told): string {
   return parts.map(({ text }) => text).join('');
 }
 

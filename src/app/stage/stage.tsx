@@ -5,6 +5,7 @@ import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
 import { useGuide } from '../guide/store';
 import { followLine, useHeldLine } from '../line/held-line';
+import { textOf } from '../line/hold';
 import { useLab } from '../run/store';
 import { Notices } from '../shell/notices';
 import { StoryChart } from '../story-chart/story-chart';
@@ -50,7 +51,7 @@ function Caption() {
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const told = useHeldLine(({ held }) => held?.told);
   const invitation = useLab(({ lab }) => lab?.invitation?.is ?? lab?.scenario.title);
-  const text = stop?.caption ?? told?.parts.map((part) => part.text).join('') ?? invitation;
+  const text = stop?.caption ?? (told && textOf(told)) ?? invitation;
   return (
     <div className={styles.caption}>
       <h1 className={classes((!stop || stop.question !== undefined) && styles.long)}>{text}</h1>
@@ -65,7 +66,7 @@ function Caption() {
 
 function Progress() {
   const { guide, index, phase } = useGuide();
-  const deed = useLab(({ told }) => told?.deed);
+  const deed = useLab(({ told }) => told && textOf(told).split(/\.(?: |$)/)[0]);
   if (!guide) return null;
   return (
     <>

@@ -59,6 +59,12 @@ export function axisFor(needs: AxisNeeds, before: Axis | null): Axis {
   return { fromUs, toUs: fromUs + spanUs, columnUs };
 }
 
+/** An axis from the start of the run, so that a cause and its late effect are seen together. */
+export function wholeAxis(playheadUs: number): Axis {
+  const times = Math.max(1, Math.ceil(playheadUs / TURNS_AT / SPAN_US));
+  return { fromUs: 0, toUs: times * SPAN_US, columnUs: times * NARROWEST_US };
+}
+
 function columnFor(perSec: number | null, beforeUs: number | null): number {
   const held = (us: number): number => ((perSec ?? 0) * us) / US_PER_S;
   const known = COLUMNS_US.find((us) => us === beforeUs);

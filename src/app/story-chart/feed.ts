@@ -5,7 +5,7 @@ import { whereAbouts } from '../charts/view';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { useShownCards } from '../views/open-views';
-import { axisFor, type Axis } from './axis';
+import { axisFor, wholeAxis, type Axis } from './axis';
 import { askedPerSec } from './columns';
 import { nextShot, useStoryChart } from './shot';
 
@@ -85,7 +85,8 @@ function shownClients(): string[] | null {
 }
 
 function wantedAxis(): Axis {
-  const { shot, width } = useStoryChart.getState();
+  const { shot, width, isWhole } = useStoryChart.getState();
+  if (isWhole) return wholeAxis(whereAbouts().playheadUs);
   const perSec = shot ? askedPerSec(shot.story.columns) : null;
   return axisFor({ ...whereAbouts(), width, speed: useLab.getState().speed, perSec }, shot?.axis ?? null);
 }

@@ -25,11 +25,18 @@ interface StoryChart {
   shot: StoryShot | null;
   /** Width of the drawing in pixels. */
   width: number;
+  /** The axis always begins at 0. */
+  isWhole: boolean;
   /** The time that is pointed at. */
   cursorUs: number | null;
 }
 
-export const useStoryChart = create<StoryChart>(() => ({ shot: null, width: 0, cursorUs: null }));
+export const useStoryChart = create<StoryChart>(() => ({
+  shot: null,
+  width: 0,
+  isWhole: false,
+  cursorUs: null,
+}));
 
 /** The end of what a story tells. */
 export function endOf({ columns }: Story): number {

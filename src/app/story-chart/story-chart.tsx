@@ -16,7 +16,7 @@ import { WholeRun } from './whole-run';
 interface StoryChartProps {
   /** The clock and its buttons: they stand at the left, above the numbers. Not shown where there is little room. */
   children?: ReactNode;
-  /** Only the requests are shown, and nothing can be dragged. */
+  /** Only the requests are shown, from the start of the run, and nothing can be dragged. */
   isBare?: boolean;
 }
 
@@ -43,8 +43,8 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
   const figure = useMemo(() => (lab ? figureOf(lab) : null), [lab]);
   const heights = isLow ? LOW : TALL;
   useEffect(() => {
-    useStoryChart.setState({ width });
-  }, [width]);
+    useStoryChart.setState({ width, isWhole: isBare });
+  }, [width, isBare]);
   useEffect(() => feedStory(figure ? [RESPONSE_TIME, figure] : [RESPONSE_TIME]), [figure]);
   const picture = useMemo(
     () =>
