@@ -3,7 +3,8 @@ import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
-import { useGuide } from '../guide/store';
+import { GuideChart } from '../guide/guide-chart';
+import { lookOf, useGuide } from '../guide/store';
 import { followLine, useHeldLine } from '../line/held-line';
 import { textOf } from '../line/hold';
 import { useLab } from '../run/store';
@@ -21,13 +22,24 @@ import { usePrepared } from './use-prepared';
 export function Stage() {
   useEffect(() => listenToRemote(window), []);
   useEffect(followLine, []);
+  const chart = useGuide((state) => (state.phase === 'standing' ? lookOf(state)?.chart : undefined));
   const isPrepared = usePrepared();
   const isBlank = useOnStage((stage) => stage.isBlank);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
   return (
     <main className={styles.stage} aria-label="Stage" aria-busy={!isPrepared}>
-      <BarePicture enlarges below={<StoryChart isBare />} />
+      <BarePicture
+        enlarges
+        below={<StoryChart isBare />}
+        instead={
+          chart === undefined ? null : (
+            <div className={styles.chart}>
+              <GuideChart id={chart} />
+            </div>
+          )
+        }
+      />
       <Caption />
       <footer className={styles.foot}>
         <Progress />

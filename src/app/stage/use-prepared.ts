@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { Plot } from '../charts/lazy-plot';
 import { loadMenus } from '../loading/menus';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
@@ -19,6 +20,7 @@ export function usePrepared(): boolean {
     void Promise.allSettled([
       controller.ask('prepare', {}),
       stageGuide(labId),
+      Plot.preload(),
       ...(lab?.views ?? []).map(async (id) => VIEWS[id]?.preload()),
       document.fonts.load(`1em ${getComputedStyle(document.body).getPropertyValue('--mono')}`),
     ]).then(() => {

@@ -25,10 +25,12 @@ interface BarePictureProps {
   enlarges?: boolean;
   /** It stands below a picture of few cards. */
   below?: ReactNode;
+  /** It takes the place of the picture, as large as one of few cards. */
+  instead?: ReactNode;
 }
 
 /** The open views without any control around them, scaled to their room. */
-export function BarePicture({ enlarges = false, below }: BarePictureProps) {
+export function BarePicture({ enlarges = false, below, instead }: BarePictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { open, opening } = useShownViews();
@@ -37,7 +39,7 @@ export function BarePicture({ enlarges = false, below }: BarePictureProps) {
   const nodes = useLab((state) => state.opened?.nodes);
   const count =
     nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group)).length ?? 0;
-  const least = leastRoom(open, count);
+  const least = instead ? leastRoom([TOPOLOGY], 0) : leastRoom(open, count);
   const scale = size
     ? Math.min(size.width / least.width, size.height / least.height, enlarges ? Infinity : 1)
     : 0;
@@ -50,17 +52,21 @@ export function BarePicture({ enlarges = false, below }: BarePictureProps) {
           data-scale={scale}
           style={{ width: size.width / scale, height: size.height / scale, scale }}
         >
-          <div className={styles.views}>
-            {open.map((id) => {
-              const View = VIEWS[id];
-              return (
-                <div key={id} style={{ flexGrow: shareOf(id, opening) ?? 1 }}>
-                  {View ? <View /> : <Canvas cards={cards} />}
-                </div>
-              );
-            })}
-          </div>
-          {count <= FEW && open.every((id) => id === TOPOLOGY) && below}
+          {instead ?? (
+            <>
+              <div className={styles.views}>
+                {open.map((id) => {
+                  const View = VIEWS[id];
+                  return (
+                    <div key={id} style={{ flexGrow: shareOf(id, opening) ?? 1 }}>
+                      {View ? <View /> : <Canvas cards={cards} />}
+                    </div>
+                  );
+                })}
+              </div>
+              {count <= FEW && open.every((id) => id === TOPOLOGY) && below}
+            </>
+          )}
         </div>
       )}
       <ActionMenu />
