@@ -1,8 +1,10 @@
 /** Checks every guide against its runs: what it claims, asks and points at, and how long it takes. */
 import { describe, expect, it } from 'vitest';
+import type { Scoreboard } from '../nodes/quorum/shown';
 import { holds } from '../run/facts';
 import { createLog } from '../run/log';
 import { Session } from '../run/session';
+import { viewOf } from '../run/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
 import type { Lab } from '../scenario/types';
 import { guideIds, loadGuide } from './guides';
@@ -75,6 +77,22 @@ function wordsOf({ caption, text, task, question, notes }: Stop): number {
   const answers = question?.answers.map((answer) => answer.text) ?? [];
   return [caption, text, task?.says, question?.asks, ...answers, notes].join(' ').trim().split(/\s+/).length;
 }
+
+it('every lab has a tour', () => {
+  expect(labEntries.map(({ id }) => id).filter((id) => !guideIds(id).includes('tour'))).toEqual([]);
+});
+
+// Only the scoreboard counts contradictions, so no fact can state them.
+it.each(guides.filter(({ labId }) => labId === 'cap'))(
+  'only AP contradicts itself in the $id of cap',
+  ({ lab, guide }) => {
+    const session = sessionFrom(lab, guide, 0);
+    const [stop] = guide.stops.filter(({ caption }) => caption.includes('contradict'));
+    session.advance(stopUs(stop));
+    const scores = viewOf(session).picture<Scoreboard>('scoreboard');
+    expect(scores.filter(({ anomalies }) => anomalies > 0).map(({ store }) => store)).toEqual(['ap']);
+  },
+);
 
 describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
   const { stops } = guide;

@@ -19,6 +19,7 @@ export const guide: Guide = {
       atSec: 10.5,
       caption: 'No message crosses the cut. This is a network partition.',
       text: 'Each store has one node in the north and two in the south.',
+      pace: 2,
       question: {
         asks: 'Which store still answers in the north?',
         answers: [
@@ -34,22 +35,11 @@ export const guide: Guide = {
       ],
     },
     {
-      atSec: 16,
+      atSec: 22,
       caption: 'AP answers on both sides, CP only in the south. CA answers nobody.',
       text: 'AP stays available: every client gets an answer.',
-      question: {
-        asks: 'Do the reads of AP return the newest write?',
-        answers: [
-          {
-            text: 'Yes, always',
-            when: [{ metric: 'north-ap.staleReads', stat: 'count', fromSec: 16, atMost: 0 }],
-          },
-          {
-            text: 'No, some are old',
-            when: [{ metric: 'north-ap.staleReads', stat: 'count', fromSec: 16, atLeast: 1 }],
-          },
-        ],
-      },
+      pace: 0.005,
+      task: { says: 'Heal the network.', does: 'heal' },
       shows: [
         { metric: 'north-ap.answered', stat: 'count', fromSec: 12, atLeast: 1 },
         { metric: 'south-ap.answered', stat: 'count', fromSec: 12, atLeast: 1 },
@@ -60,23 +50,29 @@ export const guide: Guide = {
       ],
     },
     {
-      atSec: 22,
-      caption: 'AP returns old values. CP stays consistent: it never contradicts itself.',
-      text: 'A write in the south cannot reach the north. The north can only refuse, or answer without it.',
+      atSec: 22.02,
+      caption: 'The network is whole again. Both sides of AP have accepted writes.',
+      text: 'CP stayed consistent: its answers never contradicted each other.',
       pace: 2,
-      task: { says: 'Heal the network.', does: 'heal' },
-      shows: [
-        { metric: 'north-ap.staleReads', stat: 'count', fromSec: 10, atLeast: 1 },
-        { promise: 'refusing-stores-do-not-err', held: true },
-      ],
+      question: {
+        asks: 'Do north and south of AP agree on the data?',
+        answers: [
+          {
+            text: 'No, some keys conflict',
+            when: [{ metric: 'ap1.conflicts', stat: 'count', fromSec: 22, atLeast: 1 }],
+          },
+          { text: 'Yes', when: [{ metric: 'ap1.conflicts', stat: 'count', fromSec: 22, atMost: 0 }] },
+        ],
+      },
+      shows: [{ promise: 'refusing-stores-do-not-err', held: true }],
     },
     {
       atSec: 36,
-      caption: 'All stores answer again. AP had to settle conflicting writes.',
+      caption: 'AP gave contradicting answers, and had to settle conflicting writes.',
       text: 'This is the CAP theorem: during a partition, a store can be consistent or available, but not both.',
       shows: [
         { metric: 'errorsPerSec', stat: 'count', fromSec: 26, atMost: 0 },
-        { metric: 'ap1.conflictsSettled', stat: 'count', atLeast: 1 },
+        { metric: 'ap1.conflictsSettled', stat: 'count', fromSec: 22, atLeast: 1 },
       ],
     },
   ],

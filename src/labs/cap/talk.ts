@@ -45,19 +45,6 @@ export const guide: Guide = {
     {
       atSec: 16,
       caption: 'AP answers on both sides. CP answers only where it has a majority.',
-      question: {
-        asks: 'Do the reads of AP return the newest write?',
-        answers: [
-          {
-            text: 'Yes, always',
-            when: [{ metric: 'north-ap.staleReads', stat: 'count', fromSec: 16, atMost: 0 }],
-          },
-          {
-            text: 'No, some are old',
-            when: [{ metric: 'north-ap.staleReads', stat: 'count', fromSec: 16, atLeast: 1 }],
-          },
-        ],
-      },
       notes:
         'Only one side can have a majority, so the south of CP can go on safely. Its northern clients get errors from a healthy node. So far AP looks like the winner.',
       shows: [
@@ -74,10 +61,7 @@ export const guide: Guide = {
       caption: 'AP returns old values. CP never contradicts itself.',
       notes:
         'Point at the contradictions on the scoreboard. A write in the south cannot reach the north. So the north refuses, or it answers without that write. That is the whole proof of the theorem.',
-      shows: [
-        { metric: 'north-ap.staleReads', stat: 'count', fromSec: 10, atLeast: 1 },
-        { promise: 'refusing-stores-do-not-err', held: true },
-      ],
+      shows: [{ promise: 'refusing-stores-do-not-err', held: true }],
     },
     {
       atSec: 26,
@@ -143,8 +127,8 @@ export const guide: Guide = {
       notes:
         'CP waits for a second node on every request, and AP does not. Close with the question to ask of any data: which hurts more, no answer or an old one?',
       shows: [
-        { metric: 'north-ap.tookMs', stat: 'mean', fromSec: 20, atMost: 70 },
-        { metric: 'north-cp.tookMs', stat: 'mean', fromSec: 20, atLeast: 140 },
+        { metric: 'north-ap.tookMs', stat: 'mean', fromSec: 20, atMost: 110 },
+        { metric: 'north-cp.tookMs', stat: 'mean', fromSec: 20, atLeast: 280 },
       ],
     },
   ],

@@ -35,14 +35,14 @@ export const guide: Guide = {
             text: 'Requests fail at once',
             when: [
               { metric: 'requests.completed', stat: 'count', fromSec: 12, atMost: 0 },
-              { metric: 'caller.answerTimeMs', stat: 'p99', fromSec: 13, atMost: 10 },
+              { metric: 'answerTimeMs', stat: 'p50', fromSec: 13, atMost: 500 },
             ],
           },
           {
             text: 'Nothing',
             when: [
               { metric: 'requests.completed', stat: 'count', fromSec: 12, atMost: 0 },
-              { metric: 'caller.answerTimeMs', stat: 'p99', fromSec: 13, atLeast: 11 },
+              { metric: 'answerTimeMs', stat: 'p50', fromSec: 13, atLeast: 501 },
             ],
           },
         ],

@@ -141,7 +141,7 @@ export const guide: Guide = {
         inputs: ['10s..15s slow api 1000'],
       },
       atSec: 15,
-      caption: 'The same stall, with a retry budget. Clients may retry only a tenth of their requests.',
+      caption: 'The same stall, with a retry budget. Only a tenth of the requests may retry.',
       pace: 3,
       notes:
         'A rare failure still gets its retry. When everything fails, the budget runs out, and the load stays below what the service can do. Watch the queue.',

@@ -5,10 +5,9 @@ export const guide: Guide = {
   title: 'Undo instead of lock',
   stops: [
     {
-      run: { knobs: { 'app.ratePerSec': 0 } },
       atSec: 10,
       caption: 'Each row is an order that takes its steps at four services.',
-      text: 'No transaction covers them all. The orchestrator calls one step after the other: this is a saga.',
+      text: 'No transaction covers them all. For orders from web, the orchestrator calls one step after the other. This is a saga.',
       pace: 0.05,
       task: { says: 'Make shipping refuse every order.', does: 'set shipping.refusalRatio 1' },
       shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 10 }],
@@ -33,7 +32,7 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: '14 orders were undone, step by step, in reverse.',
+      caption: '14 orders from web were undone, step by step, in reverse.',
       text: 'Each early step has a second step that undoes it: its compensation.',
       shows: [
         { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 14, atLeast: 14 },
@@ -41,7 +40,7 @@ export const guide: Guide = {
       ],
     },
     {
-      run: { knobs: { 'app.ratePerSec': 0 } },
+      run: {},
       atSec: 6,
       caption: 'We start again. This time the orchestrator fails.',
       text: 'It writes the result of each step to a log on its disk.',
@@ -50,7 +49,7 @@ export const guide: Guide = {
     },
     {
       atSec: 10,
-      caption: 'Orders are stuck halfway, and money of customers is held.',
+      caption: 'Orders from web are stuck halfway, and money of customers is held.',
       task: { says: 'Restart the orchestrator.', does: 'restart orchestrator' },
       shows: [
         { node: 'orchestrator', up: false },

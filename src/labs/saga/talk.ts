@@ -5,7 +5,6 @@ export const guide: Guide = {
   title: 'Sagas: one order across four services',
   stops: [
     {
-      run: { knobs: { 'app.ratePerSec': 0 } },
       atSec: 6,
       caption: 'One order needs four services. No transaction covers them all.',
       notes:
@@ -14,11 +13,11 @@ export const guide: Guide = {
     },
     {
       atSec: 10,
-      caption: 'The orchestrator calls one step after the other.',
+      caption: 'For orders from web, the orchestrator calls one step after the other.',
       pace: 0.05,
       task: { says: 'Make shipping refuse every order.', does: 'set shipping.refusalRatio 1' },
       notes:
-        'Open the order, hold the money, reserve the goods, book the delivery. Each step commits at once, so no service keeps a lock while it waits for another. Now we run out of vans.',
+        'Open the order, hold the money, reserve the goods, book the delivery. Each step commits at once, so no service keeps a lock while it waits for another. Orders from app have no orchestrator: each service tells the next. That is choreography. Now we run out of vans.',
       shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 10 }],
     },
     {
@@ -43,7 +42,7 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: '14 orders were undone, step by step, in reverse.',
+      caption: '14 orders from web were undone, step by step, in reverse.',
       notes:
         'Each early step has a compensation: release the goods, return the money, cancel the order. You write these yourself. Booking the delivery is the point of no return, the pivot. Steps after it are retried, never undone.',
       shows: [
@@ -52,9 +51,9 @@ export const guide: Guide = {
       ],
     },
     {
-      run: { knobs: { 'app.ratePerSec': 0 } },
+      run: {},
       atSec: 6,
-      caption: 'We start again. Only the orchestrator knows how far each order is.',
+      caption: 'We start again. Only the orchestrator knows how far its orders are.',
       task: { says: 'Crash the orchestrator.', does: 'crash orchestrator' },
       notes:
         'A refusal is the polite way to fail. A process can also die between any two steps, for example in a deployment.',
@@ -62,7 +61,7 @@ export const guide: Guide = {
     },
     {
       atSec: 10,
-      caption: 'Orders are stuck halfway, and money of customers is held.',
+      caption: 'Orders from web are stuck halfway, and money of customers is held.',
       task: { says: 'Restart the orchestrator.', does: 'restart orchestrator' },
       notes:
         'Point at the stuck rows. Anyone who looks now sees an order half done. A saga has no isolation, so show such orders as pending.',
@@ -106,7 +105,7 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'The orders look fine, but payments has taken money twice.',
+      caption: 'payments took each repeat for a new command. It has taken money twice.',
       notes:
         'Nothing in these rows warns you. The simulation checks the sums, and they are wrong. In production a customer would tell you.',
       shows: [{ promise: 'money-and-stock', held: false }],

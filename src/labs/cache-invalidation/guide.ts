@@ -1,0 +1,76 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'tour',
+  title: 'When a copy is out of date',
+  stops: [
+    {
+      atSec: 10,
+      caption: 'Three servers keep copies of what is in db. bus tells them what has changed.',
+      text: 'They then delete their old copy. This is invalidation.',
+      pace: 0.05,
+      task: { says: 'Crash bus.', does: 'crash bus' },
+      shows: [
+        { metric: 'staleReads', stat: 'count', atMost: 0 },
+        { metric: 'bus.published', stat: 'count', atLeast: 10 },
+      ],
+    },
+    {
+      atSec: 10.4,
+      caption: 'The servers no longer hear about changes.',
+      look: { nodes: ['bus'] },
+      pace: 2,
+      question: {
+        asks: 'What do the clients get?',
+        answers: [
+          { text: 'Errors', when: [{ metric: 'errorsPerSec', stat: 'count', atLeast: 1 }] },
+          {
+            text: 'Old values',
+            when: [
+              { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
+              { metric: 'staleReads', stat: 'count', atLeast: 1 },
+            ],
+          },
+          {
+            text: 'Correct answers',
+            when: [
+              { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
+              { metric: 'staleReads', stat: 'count', atMost: 0 },
+            ],
+          },
+        ],
+      },
+      shows: [{ node: 'bus', up: false }],
+    },
+    {
+      atSec: 26,
+      caption: 'No request failed, but 127 reads returned an old value.',
+      text: 'Such a read is called stale. A copy now stays until it expires after ten seconds: its time to live.',
+      look: { chart: 'stale' },
+      shows: [
+        { metric: 'staleReads', stat: 'count', atMost: 127, atLeast: 127 },
+        { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
+        { metric: 'db.reads', stat: 'rate', fromSec: 10, atMost: 17 },
+      ],
+    },
+    {
+      run: { knobs: { 'apps.ttlMs': 1000 }, inputs: ['10s crash bus'] },
+      atSec: 10.4,
+      caption: 'The same crash, but copies now live for only one second.',
+      text: 'Watch the share of reads that the servers answer from a copy: their hits.',
+      look: { nodes: ['app1', 'app2', 'app3'] },
+      pace: 2,
+      shows: [{ node: 'bus', up: false }],
+    },
+    {
+      atSec: 26,
+      caption: 'Only 13 reads were stale. But now most reads go to db.',
+      text: 'Use messages to keep copies fresh, and a time to live for the day when messages get lost.',
+      look: { nodes: ['db'], chart: 'database-load' },
+      shows: [
+        { metric: 'staleReads', stat: 'count', atMost: 13, atLeast: 13 },
+        { metric: 'db.reads', stat: 'rate', fromSec: 10, atLeast: 24 },
+      ],
+    },
+  ],
+};

@@ -1,0 +1,84 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'tour',
+  title: 'What a cache crash costs',
+  stops: [
+    {
+      atSec: 10,
+      caption: 'app asks only the cache. The cache fetches from db what it lacks.',
+      text: 'This pattern is called read-through.',
+      task: { says: 'Crash the cache.', does: 'crash cache' },
+      shows: [
+        { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
+        { metric: 'cache.hits', stat: 'count', atLeast: 100 },
+      ],
+    },
+    {
+      atSec: 16,
+      caption: 'db is healthy, but 147 requests failed.',
+      text: 'With read-through, app has no way to read around the cache.',
+      look: { nodes: ['clients'] },
+      shows: [
+        { metric: 'errorsPerSec', stat: 'count', atMost: 147, atLeast: 147 },
+        { node: 'db', up: true },
+      ],
+    },
+    {
+      run: { knobs: { 'app.strategy': 'cacheAside' }, inputs: ['10s crash cache'] },
+      atSec: 10.1,
+      caption: 'The same crash, with another pattern: cache-aside.',
+      text: 'Here app asks the cache first. If that gives no value, app reads db itself.',
+      question: {
+        asks: 'What do the clients notice?',
+        answers: [
+          {
+            text: 'Slower answers',
+            when: [
+              { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
+              { metric: 'responseTimeMs', stat: 'mean', fromSec: 12, atLeast: 500 },
+            ],
+          },
+          { text: 'Errors', when: [{ metric: 'errorsPerSec', stat: 'count', atLeast: 1 }] },
+          {
+            text: 'Nothing',
+            when: [
+              { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
+              { metric: 'responseTimeMs', stat: 'mean', fromSec: 12, atMost: 499 },
+            ],
+          },
+        ],
+      },
+      shows: [
+        { node: 'cache', up: false },
+        { metric: 'responseTimeMs', stat: 'mean', atMost: 450 },
+      ],
+    },
+    {
+      atSec: 16,
+      caption: 'Answers are slower, but none fails. db now carries every read.',
+      look: { nodes: ['app', 'db'] },
+      shows: [
+        { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
+        { metric: 'db.reads', stat: 'rate', fromSec: 12, atLeast: 28 },
+        { metric: 'responseTimeMs', stat: 'mean', fromSec: 12, atLeast: 500 },
+      ],
+    },
+    {
+      run: { knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 } },
+      atSec: 9.9,
+      caption: 'A third pattern, write-behind: the cache confirms writes and saves them later.',
+      text: 'Writes are fast, because they do not wait for db. Until they are saved, only the memory of the cache has them.',
+      look: { nodes: ['cache'] },
+      task: { says: 'Crash the cache.', does: 'crash cache' },
+      shows: [{ metric: 'cache.dirtyWrites', stat: 'now', atLeast: 1 }],
+    },
+    {
+      atSec: 14,
+      caption: 'Confirmed writes are lost: they never reached db.',
+      text: 'The more work you give to a cache, the more its crash costs.',
+      look: { chart: 'unflushed' },
+      shows: [{ promise: 'acknowledged-writes-survive', held: false }],
+    },
+  ],
+};

@@ -1,0 +1,70 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'tour',
+  title: 'Reads that run behind',
+  stops: [
+    {
+      run: { knobs: { 'users.ownReads': 'readModel' } },
+      atSec: 10,
+      caption: 'Changes go to writer. Reads go to three read models with prepared answers.',
+      text: 'This split is called CQRS. bus carries each change to the read models as an event.',
+      question: {
+        asks: 'A user saves a change and reads at once. Is the change there?',
+        answers: [
+          { text: 'Always', when: [{ metric: 'users.ownMissing', stat: 'count', fromSec: 10, atMost: 0 }] },
+          {
+            text: 'Not always',
+            when: [{ metric: 'users.ownMissing', stat: 'count', fromSec: 10, atLeast: 1 }],
+          },
+        ],
+      },
+      shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
+    },
+    {
+      atSec: 18,
+      caption: '27 of 85 such reads missed the change.',
+      text: 'The read arrived before the event. As a remedy, a read can wait until the read model has that change.',
+      look: { chart: 'own-changes' },
+      task: {
+        says: 'Let reads wait for the change of their user.',
+        does: 'set users.ownReads waitForVersion',
+      },
+      shows: [
+        { metric: 'users.ownMissing', stat: 'count', fromSec: 10, atMost: 27, atLeast: 27 },
+        { metric: 'users.ownReads', stat: 'count', fromSec: 10, atMost: 85, atLeast: 85 },
+      ],
+    },
+    {
+      atSec: 26,
+      caption: 'Now users always find their own change. They wait a little for it.',
+      look: { chart: 'own-changes' },
+      task: { says: 'Crash the read model balances.', does: 'crash balances' },
+      shows: [
+        { metric: 'users.ownMissing', stat: 'count', fromSec: 20, atMost: 0 },
+        { metric: 'users.ownReads', stat: 'count', fromSec: 20, atLeast: 10 },
+      ],
+    },
+    {
+      atSec: 31,
+      caption: 'Changes and the other reads go on. bus keeps the events for balances.',
+      look: { nodes: ['bus'] },
+      task: { says: 'Restart balances.', does: 'restart balances' },
+      shows: [
+        { metric: 'users.accepted', stat: 'count', fromSec: 27, atLeast: 5 },
+        { metric: 'names.queries', stat: 'count', fromSec: 27, atLeast: 1 },
+        { node: 'balances', up: false },
+      ],
+    },
+    {
+      atSec: 37,
+      caption: 'balances has caught up.',
+      text: 'Each read model can fail and recover alone. The price: it is always a little behind.',
+      look: { nodes: ['balances'] },
+      shows: [
+        { metric: 'balances.lag', stat: 'now', atMost: 5 },
+        { promise: 'read-models-match-log', held: true },
+      ],
+    },
+  ],
+};

@@ -1,0 +1,69 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'tour',
+  title: 'A lock is not enough',
+  stops: [
+    {
+      run: { knobs: { 'storage.ignoresTokens': true } },
+      atSec: 5,
+      caption: 'Three clients add to one number. Only the one with the lock may write.',
+      text: 'The lock expires unless it is renewed, so a crashed client cannot keep it for ever.',
+      pace: 0.5,
+      task: { says: 'Pause c1 just before its next write.', does: 'do c1 stall' },
+      shows: [{ metric: 'storage.updatesLost', stat: 'count', atMost: 0 }],
+    },
+    {
+      atSec: 7.7,
+      caption: 'The lock of c1 expired, and c2 has it. c1 does not know that.',
+      look: { nodes: ['c1', 'c2'] },
+      pace: 0.25,
+      question: {
+        asks: 'c1 wakes up and writes. What does storage do?',
+        answers: [
+          {
+            text: 'It accepts the old number',
+            when: [{ metric: 'storage.updatesLost', stat: 'count', atLeast: 1 }],
+          },
+          {
+            text: 'It refuses the write',
+            when: [{ metric: 'storage.fencedOff', stat: 'count', atLeast: 1 }],
+          },
+        ],
+      },
+      shows: [
+        { node: 'c1', mode: 'holding' },
+        { node: 'c2', mode: 'holding' },
+      ],
+    },
+    {
+      atSec: 8.9,
+      caption: 'c1 wrote its old number, and 3 updates were lost.',
+      text: 'storage knows nothing about the lock.',
+      look: { nodes: ['storage'] },
+      shows: [{ metric: 'storage.updatesLost', stat: 'count', atMost: 3, atLeast: 3 }],
+    },
+    {
+      run: { inputs: ['5s do c1 stall'] },
+      atSec: 7.7,
+      caption: 'The same pause. Now storage checks a fencing token with each request.',
+      text: 'The token is a number that grows with each new holder of the lock.',
+      look: { nodes: ['storage'] },
+      pace: 0.25,
+      shows: [
+        { node: 'c1', mode: 'holding' },
+        { node: 'c2', mode: 'holding' },
+      ],
+    },
+    {
+      atSec: 8.9,
+      caption: 'storage refused the old token of c1. No update is lost.',
+      text: 'A lock that expires cannot protect data alone. The storage has to check too.',
+      look: { nodes: ['storage'] },
+      shows: [
+        { metric: 'storage.fencedOff', stat: 'count', atLeast: 1, atMost: 1 },
+        { metric: 'storage.updatesLost', stat: 'count', atMost: 0 },
+      ],
+    },
+  ],
+};

@@ -1,0 +1,74 @@
+import type { Guide } from '../../scenario/guide';
+
+export const guide: Guide = {
+  id: 'tour',
+  title: 'The balance is a sum of events',
+  stops: [
+    {
+      atSec: 10,
+      caption: 'store keeps every deposit and withdrawal as an event. A balance is their sum.',
+      text: 'The services keep these sums in memory.',
+      pace: 0.5,
+      task: { says: 'Crash service-1.', does: 'crash service-1' },
+      shows: [{ promise: 'replay-matches-live', held: true }],
+    },
+    {
+      atSec: 13,
+      caption: 'service-1 has lost its balances. The events are still in store.',
+      task: { says: 'Restart service-1.', does: 'restart service-1' },
+      shows: [
+        { node: 'service-1', up: false },
+        { metric: 'store.events', stat: 'now', atLeast: 1900 },
+      ],
+    },
+    {
+      atSec: 19,
+      caption: 'service-1 added up the events again, and every balance is right.',
+      text: 'This is a replay. It starts from a saved sum, a snapshot, so that it stays short.',
+      look: { nodes: ['service-1'] },
+      shows: [
+        { metric: 'service-1.loads', stat: 'count', fromSec: 13, atLeast: 6 },
+        { promise: 'replay-matches-live', held: true },
+        { promise: 'answers-match-log', held: true },
+      ],
+    },
+    {
+      run: {
+        knobs: { 'users.routing': 'any', 'users.accounts': 2, 'users.meanEuros': 300 },
+        inputs: ['5s set services.noExpectedVersion true'],
+      },
+      atSec: 5,
+      caption: 'A new run: both services change the same two accounts.',
+      text: 'Each checks the balance in its memory before it allows a withdrawal.',
+      pace: 2,
+      question: {
+        asks: 'Can an account fall below zero?',
+        answers: [
+          { text: 'Yes', when: [{ promise: 'never-overdrawn', held: false }] },
+          { text: 'No', when: [{ promise: 'never-overdrawn', held: true }] },
+        ],
+      },
+      shows: [{ promise: 'never-overdrawn', held: true }],
+    },
+    {
+      atSec: 20,
+      caption: 'An account was overdrawn. Each service overlooked events of the other.',
+      text: 'The remedy: each write names the last event that its service has seen, the expected version.',
+      shows: [
+        { promise: 'never-overdrawn', held: false },
+        { promise: 'nothing-overlooked', held: false },
+      ],
+    },
+    {
+      run: { knobs: { 'users.routing': 'any', 'users.accounts': 2, 'users.meanEuros': 300 } },
+      atSec: 20,
+      caption: 'With that check, store refused 98 outdated writes. No account was overdrawn.',
+      text: 'The price: after each refusal the service must read the new events and decide again.',
+      look: { nodes: ['store'] },
+      shows: [
+        { metric: 'store.conflicts', stat: 'count', atMost: 98, atLeast: 98 },
+        { promise: 'never-overdrawn', held: true },
+      ],
+    },
+  ],
+};
