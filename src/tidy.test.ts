@@ -122,6 +122,7 @@ const GLOB_FILES = [
   'nodes/promises.ts',
   'labs/index.ts',
   'labs/claims.ts',
+  'labs/guides.ts',
   'labs/released.ts',
   'app/views/views.ts',
   'app/panels/story.tsx',
@@ -140,7 +141,7 @@ const ENTRIES = [
   /^nodes\/[^/]+\/[^/]+\/index\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/promises\/[^/]+\.ts$/,
-  /^labs\/[^/]+\/(card|lab|claims)\.ts$/,
+  /^labs\/[^/]+\/(card|lab|claims|guide|talk)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,
   /^patterns\/machine\/stand-in\.ts$/,
 ];
