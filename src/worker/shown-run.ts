@@ -231,7 +231,8 @@ export class ShownRun {
     // At the head of a branch the log is a new object in every frame, but only the time of the head differs.
     const logChanged = this.sentInputs !== inputs;
     this.sentInputs = inputs;
-    const counts = logChanged || nowMs - this.countsAtMs >= COUNTS_EVERY_MS;
+    const hasFaces = logChanged || nowMs - this.facesAtMs >= FACES_EVERY_MS;
+    const counts = logChanged || (hasFaces && nowMs - this.countsAtMs >= COUNTS_EVERY_MS);
     if (counts) this.countsAtMs = nowMs;
     const told = counts || !this.teller ? this.told(nowMs) : undefined;
     const news = this.newMarks();
@@ -249,7 +250,7 @@ export class ShownRun {
       links: packLinks(sim),
       dials: packDials(sim),
       flashes,
-      faces: this.changedFaces(nowMs, counts),
+      faces: hasFaces ? this.changedFaces(nowMs, counts) : [],
       next: sayNext(session),
       invariants: standings(sim),
       ...news,
@@ -284,7 +285,6 @@ export class ShownRun {
   }
 
   private changedFaces(nowMs: number, counts: boolean): ShownFace[] {
-    if (!counts && nowMs - this.facesAtMs < FACES_EVERY_MS) return [];
     this.facesAtMs = nowMs;
     const { sim, playheadUs } = this.session;
     const changed: ShownFace[] = [];

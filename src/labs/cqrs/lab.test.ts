@@ -85,15 +85,15 @@ describe('the lab at rest', BUSY, () => {
 describe('cards', BUSY, () => {
   it('tell which read model lacks events, and none that is cut off says that it has all', () => {
     const { sim, playheadUs } = runFor(lab, 12, { inputs: ['5s cut bus<->balances'] });
-    const [store, names, balances] = ['store', 'names', 'balances'].map((id) => {
+    const [names, balances] = ['names', 'balances'].map((id) => {
       const node = nodeOf(sim.world, id);
       if (!node) throw new Error(`There is no ${id}.`);
       return showFace(sim, node, playheadUs);
     });
-    const events = (face: typeof store): number => Number(face.headline.value);
-    expect(events(store) - events(names)).toBeLessThan(5);
-    expect(events(store) - events(balances)).toBeGreaterThan(30);
-    expect(balances.chip?.text).toBe('listens');
+    const behind = (face: typeof names): number => Number(face.headline.value);
+    expect(behind(names)).toBeLessThan(5);
+    expect(behind(balances)).toBeGreaterThan(30);
+    expect(balances.chip?.text).toBe('out of date');
   });
 });
 
