@@ -31,10 +31,16 @@ function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
   const { id } = entry.subject as { id: string };
   const index = model.invariants.findIndex((invariant) => invariant.id === id);
   const blamed = model.invariants[index]?.blames?.(sim.world.invariants[index].memo) ?? [];
+  // A promise about sending means the message that an event has sent: its receiver took part too.
+  const entryOf = (event: number): TraceEntry | undefined => {
+    const entries = past.entriesOf(event);
+    return (
+      entries?.find(({ kind }) => kind === 'send' && model.invariants[index].on.includes(kind)) ??
+      entries?.at(0)
+    );
+  };
   return blamed
-    .flatMap((one) =>
-      list(typeof one === 'number' ? past.entriesOf(one)?.at(0) : firstEntryAt(past, one.atUs)),
-    )
+    .flatMap((one) => list(typeof one === 'number' ? entryOf(one) : firstEntryAt(past, one.atUs)))
     .filter(({ event }) => event < entry.event);
 }
 

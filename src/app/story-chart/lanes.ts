@@ -62,7 +62,8 @@ export function whileAnswered(lane: Lane, columns: readonly Column[]): Lane {
   const gapped = (point: LanePoint): LanePoint => {
     const newest = columns.filter(({ atUs }) => atUs < point.sec * 1e6 && atUs >= (point.sec - 1) * 1e6);
     const isSilent =
-      newest.some(({ givenUp }) => givenUp > 0) && newest.every(({ answered }) => answered === 0);
+      newest.some(({ givenUp }) => givenUp > 0) &&
+      newest.every(({ answered, undecided }) => answered + undecided === 0);
     return isSilent ? { sec: point.sec, value: NaN } : point;
   };
   return { ...lane, line: lane.line.map(gapped), edge: lane.edge.map(gapped) };
@@ -74,7 +75,7 @@ export function figureLane(spec: ChartSpec, { lines }: ChartData): Lane {
   const factor = isShare(spec) ? 100 : 1;
   const line = pointsOf(lines, stat === 'lowest').map((point) => ({ ...point, value: point.value * factor }));
   const unit = shownUnit(spec);
-  const top = unit === '%' ? 100 : highest(line);
+  const top = unit === '%' ? ([25, 50].find((share) => share >= highest(line)) ?? 100) : highest(line);
   return { line, edge: [], top, steps: isLevel(stat), unit };
 }
 

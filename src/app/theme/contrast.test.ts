@@ -132,6 +132,8 @@ describe.each([
     expect(rules.length).toBeGreaterThan(30);
     const weak = rules.flatMap(({ where, ink, grounds }) =>
       grounds
+        // Views set these to one of the colours of lines.
+        .flatMap((name) => (['term', 'who'].includes(name) ? LINES : [name]))
         .flatMap((name) => (colour(name)[3] < 1 ? PLAIN.map((below) => `${name} ${below}`) : [name]))
         .map((names): [string, number] => [names, contrast(colour(ink), ground(names))])
         .filter(([, ratio]) => ratio < WORDS)

@@ -38,7 +38,10 @@ export function PromiseBadge() {
         title={`${titleOf(first.id)}: ${first.says} Click to see how it broke.`}
         onClick={() => void showBreak(first)}
       >
-        {mark} A promise broke at {formatSince(first.brokenAtUs)}
+        {mark}{' '}
+        <span>
+          Broken at {formatSince(first.brokenAtUs)}: “{titleOf(first.id)}”
+        </span>
       </button>
     );
   }

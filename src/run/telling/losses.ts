@@ -43,10 +43,9 @@ export function lossWords({ look, fate }: Facts): ToldPart[] {
   return say`${requests(since, since.givenUp)}${whose(from)} ${words}${by ? say` by ${node(by.id)}` : ''}`;
 }
 
-/** The cards count their last seconds only. Once the line counts more than these, it says how many. */
-export function soFar({ look, fate }: Facts): string {
-  const countedUs = look.nowUs - fate.since.fromUs;
-  return countedUs > TALLY_US ? `in ${String(Math.ceil(countedUs / US_PER_S))} s` : 'so far';
+/** The cards count their last seconds only. The line says when it counts more than these. */
+export function soFar({ look }: Facts): string {
+  return look.sinceUs > TALLY_US ? 'in all' : 'so far';
 }
 
 function requests({ fromUs }: Fate['since'], count: number): ToldPart {

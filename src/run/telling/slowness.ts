@@ -25,6 +25,8 @@ export function slowness(look: Look): ToldPart[] | null {
   ] as const) {
     const [before, after] = [quantile(usual, share), quantile(now, share)];
     if (after < times * before || after < before + 20) continue;
+    // Between hits and misses of a cache a median jumps by chance. That must not look like lasting harm.
+    if (look.deed.healedUs !== null && after <= quantile(usual, 0.99)) continue;
     return say`${who} ${timeWords(after * US_PER_MS)} instead of ${timeWords(before * US_PER_MS)}`;
   }
   return null;

@@ -109,8 +109,9 @@ export const kind = defineNodeKind({
   }),
   tells: {
     explains: ({ params: { cache, database, strategy }, it, isGone }) => {
+      if (it === database) return 'keys that leave the cache cannot be loaded from {it} in time';
       if (!isGone || it !== cache) return null;
-      if (strategy === 'cacheAside') return `without {it}, every read goes to ${database}`;
+      if (strategy === 'cacheAside') return `every read times out at {it}, then goes to ${database}`;
       return strategy === 'readThrough'
         ? `{me} reads only through {it}, never from ${database} itself`
         : null;

@@ -12,7 +12,7 @@ describe('no stale read', () => {
     const nodes = nodesOf({ strategy: 'cacheAside', fillRule: 'always' });
     expect(verdictOf(watch(noStaleRead, nodes, asks, { inputs, untilMs: 1000 }))).toEqual({
       brokenAtMs: 421,
-      says: '2 of 3 reads were stale. The first was of key 7.',
+      says: '2 reads were stale. The first was of key 7. There were 3 reads.',
     });
   });
 

@@ -44,5 +44,5 @@ export const invariant = defineInvariant<Memo>({
   says: ({ reads, stale, first }) =>
     stale === 0
       ? `${String(reads)} reads were answered, none of them stale.`
-      : `${String(stale)} of ${String(reads)} reads were stale. ${first}`,
+      : `${stale === 1 ? '1 read was' : `${String(stale)} reads were`} stale. ${first} There were ${String(reads)} reads.`,
 });
