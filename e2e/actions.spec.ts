@@ -78,8 +78,8 @@ test('on a link, by its menu', async ({ page }) => {
 
 test('on a message in flight, by a click on it', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
-  const [a, b] = [await placeOf(node(page, 'clients')), await placeOf(node(page, 'lb'))];
   await openTool(page, 'Inspect');
+  const [a, b] = [await placeOf(node(page, 'clients')), await placeOf(node(page, 'lb'))];
   const [from, to] = [a.x + a.width, b.x];
   for (const [title, words] of [
     ['Delay by 200 ms', 'delay +200 ms'],

@@ -9,7 +9,7 @@ import type { Session } from '../run/session';
 import { tell } from '../run/telling/index';
 import { textOf } from '../run/telling/parts';
 import type { Told, ToldPart } from '../run/telling/told';
-import { firstBreak } from '../scenario/first-break';
+import { breaksOf, firstBreak } from '../scenario/first-break';
 import { loadAllParts } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
 import { explainWhy } from '../run/why';
@@ -124,6 +124,8 @@ describe.each(labEntries.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
       expect(text).toMatch(/^\S.*[^.]\.$/);
       expect(text?.length).toBeLessThan(100);
     }
+    const absent = lab.scenario.nodes.filter(({ present }) => present === false);
+    expect(breaksOf(lab).filter(({ target }) => absent.some((node) => node.id === target))).toEqual([]);
     breakIt(session, firstWords(lab));
     const lines = [1, 3, 6, 10].map((sec) => lineAt(session, sec));
     expect(session.refusals.take()).toEqual([]);

@@ -21,16 +21,18 @@ function breakIn(text: string): Break | null {
 
 /**
  * The faults that show something, each once: first the lab's own choice, then the faults of its experiments that
- * need no other settings.
+ * need no other settings. Faults of nodes that join later are left out.
  * @throws Error when its words cannot be read: the lab is wrong
  */
-export function breaksOf({ firstBreak: own, experiments }: Lab): Break[] {
+export function breaksOf({ firstBreak: own, experiments, scenario }: Lab): Break[] {
   const tried = experiments.toSorted((a, b) => Number(a.knobs !== undefined) - Number(b.knobs !== undefined));
   const texts = [...(own === undefined ? [] : [`0s ${own}`]), ...tried.flatMap(({ inputs = [] }) => inputs)];
+  const absent = new Set(scenario.nodes.filter(({ present }) => present === false).map(({ id }) => id));
   const breaks = new Map<string, Break>();
   for (const text of texts) {
     const found = breakIn(text);
-    if (found) breaks.set(nameOf(found), breaks.get(nameOf(found)) ?? found);
+    if (found?.target.split(/<?->|[ ,|]+/).every((id) => !absent.has(id)))
+      breaks.set(nameOf(found), breaks.get(nameOf(found)) ?? found);
   }
   return [...breaks.values()];
 }

@@ -72,6 +72,7 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
   if (through !== null && through > 0.95) return say`every request goes through ${it}`;
   if (through !== null && share > through + 0.3)
     return say`the harm spreads: only ${shareWords(through)} went through ${it}`;
+  if (through !== null && look.deed.input.action === 'slow') return say`${it} answers too late`;
   if (through !== null && share > through / 2 && !refuser(look))
     return say`they are those that need ${it}: about ${shareWords(through)}`;
   return say`${shareWords(share)} requests fail now`;

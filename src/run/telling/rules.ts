@@ -1,6 +1,6 @@
 /** The rules of the line while a deed lasts: the first that has something to say speaks. */
 import { unaffectedBy } from '../../kernel/contract';
-import { quantile } from '../../kernel/histogram';
+import { meanOf } from '../../kernel/histogram';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { absenceWords } from './absence';
 import { leaderless, newLeader, tellsOf } from './answers';
@@ -164,18 +164,18 @@ function spareOf(look: Look): string | null {
 function unnoticed({ look }: Facts): Said {
   const spare = spareOf(look);
   if (spare !== null) return { rule: 'none', tone: 'calm', parts: say`clients notice nothing: ${spare}` };
-  const now = look.responseTimes(Math.max(look.atUs, look.nowUs - 2 * US_PER_S), look.nowUs);
+  const now = look.responseTimes(Math.max(look.atUs, look.nowUs - 5 * US_PER_S), look.nowUs);
   const usual = look.responseTimes(look.usualFromUs, look.atUs);
-  const [took, before] = [quantile(now, 0.5), quantile(usual, 0.5)];
+  const [took, before] = [meanOf(now), meanOf(usual)];
   const said = { rule: 'none', tone: 'calm' } as const;
   const words = timeWords(took * US_PER_MS);
   if (Math.abs(took - before) < 0.1 * before)
-    return { ...said, parts: say`clients notice nothing: answers take ${words} as before` };
+    return { ...said, parts: say`clients notice nothing: answers are as fast as before` };
   // A few answers may be fast or slow by chance.
   if (took > before && Math.min(now.count, usual.count) >= FEWEST_ANSWERS)
     return {
       ...said,
-      parts: say`clients hardly notice: answers take ${words} instead of ${timeWords(before * US_PER_MS)}`,
+      parts: say`no request fails, but on average answers take ${words} instead of ${timeWords(before * US_PER_MS)}`,
     };
   return { ...said, parts: say`clients notice nothing` };
 }

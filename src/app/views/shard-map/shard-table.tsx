@@ -26,7 +26,7 @@ export function ShardTable({
           <th scope="col" className={styles.number}>
             rows
           </th>
-          <th scope="col">share of requests</th>
+          <th scope="col">share of answers</th>
         </tr>
       </thead>
       <tbody>

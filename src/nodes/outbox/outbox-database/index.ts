@@ -261,7 +261,7 @@ export const kind = defineNodeKind({
     outbox: [...durable.outbox.values()].slice(0, 10).map(({ key, number }) => ({ request: key, number })),
   }),
   tells: {
-    harm: [{ metric: 'outbox', one: 'event waits to be published', many: 'events wait to be published' }],
+    harm: [{ metric: 'outbox', one: 'event waits', many: 'events wait' }],
   },
   unaffectedBy: { skew: 'compares no clocks' },
 });
