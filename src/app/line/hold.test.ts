@@ -78,3 +78,14 @@ it('reads a line aloud when it has stood for a second, and not again for its num
   expect(said?.text).toBe('1 are lost.');
   expect(aloud(hold(first, lost(7), 1_500, false), 1_500)?.words).toBe(said?.words);
 });
+
+it('counts failed requests on, while old words still stand', () => {
+  const failed = (rule: Told['rule'], count: string, text: string): Told => ({
+    ...line(rule, ''),
+    parts: [{ text: count, link: { asked: [0, Infinity] } }, { text }],
+  });
+  expect(shown([0, failed('outage', '7', ' failed.')], [300, failed('loses', '15', ' are lost.')])).toEqual([
+    '7 failed.',
+    '15 failed.',
+  ]);
+});

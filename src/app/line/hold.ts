@@ -34,7 +34,18 @@ export function hold(held: Held | null, told: Told | null, nowMs: number, atOnce
   // Numbers change in place, together with those on the cards.
   if (wordsOf(held.told) === wordsOf(told)) return { told, sinceMs: held.sinceMs };
   const isNews = told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule);
-  return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.told, told) ? fresh : held;
+  return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.told, told)
+    ? fresh
+    : countedOn(held, held.told, told);
+}
+
+/** Old words with the new number of failed requests. */
+function countedOn(held: Held, old: Told, next: Told): Held {
+  const [from, to] = [old, next].map(({ parts, rule }) =>
+    FAILURES.includes(rule) ? parts.find(({ link }) => link && 'asked' in link) : undefined,
+  );
+  if (!from || !to || from.text === to.text) return held;
+  return { ...held, told: { ...old, parts: old.parts.map((part) => (part === from ? to : part)) } };
 }
 
 /** Milliseconds that a line stands before another takes its place. */

@@ -10,6 +10,8 @@ import type { ToldPart } from './told';
 export interface Answered {
   parts: ToldPart[];
   atUs: number;
+  /** Only a note in the log tells of it, so it need not be a remedy. */
+  isNote?: boolean;
 }
 
 /** The answers to the deed: another leader first, then those about the victim, else any declared one. */
@@ -27,7 +29,7 @@ export function answersOf(look: Look, sinceUs: number): Answered[] {
     ...together(turns.filter(({ it }) => ends.includes(it))),
     ...notes
       .filter((note) => !isUsual(look, note))
-      .map((note) => ({ parts: noteWords(look, note), atUs: note.atUs })),
+      .map((note) => ({ parts: noteWords(look, note), atUs: note.atUs, isNote: true })),
   ];
   return [...(led ? [led] : []), ...(about.length > 0 ? about : together(turns))];
 }
@@ -114,5 +116,5 @@ function turnOf(look: Look, mark: Mark): Turn[] {
 export function endedBy(answers: readonly Answered[], lastLostUs: number): Answered | null {
   const near = ({ atUs }: Answered): boolean =>
     atUs >= lastLostUs - 0.5 * US_PER_S && atUs <= lastLostUs + 1.5 * US_PER_S;
-  return answers.find(near) ?? null;
+  return answers.find((one) => !one.isNote && near(one)) ?? null;
 }

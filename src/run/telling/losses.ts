@@ -56,12 +56,10 @@ function whose(from: Fate['from']): ToldPart[] {
   return from.length === 0 ? [] : say` from ${nodes(from.map(({ id }) => id))}`;
 }
 
-/** The system's answer, or its part in the harm. Another open fault comes first when requests were lost before. */
-function cause({ look, fate, answers }: Facts): ToldPart[] | null {
+/** The system's answer, or its part in the harm. Another open fault comes first: the two may harm only together. */
+function cause({ look, answers }: Facts): ToldPart[] | null {
   const first = look.deed.alsoOpen.at(0);
-  const other = first ? alsoWords(first) : null;
-  const own = explanation(look) ?? answers.at(0)?.parts ?? harmOf(look);
-  return fate.wasCalm ? (own ?? other) : (other ?? own);
+  return first ? alsoWords(first) : (explanation(look) ?? answers.at(0)?.parts ?? harmOf(look));
 }
 
 /** The share of requests that fail now, beside the share that needed the node: a plain loss, or a cascade. */
@@ -81,7 +79,7 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
 export function outage(facts: Facts): Said | null {
   const { fate, look } = facts;
   const { since, share, from } = fate;
-  if (!fate.silent || fate.coming || since.givenUp === 0 || (share !== null && share < 0.9)) return null;
+  if (!fate.silent || fate.coming || since.givenUp === 0 || (share !== null && share < 1)) return null;
   // Whoever has just taken over has had no time to answer.
   if (newLeader(look, Math.max(look.atUs, look.nowUs - TAKING_OVER_US))) return null;
   const who = from.length === 0 ? say`nobody is` : say`no request${whose(from)} is`;

@@ -113,7 +113,7 @@ export const kind = defineNodeKind({
       if (!isGone || it !== cache) return null;
       if (strategy === 'cacheAside') return `every read times out at {it}, then goes to ${database}`;
       return strategy === 'readThrough'
-        ? `{me} reads only through {it}, never from ${database} itself`
+        ? `{me} reads only through {it}; only its writes go straight to ${database}`
         : null;
     },
   },

@@ -28,7 +28,7 @@ export function face(state: QuorumNodeState, params: QuorumParams): Face {
     chip: splitChip(state, params) ?? {
       text:
         read === write
-          ? `needs ${String(read)} ${read === 1 ? 'copy' : 'copies'}`
+          ? `reads ${String(read)} ${read === 1 ? 'copy' : 'copies'}`
           : `reads ${String(read)}, writes ${String(write)}`,
       tone: read + write > n || split !== null ? 'muted' : 'warn',
     },
@@ -125,6 +125,6 @@ export function explains({
   const { read, write } = needsOf(params, n);
   const needed = Math.max(read, write);
   return needed < n
-    ? `the others go on without {it}: a request needs only ${String(needed)} of ${String(n)} copies`
+    ? `clients still try {it} now and then; all other servers answer, since ${String(needed)} of ${String(n)} copies are enough`
     : null;
 }
