@@ -304,7 +304,9 @@ export function drawFlash(context: Pen, flash: ShownFlash, palette: Palette): vo
 export function nameTimeouts(context: Pen, at: Point, palette: Palette): void {
   context.font = `550 12px ${palette.sans}`;
   context.fillStyle = palette.warn;
-  context.textAlign = 'right';
-  context.textBaseline = 'bottom';
-  context.fillText('timeout', at.x - 12, at.y + 1);
+  // A card at the upper edge has no room above it.
+  const isAbove = at.y > 12;
+  context.textAlign = isAbove ? 'right' : 'left';
+  context.textBaseline = isAbove ? 'bottom' : 'top';
+  context.fillText('timeout', at.x + (isAbove ? -12 : 13), at.y + 1);
 }

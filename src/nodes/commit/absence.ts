@@ -17,7 +17,9 @@ export function withoutCoordinator({ nodes, count }: Absence): string {
   const clients = nodes
     .filter(({ params }) => refusing.some(({ id }) => id === params.to))
     .map(({ id }) => id);
-  return clients.length > 0 ? `${wait}. Their locks keep ${linked(clients)} out` : `${wait}, with locks held`;
+  return clients.length > 0
+    ? `${wait}. Their locks keep some ${linked(clients)} out too`
+    : `${wait}, with locks held`;
 }
 
 export function withoutParticipant({ nodes, count }: Absence): string | null {
@@ -26,4 +28,10 @@ export function withoutParticipant({ nodes, count }: Absence): string | null {
   const aborted = count(coordinator, 'aborted');
   const says = 'nothing can commit without its vote';
   return aborted > 0 ? `${says}: {${coordinator.id}} has aborted ${counted(aborted, 'transaction')}` : says;
+}
+
+export function coordinatorBack({ gone }: Absence): string | null {
+  // With three phases the participants have decided among themselves.
+  if (gone.params.threePhase === true) return null;
+  return 'transactions without a decision were aborted, which freed their locks';
 }

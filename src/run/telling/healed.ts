@@ -1,4 +1,5 @@
 /** The rules of the line after a deed has been undone. */
+import { askedBetween } from '../../kernel/asked';
 import { US_PER_S } from '../../kernel/time';
 import { absenceWords } from './absence';
 import { answersOf } from './answers';
@@ -7,7 +8,7 @@ import type { Facts, Said } from './facts';
 import { harmOf } from './harm';
 import { lossWords } from './losses';
 import { say } from './parts';
-import { shareWords } from './quantities';
+import { countWords, shareWords } from './quantities';
 import { brokenPromise } from './rules';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
@@ -15,6 +16,15 @@ import type { ToldPart } from './told';
 /** What the system did about the fault and has not taken back: the reason why the harm goes on. */
 function stillInForce({ look, answers }: Facts): ToldPart[] | null {
   return answers.length > 0 ? null : (answersOf(look, look.atUs).at(0)?.parts ?? null);
+}
+
+/** Requests from the time of the fault that are not decided yet. */
+function leftOver({ look, fate }: Facts): ToldPart[] | null {
+  const { asked, answered, givenUp } = askedBetween(look.metrics, fate.since.fromUs, look.deed.healedUs ?? 0);
+  const waiting = asked - answered - givenUp;
+  return waiting > 0
+    ? say`${countWords(waiting, 'earlier request waits', 'earlier requests wait')} for an answer`
+    : null;
 }
 
 /** The words about a deed that has been undone, and about its cost. They say nothing more while that is not known. */
@@ -39,7 +49,7 @@ export function afterwards(facts: Facts): Said | null {
           ? say`but still nobody is served`
           : say`but ${shareWords(share)} requests still fail`,
     };
-  const rest = harmOf(look, true) ?? slowness(look);
+  const rest = harmOf(look, true) ?? slowness(look) ?? leftOver(facts);
   if (rest) return { ...still, parts: say`it is not over yet: ${rest}` };
   if (open) return { ...still, parts: open, addition: null };
   return {

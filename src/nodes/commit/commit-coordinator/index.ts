@@ -40,7 +40,7 @@ import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../
 import { coordinatorMetrics, face, inspect, isDecided, machines, picture, undecidedCount } from './face';
 import { coordinatorParams, crashPoints } from './params';
 import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
-import { withoutCoordinator } from '../absence';
+import { coordinatorBack, withoutCoordinator } from '../absence';
 
 function boot(): CoordinatorState {
   return stateWith({ ...emptyCommitDisk(), lastNumber: 0, begun: new Map() });
@@ -297,6 +297,6 @@ export const kind = defineNodeKind({
   pictures: [picture],
   machines,
   noteMeaning,
-  tells: { whileGone: withoutCoordinator },
+  tells: { whileGone: withoutCoordinator, whenBack: coordinatorBack },
   unaffectedBy: { skew: 'compares no clocks' },
 });

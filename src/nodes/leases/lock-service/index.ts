@@ -188,7 +188,10 @@ export const kind = defineNodeKind({
     },
   },
   face,
-  tells: { missed: 'nobody can take the lock', spare: 'a majority of the lock servers is enough' },
+  tells: {
+    missed: 'nobody can take or renew the lock, so the work that needs it stops',
+    spare: 'a majority of the lock servers is enough',
+  },
   inspect: ({ station, durable }: LockServiceState, _params, clockUs) => ({
     lastToken: durable.lastToken,
     lastGrantAgoMs: Math.round((clockUs - durable.lastGrantUs) / US_PER_MS),
