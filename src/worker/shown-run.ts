@@ -46,6 +46,7 @@ export class ShownRun {
   private generation = 0;
   private facesAtMs = -Infinity;
   private countsAtMs = -Infinity;
+  private readonly tallies: ShownFace['tally'][] = [];
   private sentFaces = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
@@ -289,8 +290,9 @@ export class ShownRun {
     const { sim, playheadUs } = this.session;
     const changed: ShownFace[] = [];
     for (const node of sim.world.nodes) {
-      if (!counts && sim.kindOf(node).isSource) continue;
       const face = showFace(sim, node, playheadUs);
+      if (counts) this.tallies[node.index] = face.tally;
+      else if (face.tally) face.tally = this.tallies[node.index];
       const text = JSON.stringify(face);
       if (this.sentFaces.get(node.id) === text) continue;
       this.sentFaces.set(node.id, text);

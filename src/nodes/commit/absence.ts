@@ -32,6 +32,6 @@ export function withoutParticipant({ nodes, count }: Absence): string | null {
 
 export function coordinatorBack({ gone }: Absence): string | null {
   // With three phases the participants have decided among themselves.
-  if (gone.params.threePhase === true) return null;
+  if (gone.params.protocol === 'threePhase') return null;
   return 'transactions without a decision were aborted, which freed their locks';
 }

@@ -64,8 +64,7 @@ function cause({ look, answers }: Facts): ToldPart[] | null {
 
 /** The share of requests that fail now, beside the share that needed the node: a plain loss, or a cascade. */
 function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart[] | null {
-  if (from.length > 0) return say`the other clients are answered`;
-  if (share === null || share < 0.05 || since.without < 5) return null;
+  if (from.length > 0 || share === null || share < 0.05 || since.without < 5) return null;
   const it = node(look.deed.input.target);
   if (through !== null && through > 0.95) return say`every request goes through ${it}`;
   if (through !== null && share > through + 0.3)

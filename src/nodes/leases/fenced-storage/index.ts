@@ -176,5 +176,14 @@ export const kind = defineNodeKind({
       [...durable.objects].map(([name, { latest: _latest, ...object }]) => [name, object]),
     ),
   }),
+  tells: {
+    harm: [
+      {
+        metric: 'fencedOff',
+        one: 'write came with an old token and was refused',
+        many: 'writes came with an old token and were refused',
+      },
+    ],
+  },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
 });

@@ -136,7 +136,7 @@ function face({ station, durable }: LockServiceState, params: ServiceContext['pa
         ? { value: held.length, unit: 'locks held', help: 'locks held by clients' }
         : {
             value: held.length === 1 ? nameOf(lock.owner) : '–',
-            unit: 'has the lock',
+            unit: 'got the lock',
             help: 'the client that has the lock',
           },
     chip:
