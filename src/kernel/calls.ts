@@ -242,8 +242,8 @@ function later(
   policy = '',
   name = '',
 ): number {
-  const { slot, key } = call;
-  const payload: CallTimer = { $shared: true, purpose, slot, attempt, key, policy, name };
+  const { slot, key, control } = call;
+  const payload: CallTimer = { $shared: true, purpose, slot, attempt, key, policy, name, control };
   return sim.schedule(atUs, EVENT.call, node.index, call.id, payload);
 }
 

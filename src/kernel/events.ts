@@ -23,6 +23,8 @@ export interface CallTimer extends Shared {
   readonly policy: string;
   /** Name of the policy's timer; status that a refusal gives. */
   readonly name: string;
+  /** The call is no traffic, such as a health probe. */
+  readonly control?: boolean;
 }
 
 /** The next thing that will happen, and when. */

@@ -159,6 +159,8 @@ export function collectFlashes(session: Session, from: number): Flash[] {
       const { from: node, link } = subject as Message;
       flashes.push({ kind: 'refuse', link, along: 0, node });
     } else if (code === ENTRY.call && (subject as CallTimer).purpose === 'giveUp') {
+      // The timeout of a probe would look like a failed request.
+      if ((subject as CallTimer).control) continue;
       const node = sim.model.nodes[recorder.nodes[at]].id;
       flashes.push({ kind: 'timeout', link: -1, along: 0, node });
     }

@@ -129,8 +129,13 @@ function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
   const all = boundsOf([...a, ...b]);
   const [one, other] = [boundsOf(a), boundsOf(b)];
   const [upper, lower] = one.y < other.y ? [one, other] : [other, one];
+  const fewer = a.length < b.length ? a : b;
   if (upper.y + upper.height > lower.y)
-    return { line: dividing(a.map(middleOf), b.map(middleOf)), tinted: [one, other], isLevel: false };
+    return {
+      line: dividing(a.map(middleOf), b.map(middleOf)),
+      tinted: fewer.map((box) => boundsOf([box])),
+      isLevel: false,
+    };
   const y = (upper.y + upper.height + lower.y) / 2;
   const line = { x1: all.x, y1: y, x2: all.x + all.width, y2: y };
   return { line, tinted: [{ ...all, height: y - all.y }], isLevel: true };

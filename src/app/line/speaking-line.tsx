@@ -33,7 +33,9 @@ export function SpeakingLine() {
       {step ? <StepLine step={step} /> : told ? <Telling told={told} /> : !isReplaying && <Invitation />}
       {!isAtThing && selection && selection.kind !== 'message' && (
         <div className={styles.actions}>
-          {selection.kind === 'node' && <b className={styles.whose}>{selection.id}</b>}
+          <b className={styles.whose}>
+            {selection.kind === 'node' ? selection.id : `${selection.from} ↔ ${selection.to}`}
+          </b>
           <ActionButtons about={selection} />
         </div>
       )}

@@ -1,4 +1,5 @@
 /** The views that a lab has, and those that are visible now: the choice of the user, else the lab's first picture. */
+import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { usePrefs } from '../prefs';
 import { NONE, useLab } from '../run/store';
@@ -35,6 +36,11 @@ export function useShownViews(): ShownViews {
   const mine = wanted.filter((id) => all.includes(id)).slice(0, roomy ? 2 : 1);
   const first = lab?.opening ?? {};
   const isFirst = mine.length === 0;
+  // The view of the first picture loads while the run opens.
+  const firstId = first.view?.id;
+  useEffect(() => {
+    if (firstId !== undefined) VIEWS[firstId]?.preload();
+  }, [firstId]);
   return {
     all,
     others: otherViews(all, first),

@@ -1,6 +1,6 @@
 /** The views beside the topology. The folders of this directory define them, and each is loaded when it is opened. */
 import type { ComponentType } from 'react';
-import { part } from '../loading/part';
+import { part, type Part } from '../loading/part';
 
 const modules = import.meta.glob<ComponentType<object>>('./*/index.tsx', { import: 'View' });
 
@@ -13,7 +13,7 @@ export function viewTitle(id: string): string {
 }
 
 /** The components of views by id; undefined when a view does not exist. */
-export const VIEWS: Readonly<Record<string, ComponentType<object> | undefined>> = Object.fromEntries(
+export const VIEWS: Readonly<Record<string, Part<object> | undefined>> = Object.fromEntries(
   Object.entries(modules).map(([path, load]) => {
     const id = path.split('/')[1] ?? path;
     return [id, part(`The view “${viewTitle(id)}”`, load)];

@@ -51,7 +51,7 @@ const OUTCOMES: Lab['outcomes'] = [
 
 export const lab: Lab = {
   invitation: {
-    is: 'Changes go to writer. Reads go to three read models, which bus keeps up to date.',
+    is: 'Changes go to writer. Reads go to three read models, which bus updates a moment later.',
     try: 'Crash bus and see them fall behind.',
   },
   firstBreak: 'crash bus',

@@ -120,7 +120,7 @@ export const lab: Lab = {
     'group.sessionTimeoutMs',
     'producers.ratePerSec',
   ],
-  figure: { chart: 'lag', title: 'Records behind' },
+  figure: { chart: 'lag', title: 'Behind, on average' },
   opening: {
     cards: ['consumers'],
     isColumn: true,

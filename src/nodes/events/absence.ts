@@ -14,7 +14,7 @@ export function withoutService({ gone }: Absence): string | null {
 export function serviceIsBack({ gone, count }: Absence): string | null {
   const loads = count(gone, 'loads');
   return loads > 0 && gone.params.keepsInMemory === true
-    ? `it has rebuilt ${counted(loads, 'account')} from the stored events`
+    ? `it has rebuilt ${counted(loads, 'account')} from the stored events, each when it was first needed`
     : null;
 }
 

@@ -16,7 +16,7 @@ export function behindFace(behind: number): Pick<Face, 'headline' | 'chip'> {
   return {
     headline: {
       value: Math.max(0, behind),
-      unit: 'events behind',
+      unit: behind === 1 ? 'event behind' : 'events behind',
       help: 'events in the store that this node has not applied',
     },
     chip: behind < SOME ? { text: 'read model', tone: 'muted' } : { text: 'out of date', tone: 'bad' },

@@ -68,7 +68,7 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
   const it = node(look.deed.input.target);
   if (through !== null && through > 0.95) return say`every request goes through ${it}`;
   if (through !== null && share > through + 0.3)
-    return say`the harm spreads: only ${shareWords(through)} went through ${it}`;
+    return say`${shareWords(share)} fail now, though only ${shareWords(through)} needed ${it} before`;
   if (through !== null && look.deed.input.action === 'slow') return say`${it} answers too late`;
   if (through !== null && share > through / 2 && !refuser(look))
     return say`they are those that need ${it}: about ${shareWords(through)}`;

@@ -23,21 +23,27 @@ export function Notes({ members, stage }: { members: readonly Member[]; stage: S
     .filter(({ x, y }) => x > width / 2 && y > NOTE_PX)
     .sort((a, b) => b.x - a.x);
   const left = (at?.x ?? 0) + nodeR + SOCKET + 4;
+  // The words about two leaders need the whole column.
+  const hasRoom = members.filter(({ mode }) => mode?.id === 'leader').length < 2;
   return (
     <>
       <p className={styles.note} style={{ left: notesX, top: 16 }}>
         <strong data-bad={!members.some(({ mode }) => mode?.id === 'leader') || undefined}>{leaders}</strong>
         {sayElection(members)}
       </p>
-      {at && <i className={styles.pointer} style={{ left, top: at.y, width: notesX - left - 10 }} />}
-      <p
-        className={styles.note}
-        style={{ left: notesX, top: Math.min((at?.y ?? height / 2) - 11, height - NOTE_PX) }}
-      >
-        <b>The arc is the election timeout</b>
-        Each message from the leader fills it again. When it runs out, the server asks the others to vote for
-        it.
-      </p>
+      {at && hasRoom && (
+        <i className={styles.pointer} style={{ left, top: at.y, width: notesX - left - 10 }} />
+      )}
+      {hasRoom && (
+        <p
+          className={styles.note}
+          style={{ left: notesX, top: Math.min((at?.y ?? height / 2) - 11, height - NOTE_PX) }}
+        >
+          <b>The arc is the election timeout</b>
+          Each message from the leader fills it again. When it runs out, the server asks the others to vote
+          for it.
+        </p>
+      )}
     </>
   );
 }

@@ -378,6 +378,11 @@ export const kind = defineNodeKind({
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
-  tells: { whileGone: withoutService, whenBack: serviceIsBack },
+  tells: {
+    explains: ({ params, it, isGone }) =>
+      isGone && it === params.store ? 'without {it}, {me} can store no change' : null,
+    whileGone: withoutService,
+    whenBack: serviceIsBack,
+  },
   unaffectedBy: { skew: 'uses the clock of the store' },
 });
