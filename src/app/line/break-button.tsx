@@ -6,6 +6,7 @@ import { Button } from '../../ui/button';
 import { useAimAt } from '../canvas/aimed';
 import { controller } from '../run/controller';
 import { select, useLab } from '../run/store';
+import { WIDE } from '../shell/sheet';
 import styles from './speaking-line.module.css';
 
 /**
@@ -53,7 +54,9 @@ async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> 
   const { life, opened } = useLab.getState();
   void controller.act(next);
   if (life !== 'running') controller.play();
-  if (opened?.nodes.some(({ id }) => id === next.target)) select({ kind: 'node', id: next.target });
+  // On a narrow screen the actions would cover the chart.
+  if (matchMedia(WIDE).matches && opened?.nodes.some(({ id }) => id === next.target))
+    select({ kind: 'node', id: next.target });
 }
 
 function titleOf({ action, target, args }: Break): string {

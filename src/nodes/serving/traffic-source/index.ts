@@ -310,7 +310,7 @@ export const kind = defineNodeKind({
   tells: {
     explains: ({ params, count }) =>
       params.retryBudget && count('retries') > 0
-        ? `the retry budget allowed only ${String(count('retries'))} more tries`
+        ? `only ${String(count('retries'))} retries were sent, because of the budget`
         : null,
     harm: [
       { metric: 'staleReads', one: 'read was stale', many: 'reads were stale' },
