@@ -46,6 +46,7 @@ for (const [width, height] of [
     expect(await barriers(page)).toEqual([]);
 
     // The bar at the thing offers the cure.
+    await node(page, 's2').click();
     await page.getByRole('toolbar', { name: 's2' }).getByRole('button', { name: 'Restart' }).click();
     await expect(line(page)).toContainText('s2 restarted.');
     await expect(node(page, 'lb')).toContainText('4 of 4 in use');

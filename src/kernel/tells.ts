@@ -44,7 +44,12 @@ export interface Tells<S = unknown, P = unknown> {
   /** The worst first: only one of them is said. */
   harm?: readonly Harm[];
   /** The mode that one node has for all others, and what follows its name when it has it. */
-  leads?: { mode: string; says: string };
+  leads?: {
+    mode: string;
+    says: string;
+    /** Id of the promise that a change of the leader can break. The line also says when it has held. */
+    risks?: string;
+  };
   answers?: Answers;
   /** The node's own part in the harm, with `{me}` and `{it}`; null when it has none. It is asked only when there is harm. */
   explains?(trouble: Trouble<S, P>): string | null;

@@ -23,6 +23,7 @@ export function readInk(): Ink {
 /** Opacity of the time after the playhead. */
 const FAINT = 0.3;
 const ANSWERED_ALPHA = 0.7;
+const KEY_PX = 80;
 const LETTER = 6.2;
 
 export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
@@ -197,8 +198,9 @@ function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): voi
   const last = now.at(-1);
   if (!last || ahead.length > 0) return;
   const text = 'under way';
-  const x = Math.round(pixelOf(axis, width, last.atUs) + pitch) + 10;
-  if (x + 12 + text.length * LETTER > width) return;
+  const x = Math.min(Math.round(pixelOf(axis, width, last.atUs) + pitch) + 10, width - KEY_PX);
+  // Near the right end the words stand over the newest columns, on a narrow chart not at all.
+  if (x < 4 * KEY_PX && x === width - KEY_PX) return;
   to.strokeStyle = ink.acc;
   to.lineWidth = 1;
   to.strokeRect(x + 0.5, stack.axis - 12.5, 6, 6);

@@ -40,7 +40,7 @@ export function PromiseBadge() {
       >
         {mark}{' '}
         <span>
-          Broken at {formatSince(first.brokenAtUs)}: “{titleOf(first.id)}”
+          Promise broken at {formatSince(first.brokenAtUs)}: “{titleOf(first.id)}”
         </span>
       </button>
     );

@@ -90,7 +90,7 @@ const knobs: readonly LabKnob[] = [
 export const lab: Lab = {
   invitation: {
     is: 'db1 takes all writes, and two replicas copy them a little later. witness picks the primary.',
-    try: 'Crash db1 and see which writes are lost.',
+    try: 'Crash db1 and see whether a write is lost that it had acknowledged.',
   },
   scenario: {
     version: 1,

@@ -118,3 +118,13 @@ export function endedBy(answers: readonly Answered[], lastLostUs: number): Answe
     atUs >= lastLostUs - 0.5 * US_PER_S && atUs <= lastLostUs + 1.5 * US_PER_S;
   return answers.find((one) => !one.isNote && near(one)) ?? null;
 }
+
+/** The promise that the loss of this node has put at risk, when it has held. */
+export function keptPromise(look: Look): ToldPart[] | null {
+  const risks = look.victim && tellsOf(look, look.victim)?.leads?.risks;
+  const { invariants } = look.session.model;
+  const index = invariants.findIndex(({ id }) => id === risks);
+  return index >= 0 && look.world.invariants[index].brokenAtUs < 0
+    ? say`${invariants[index].title} this time`
+    : null;
+}

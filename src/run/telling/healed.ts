@@ -13,6 +13,9 @@ import { brokenPromise } from './rules';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
+/** Requests still fail when one did in this last stretch of those that can be judged. */
+const STILL_US = 0.5 * US_PER_S;
+
 /** What the system did about the fault and has not taken back: the reason why the harm goes on. */
 function stillInForce({ look, answers }: Facts): ToldPart[] | null {
   return answers.length > 0 ? null : (answersOf(look, look.atUs).at(0)?.parts ?? null);
@@ -40,7 +43,12 @@ export function afterwards(facts: Facts): Said | null {
   const other = look.deed.alsoOpen.at(0);
   const open = other && alsoWords(other);
   const still = { rule: 'still', tone: 'warn', addition: open } as const;
-  if (share !== null && share > 0.08 && (!fate.coming || open))
+  if (
+    share !== null &&
+    share > 0.08 &&
+    (fate.silent || look.dueUs - since.lastUs < STILL_US) &&
+    (!fate.coming || open)
+  )
     return {
       ...still,
       addition: open ?? stillInForce(facts) ?? harmOf(look, true),

@@ -1,7 +1,7 @@
 /** The rules of the line about requests that wait or have failed. */
 import { US_PER_S } from '../../kernel/time';
 import { TALLY_US } from '../faces';
-import { endedBy, newLeader } from './answers';
+import { endedBy, keptPromise, newLeader } from './answers';
 import { alsoWords } from './deed-words';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
@@ -106,7 +106,8 @@ export function ended(facts: Facts): Said | null {
   if (!by && (quietUs < ENDED_US || fate.silent)) return null;
   const spare = by && look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.spare : undefined;
   const why = spare === undefined ? slowness(look) : say`since then all are answered: ${spare}`;
-  const addition = newestBreak(look)?.parts ?? harmOf(look) ?? why ?? say`since then all are answered`;
+  const addition =
+    newestBreak(look)?.parts ?? keptPromise(look) ?? harmOf(look) ?? why ?? say`since then all are answered`;
   return by
     ? { rule: 'until', tone: 'warn', parts: say`${lost} until ${by.parts}`, addition }
     : { rule: 'over', tone: 'warn', parts: lost, addition };

@@ -36,7 +36,7 @@ export function View() {
 
 function sayNetwork(stores: readonly StoreScore[]): string {
   return stores.some((store) => store.split || wasSplit(store))
-    ? 'In all splits so far'
+    ? 'All splits so far (cards: last 10 s)'
     : 'Split the network to fill this table';
 }
 
@@ -88,7 +88,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
         )}
         <Row
           title="Conflicts"
-          help="found only after the healing"
+          help="two values of a key, found when copies meet"
           stores={stores}
           says={({ conflicts, settled }) => sayCount(conflicts, `${String(settled)} settled`)}
         />

@@ -17,6 +17,8 @@ const NOT_YET: Said = { text: '–', tone: 'muted' };
  */
 const AVAILABLE = 0.9;
 
+const FEWEST = 8;
+
 function isAvailable({ askedSplit, answeredSplit }: SideScore): boolean {
   return answeredSplit >= AVAILABLE * askedSplit;
 }
@@ -34,7 +36,8 @@ export function sayConsistent(score: StoreScore): Said {
 /** Tells whether every side got answers during the partition. */
 export function sayAvailable(score: StoreScore): Said {
   const asked = score.sides.filter(({ askedSplit }) => askedSplit > 0);
-  if (asked.length === 0) return NOT_YET;
+  // The first answers were under way when the partition began.
+  if (asked.reduce((sum, { askedSplit }) => sum + askedSplit, 0) < FEWEST) return NOT_YET;
   const good = asked.filter(isAvailable);
   if (good.length === asked.length) return { text: 'yes', tone: 'good' };
   if (good.length === 0) return { text: 'no', tone: 'bad' };

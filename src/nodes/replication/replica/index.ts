@@ -193,7 +193,7 @@ export const kind = defineNodeKind({
         many: 'writes cannot be read yet',
       },
     ],
-    leads: { mode: 'primary', says: 'takes the writes' },
+    leads: { mode: 'primary', says: 'takes the writes', risks: 'primary-has-acknowledged-writes' },
     answers: { fenced: '{me} takes no more writes' },
   },
   inspect,
