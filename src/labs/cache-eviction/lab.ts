@@ -135,8 +135,8 @@ export const lab: Lab = {
   ],
   charts,
   opening: { cards: ['readers', 'cache', 'db'] },
-  figure: 'hit-ratio',
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
+  figure: { chart: 'cache-hits', title: 'Hit ratio' },
   views: ['race', 'space-time'],
   invariants: ['cache-within-capacity', 'hits-were-stored', 'optimum-unbeaten'],
   outcomes: [

@@ -22,7 +22,7 @@ const UNDO = 'Can never undo';
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each row is an order: it is answered at once, and then takes seven steps at four services.',
+    is: 'Each row is an order: answered at once, done in seven steps. Most requests of app only read.',
     try: 'Crash the orchestrator and see which orders get stuck.',
   },
   firstBreak: 'crash orchestrator',

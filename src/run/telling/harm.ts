@@ -32,6 +32,8 @@ export function harmOf(look: Look, goesOn?: boolean): ToldPart[] | null {
     // A node that is cut off does not know.
     if (!one.present || (one === look.victim && look.deed.input.action === 'isolate' && !look.deed.healedUs))
       continue;
+    // The queue of a twin is not the work of a slow node.
+    if (look.deed.input.action === 'slow' && one !== look.victim && isTwin(look, one)) continue;
     for (const harm of look.kindOf(one).tells?.harm ?? []) {
       const found = measure(look, one, harm);
       if (!found || (goesOn !== undefined && found.goesOn !== goesOn)) continue;
@@ -41,6 +43,16 @@ export function harmOf(look: Look, goesOn?: boolean): ToldPart[] | null {
     }
   }
   return worst?.parts ?? null;
+}
+
+/** The node stands beside the victim: the same node sends to both, and they are of one kind. */
+function isTwin({ victim, world }: Look, { kind, index }: SimNode): boolean {
+  const sendersTo = (node?: number): string =>
+    world.links
+      .filter(({ to, sent }) => to === node && sent > 0)
+      .map(({ from }) => from)
+      .join();
+  return kind === victim?.kind && sendersTo(index) === sendersTo(victim.index);
 }
 
 function measure(look: Look, one: SimNode, harm: Harm): Found | null {

@@ -26,7 +26,7 @@ function leftOver({ look, fate }: Facts): ToldPart[] | null {
   const { asked, answered, givenUp } = askedBetween(look.metrics, fate.since.fromUs, look.deed.healedUs ?? 0);
   const waiting = asked - answered - givenUp;
   return waiting > 0
-    ? say`${countWords(waiting, 'earlier request waits', 'earlier requests wait')} for an answer`
+    ? say`${countWords(waiting, 'request', 'requests')} from the time of the fault may still time out`
     : null;
 }
 

@@ -267,6 +267,10 @@ export const kind = defineNodeKind({
       ]),
     ),
   tells: {
+    explains: ({ me, it, count }) =>
+      it === me && count('restarts') > 0
+        ? 'its probes get no answer, so {me} restarts healthy servers'
+        : null,
     answers: { unready: '{me} took {it} out', doomed: '{me} restarted {it}', ready: '{me} lets {it} serve' },
     neededOnly: 'when a server fails',
   },

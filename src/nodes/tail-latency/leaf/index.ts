@@ -166,7 +166,7 @@ function face({ station, slow }: LeafState, { workers, queueCapacity }: LeafCont
       unit: 'ms per part',
       help: 'mean time in this node',
     },
-    chip: slow.size > 0 ? { text: 'slow by chance', tone: 'warn' } : undefined,
+    chip: slow.size > 0 ? { text: 'a random pause', tone: 'warn' } : undefined,
     meters: [busyMeter(station, workers)],
     slots: queueCapacity > 0 ? queueSlots(station, queueCapacity) : undefined,
   };
