@@ -21,6 +21,14 @@ const charts: ChartSpec[] = [
     series: ratios({ LRU: 'lru', SIEVE: 'sieve', ARC: 'arc', 'W-TinyLFU': 'tinyLfu', optimum: 'optimum' }),
   },
   {
+    id: 'cache-hits',
+    title: 'Hits of the cache',
+    unit: '',
+    top: 1,
+    help: 'Share of the reads that the real cache has answered itself.',
+    series: [{ label: 'hits', metric: 'cache.hits', stat: 'ratio', over: 'cache.lookups' }],
+  },
+  {
     id: 'database-load',
     title: 'Database load',
     unit: '/s',
