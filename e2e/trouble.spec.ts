@@ -21,7 +21,7 @@ test('finds the broken promise, and sets the user down a second before it, pause
   const off = async (): Promise<number> => Math.abs((await seconds(page)) - (Number(atSec) - 1));
   await expect.poll(off).toBeLessThan(0.06);
   await expect(clip(page, 'cache isolate')).toBeVisible();
-  const badge = page.getByRole('main').getByRole('button', { name: /^Promise broken at/ });
+  const badge = page.getByRole('button', { name: /^Promise broken at/ });
   await expect(badge).toBeHidden();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await badge.click();

@@ -6,6 +6,7 @@ import { closeTool, openTool, usePrefs } from '../prefs';
 import { shareMoment } from '../share/actions';
 import type { ToolId } from '../tools';
 import { ArrivalLine } from '../share/moment-bar';
+import { PromiseBadge } from '../views/promise-badge';
 import { BrandMark } from './brand-mark';
 import { LabsMenu } from './labs-menu';
 import { Notices } from './notices';
@@ -29,6 +30,7 @@ export function TopBar({ labId }: { labId: string }) {
       </h1>
       <Notices>
         <ArrivalLine />
+        <PromiseBadge />
       </Notices>
       {wide ? (
         <>

@@ -52,7 +52,7 @@ export function PromiseBadge() {
           {mark} {broken.length} promises broke
         </button>
       }
-      side="top"
+      side="bottom"
       align="end"
       groups={() => [
         {

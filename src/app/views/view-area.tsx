@@ -20,7 +20,6 @@ import { TOPOLOGY } from './choice';
 import { ViewButtons } from './view-buttons';
 import { useShownViews } from './use-shown-views';
 import { VIEWS } from './views';
-import { PromiseBadge } from './promise-badge';
 import styles from './view-area.module.css';
 
 const RunCaption = part(
@@ -74,7 +73,6 @@ export function ViewArea() {
       </Group>
       <div ref={bar} className={styles.bar}>
         <QuietButtons />
-        <PromiseBadge />
         <Upcoming />
         <ViewButtons {...views} />
         <ExportMenu />
