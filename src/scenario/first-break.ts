@@ -1,6 +1,6 @@
 /** The faults behind the buttons of the line under the picture. */
 import { ACTIONS, type Input } from '../kernel/input';
-import type { Lab } from './types';
+import type { Lab, ScenarioNode } from './types';
 import { parseInput } from './words';
 
 /** A fault that is done now and lasts until it is healed; a spike lasts as long as it says. */
@@ -21,13 +21,18 @@ function breakIn(text: string): Break | null {
 
 /**
  * The faults that show something, each once: first the lab's own choice, then the faults of its experiments that
- * need no other settings. Faults of nodes that join later are left out.
+ * need no other settings. Faults of nodes that the first picture lacks are left out.
  * @throws Error when its words cannot be read: the lab is wrong
  */
-export function breaksOf({ firstBreak: own, experiments, scenario }: Lab): Break[] {
+export function breaksOf({ firstBreak: own, experiments, scenario, opening }: Lab): Break[] {
   const tried = experiments.toSorted((a, b) => Number(a.knobs !== undefined) - Number(b.knobs !== undefined));
   const texts = [...(own === undefined ? [] : [`0s ${own}`]), ...tried.flatMap(({ inputs = [] }) => inputs)];
-  const absent = new Set(scenario.nodes.filter(({ present }) => present === false).map(({ id }) => id));
+  const cards = opening?.isColumn ? undefined : opening?.cards;
+  const isShown = ({ id, group }: ScenarioNode): boolean =>
+    cards?.some((card) => card === id || card === group) ?? true;
+  const absent = new Set(
+    scenario.nodes.filter((node) => node.present === false || !isShown(node)).map(({ id }) => id),
+  );
   const breaks = new Map<string, Break>();
   for (const text of texts) {
     const found = breakIn(text);

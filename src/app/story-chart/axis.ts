@@ -17,8 +17,8 @@ const LEAST_PIXELS = 6;
 const PASSES_IN_SEC = 6;
 const GROWTH = [1, 2, 5, 10, 20, 50, 100, 200, 500];
 /** The axis moves on when the playhead is so far, and then the playhead stands here. */
-const TURNS_AT = 0.96;
-const STANDS_AT = 0.8;
+const TURNS_AT = 0.89;
+const STANDS_AT = 0.75;
 const STRIDES = 8;
 
 /** A stretch of whole columns. */

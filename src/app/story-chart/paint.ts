@@ -198,9 +198,8 @@ function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): voi
   const last = now.at(-1);
   if (!last || ahead.length > 0) return;
   const text = 'under way';
-  const x = Math.min(Math.round(pixelOf(axis, width, last.atUs) + pitch) + 10, width - KEY_PX);
-  // Near the right end the words stand over the newest columns, on a narrow chart not at all.
-  if (x < 4 * KEY_PX && x === width - KEY_PX) return;
+  const x = Math.round(pixelOf(axis, width, last.atUs) + pitch) + 10;
+  if (x + KEY_PX > width) return;
   to.strokeStyle = ink.acc;
   to.lineWidth = 1;
   to.strokeRect(x + 0.5, stack.axis - 12.5, 6, 6);

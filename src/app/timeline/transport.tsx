@@ -75,7 +75,7 @@ function Pace() {
   const isOther = real > 0 && (adaptive || real < asked * 0.8);
   if (isStepping || (!isOther && asked === 1)) return null;
   const speed = isOther ? real : asked;
-  const name = isOther && !adaptive ? 'browser lags' : speed < 1 ? 'slow motion' : 'fast forward';
+  const name = isOther && !adaptive ? 'your device lags' : speed < 1 ? 'slow motion' : 'fast forward';
   return (
     <span
       className={styles.pace}

@@ -133,7 +133,7 @@ export function fateOfRequests(look: Look): Fate {
   const whole = fateOf(look, sources, []);
   if (sources.length < 2 || whole.since.without === 0) return whole;
   const fates = sources.map((source) => fateOf(look, [source], [source]));
-  const hit = sources.filter((_, i) => fates[i].since.without > 0);
+  const hit = sources.filter((_, i) => fates[i].since[whole.since.givenUp > 0 ? 'givenUp' : 'without'] > 0);
   // Others fare well only when enough of their requests can be judged.
   const isSure = fates.every(({ since }) => since.without > 0 || since.due >= FEWEST_JUDGED);
   if (!isSure || hit.length === sources.length || hit.length > MOST_NAMED) return whole;

@@ -66,7 +66,7 @@ function face({ level }: CacheLevelState, params: LevelContext['params']): Face 
     chip: params.on ? undefined : { text: 'off', tone: 'muted' },
     meters: [
       {
-        label: 'of all reads',
+        label: 'of all answers',
         text: { metric: 'hits', stat: 'ratio', over: 'reads', times: 100 },
         unit: '%',
         ratio: { metric: 'hits', stat: 'ratio', over: 'reads' },
