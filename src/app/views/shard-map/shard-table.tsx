@@ -55,7 +55,7 @@ export function ShardTable({
                 />
                 <span data-hot={byMean >= HOT || undefined}>
                   {`${(total > 0 ? (100 * perSec) / total : 0).toFixed(0)} %`}
-                  {byMean >= HOT && ', hot'}
+                  {byMean >= HOT && ', most'}
                 </span>
               </td>
             )}
