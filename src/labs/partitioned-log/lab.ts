@@ -120,7 +120,7 @@ export const lab: Lab = {
     'group.sessionTimeoutMs',
     'producers.ratePerSec',
   ],
-  figure: { chart: 'lag', title: 'Behind, on average' },
+  figure: { chart: 'lag', title: 'Behind, all rows' },
   opening: {
     cards: ['consumers'],
     isColumn: true,
