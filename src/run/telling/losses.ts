@@ -18,7 +18,7 @@ const ENDED_US = 5 * US_PER_S;
 /** A new leader may need so long for its first answers. */
 const TAKING_OVER_US = US_PER_S;
 /** Requests are said to have ended in one way when this share of them did. */
-const MOST = 0.8;
+const MOST = 0.97;
 
 const ENDS = {
   timedOut: ['got no answer', 'got no answer'],
@@ -45,7 +45,7 @@ export function lossWords({ look, fate }: Facts): ToldPart[] {
 
 /** The cards count their last seconds only. The line says when it counts more than these. */
 export function soFar({ look }: Facts): string {
-  return look.sinceUs > TALLY_US ? 'in all' : 'so far';
+  return look.sinceUs > TALLY_US ? 'since then' : 'so far';
 }
 
 function requests({ fromUs }: Fate['since'], count: number): ToldPart {
