@@ -46,6 +46,7 @@ export class ShownRun {
   private generation = 0;
   private facesAtMs = -Infinity;
   private countsAtMs = -Infinity;
+  private readonly tallies: ShownFace['tally'][] = [];
   private sentFaces = new Map<string, string>();
   private sentMarks = { branch: '', count: 0 };
   private sentInputs: Branch['inputs'] | null = null;
@@ -234,7 +235,8 @@ export class ShownRun {
     // At the head of a branch the log is a new object in every frame, but only the time of the head differs.
     const logChanged = this.sentInputs !== inputs;
     this.sentInputs = inputs;
-    const counts = logChanged || nowMs - this.countsAtMs >= COUNTS_EVERY_MS;
+    const hasFaces = logChanged || nowMs - this.facesAtMs >= FACES_EVERY_MS;
+    const counts = logChanged || (hasFaces && nowMs - this.countsAtMs >= COUNTS_EVERY_MS);
     if (counts) this.countsAtMs = nowMs;
     const told = counts || !this.teller ? this.told(nowMs) : undefined;
     const news = this.newMarks();
@@ -252,7 +254,7 @@ export class ShownRun {
       links: packLinks(sim),
       dials: packDials(sim),
       flashes,
-      faces: this.changedFaces(nowMs, counts),
+      faces: hasFaces ? this.changedFaces(nowMs, counts) : [],
       next: sayNext(session),
       invariants: standings(sim),
       ...news,
@@ -287,13 +289,13 @@ export class ShownRun {
   }
 
   private changedFaces(nowMs: number, counts: boolean): ShownFace[] {
-    if (!counts && nowMs - this.facesAtMs < FACES_EVERY_MS) return [];
     this.facesAtMs = nowMs;
     const { sim, playheadUs } = this.session;
     const changed: ShownFace[] = [];
     for (const node of sim.world.nodes) {
-      if (!counts && sim.kindOf(node).isSource) continue;
       const face = showFace(sim, node, playheadUs);
+      if (counts) this.tallies[node.index] = face.tally;
+      else if (face.tally) face.tally = this.tallies[node.index];
       const text = JSON.stringify(face);
       if (this.sentFaces.get(node.id) === text) continue;
       this.sentFaces.set(node.id, text);

@@ -7,6 +7,7 @@ import { shareMoment } from '../share/actions';
 import { enterStage } from '../stage/state';
 import type { ToolId } from '../tools';
 import { ArrivalLine } from '../share/moment-bar';
+import { PromiseBadge } from '../views/promise-badge';
 import { BrandMark } from './brand-mark';
 import { LabsMenu } from './labs-menu';
 import { Notices } from './notices';
@@ -30,6 +31,7 @@ export function TopBar({ labId }: { labId: string }) {
       </h1>
       <Notices>
         <ArrivalLine />
+        <PromiseBadge />
       </Notices>
       {wide ? (
         <>

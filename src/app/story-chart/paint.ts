@@ -23,6 +23,7 @@ export function readInk(): Ink {
 /** Opacity of the time after the playhead. */
 const FAINT = 0.3;
 const ANSWERED_ALPHA = 0.7;
+const KEY_PX = 80;
 const LETTER = 6.2;
 
 export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
@@ -198,7 +199,7 @@ function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): voi
   if (!last || ahead.length > 0) return;
   const text = 'under way';
   const x = Math.round(pixelOf(axis, width, last.atUs) + pitch) + 10;
-  if (x + 12 + text.length * LETTER > width) return;
+  if (x + KEY_PX > width) return;
   to.strokeStyle = ink.acc;
   to.lineWidth = 1;
   to.strokeRect(x + 0.5, stack.axis - 12.5, 6, 6);

@@ -38,7 +38,10 @@ export function PromiseBadge() {
         title={`${titleOf(first.id)}: ${first.says} Click to see how it broke.`}
         onClick={() => void showBreak(first)}
       >
-        {mark} A promise broke at {formatSince(first.brokenAtUs)}
+        {mark}{' '}
+        <span>
+          Promise broken at {formatSince(first.brokenAtUs)}: “{titleOf(first.id)}”
+        </span>
       </button>
     );
   }
@@ -49,7 +52,7 @@ export function PromiseBadge() {
           {mark} {broken.length} promises broke
         </button>
       }
-      side="top"
+      side="bottom"
       align="end"
       groups={() => [
         {

@@ -21,6 +21,14 @@ const charts: ChartSpec[] = [
     series: ratios({ LRU: 'lru', SIEVE: 'sieve', ARC: 'arc', 'W-TinyLFU': 'tinyLfu', optimum: 'optimum' }),
   },
   {
+    id: 'cache-hits',
+    title: 'Hits of the cache',
+    unit: '',
+    top: 1,
+    help: 'Share of the reads that the real cache has answered itself.',
+    series: [{ label: 'hits', metric: 'cache.hits', stat: 'ratio', over: 'cache.lookups' }],
+  },
+  {
     id: 'database-load',
     title: 'Database load',
     unit: '/s',
@@ -135,8 +143,8 @@ export const lab: Lab = {
   ],
   charts,
   opening: { cards: ['readers', 'cache', 'db'] },
-  figure: 'hit-ratio',
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
+  figure: { chart: 'cache-hits', title: 'Hit ratio' },
   views: ['race', 'space-time'],
   invariants: ['cache-within-capacity', 'hits-were-stored', 'optimum-unbeaten'],
   outcomes: [

@@ -1,7 +1,7 @@
 /** The rules of the line about requests that wait or have failed. */
 import { US_PER_S } from '../../kernel/time';
 import { TALLY_US } from '../faces';
-import { endedBy, newLeader } from './answers';
+import { endedBy, keptPromise, newLeader } from './answers';
 import { alsoWords } from './deed-words';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
@@ -18,7 +18,7 @@ const ENDED_US = 5 * US_PER_S;
 /** A new leader may need so long for its first answers. */
 const TAKING_OVER_US = US_PER_S;
 /** Requests are said to have ended in one way when this share of them did. */
-const MOST = 0.8;
+const MOST = 0.97;
 
 const ENDS = {
   timedOut: ['got no answer', 'got no answer'],
@@ -43,10 +43,9 @@ export function lossWords({ look, fate }: Facts): ToldPart[] {
   return say`${requests(since, since.givenUp)}${whose(from)} ${words}${by ? say` by ${node(by.id)}` : ''}`;
 }
 
-/** The cards count their last seconds only. Once the line counts more than these, it says how many. */
-export function soFar({ look, fate }: Facts): string {
-  const countedUs = look.nowUs - fate.since.fromUs;
-  return countedUs > TALLY_US ? `in ${String(Math.ceil(countedUs / US_PER_S))} s` : 'so far';
+/** The cards count their last seconds only. The line says when it counts more than these. */
+export function soFar({ look }: Facts): string {
+  return look.sinceUs > TALLY_US ? 'since then' : 'so far';
 }
 
 function requests({ fromUs }: Fate['since'], count: number): ToldPart {
@@ -57,22 +56,20 @@ function whose(from: Fate['from']): ToldPart[] {
   return from.length === 0 ? [] : say` from ${nodes(from.map(({ id }) => id))}`;
 }
 
-/** The system's answer, or its part in the harm. Another open fault comes first when requests were lost before. */
-function cause({ look, fate, answers }: Facts): ToldPart[] | null {
+/** The system's answer, or its part in the harm. Another open fault comes first: the two may harm only together. */
+function cause({ look, answers }: Facts): ToldPart[] | null {
   const first = look.deed.alsoOpen.at(0);
-  const other = first ? alsoWords(first) : null;
-  const own = explanation(look) ?? answers.at(0)?.parts ?? harmOf(look);
-  return fate.wasCalm ? (own ?? other) : (other ?? own);
+  return first ? alsoWords(first) : (explanation(look) ?? answers.at(0)?.parts ?? harmOf(look));
 }
 
 /** The share of requests that fail now, beside the share that needed the node: a plain loss, or a cascade. */
 function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart[] | null {
-  if (from.length > 0) return say`the other clients are answered`;
-  if (share === null || share < 0.05 || since.without < 5) return null;
+  if (from.length > 0 || share === null || share < 0.05 || since.without < 5) return null;
   const it = node(look.deed.input.target);
   if (through !== null && through > 0.95) return say`every request goes through ${it}`;
   if (through !== null && share > through + 0.3)
-    return say`the harm spreads: only ${shareWords(through)} went through ${it}`;
+    return say`${shareWords(share)} fail now, though only ${shareWords(through)} needed ${it} before`;
+  if (through !== null && look.deed.input.action === 'slow') return say`${it} answers too late`;
   if (through !== null && share > through / 2 && !refuser(look))
     return say`they are those that need ${it}: about ${shareWords(through)}`;
   return say`${shareWords(share)} requests fail now`;
@@ -81,7 +78,7 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
 export function outage(facts: Facts): Said | null {
   const { fate, look } = facts;
   const { since, share, from } = fate;
-  if (!fate.silent || fate.coming || since.givenUp === 0 || (share !== null && share < 0.9)) return null;
+  if (!fate.silent || fate.coming || since.givenUp === 0 || (share !== null && share < 1)) return null;
   // Whoever has just taken over has had no time to answer.
   if (newLeader(look, Math.max(look.atUs, look.nowUs - TAKING_OVER_US))) return null;
   const who = from.length === 0 ? say`nobody is` : say`no request${whose(from)} is`;
@@ -109,7 +106,8 @@ export function ended(facts: Facts): Said | null {
   if (!by && (quietUs < ENDED_US || fate.silent)) return null;
   const spare = by && look.victim && look.isVictimGone ? look.kindOf(look.victim).tells?.spare : undefined;
   const why = spare === undefined ? slowness(look) : say`since then all are answered: ${spare}`;
-  const addition = newestBreak(look)?.parts ?? harmOf(look) ?? why ?? say`since then all are answered`;
+  const addition =
+    newestBreak(look)?.parts ?? keptPromise(look) ?? harmOf(look) ?? why ?? say`since then all are answered`;
   return by
     ? { rule: 'until', tone: 'warn', parts: say`${lost} until ${by.parts}`, addition }
     : { rule: 'over', tone: 'warn', parts: lost, addition };

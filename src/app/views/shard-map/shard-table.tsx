@@ -26,7 +26,7 @@ export function ShardTable({
           <th scope="col" className={styles.number}>
             rows
           </th>
-          <th scope="col">share of requests</th>
+          <th scope="col">share of answers</th>
         </tr>
       </thead>
       <tbody>
@@ -55,7 +55,7 @@ export function ShardTable({
                 />
                 <span data-hot={byMean >= HOT || undefined}>
                   {`${(total > 0 ? (100 * perSec) / total : 0).toFixed(0)} %`}
-                  {byMean >= HOT && ', hot'}
+                  {byMean >= HOT && ', most'}
                 </span>
               </td>
             )}

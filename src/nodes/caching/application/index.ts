@@ -109,10 +109,11 @@ export const kind = defineNodeKind({
   }),
   tells: {
     explains: ({ params: { cache, database, strategy }, it, isGone }) => {
+      if (it === database) return 'keys that leave the cache cannot be loaded from {it} in time';
       if (!isGone || it !== cache) return null;
-      if (strategy === 'cacheAside') return `without {it}, every read goes to ${database}`;
+      if (strategy === 'cacheAside') return `every read times out at {it}, then goes to ${database}`;
       return strategy === 'readThrough'
-        ? `{me} reads only through {it}, never from ${database} itself`
+        ? `{me} reads only through {it}; only its writes go straight to ${database}`
         : null;
     },
   },

@@ -136,7 +136,7 @@ function face({ station, durable }: LockServiceState, params: ServiceContext['pa
         ? { value: held.length, unit: 'locks held', help: 'locks held by clients' }
         : {
             value: held.length === 1 ? nameOf(lock.owner) : '–',
-            unit: 'has the lock',
+            unit: 'got the lock',
             help: 'the client that has the lock',
           },
     chip:
@@ -188,7 +188,10 @@ export const kind = defineNodeKind({
     },
   },
   face,
-  tells: { missed: 'nobody can take the lock', spare: 'a majority of the lock servers is enough' },
+  tells: {
+    missed: 'nobody can take or renew the lock, so the work that needs it stops',
+    spare: 'a majority of the lock servers is enough',
+  },
   inspect: ({ station, durable }: LockServiceState, _params, clockUs) => ({
     lastToken: durable.lastToken,
     lastGrantAgoMs: Math.round((clockUs - durable.lastGrantUs) / US_PER_MS),
