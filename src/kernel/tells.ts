@@ -58,6 +58,8 @@ export interface Tells<S = unknown, P = unknown> {
    * become links: `{c1}`.
    */
   whileGone?: (absence: Absence) => string | null;
+  /** What a slow node of this kind does to others, where no answer shows it. */
+  whileSlow?: string;
   /** How the node has recovered, once all is well again. */
   whenBack?: (absence: Absence) => string | null;
   /** Why clients may notice nothing when one of several is gone: what follows a colon. */

@@ -36,7 +36,11 @@ it('tells of overdue requests when they are many', () => {
 it('shows the role of clients that compete for one, unless they have a fault', () => {
   const holder = { ...clients(5, 0), leads: true };
   const faces = [clients(5, 0), holder, { ...holder, paused: true }];
-  expect(faces.map((face) => stateOf(face, '')[0])).toEqual(['last 10 s', 'has the lock', 'paused']);
+  expect(faces.map((face) => stateOf(face, '')[0])).toEqual([
+    'last 10 s',
+    'has the lock · last 10 s',
+    'paused',
+  ]);
 });
 
 it('moves the squares below the number before it leaves them out', () => {

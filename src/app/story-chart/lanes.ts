@@ -9,10 +9,10 @@ export const RESPONSE_TIME: ChartSpec = {
   id: 'response-time',
   title: 'Response time',
   unit: 'ms',
-  help: 'Time from a request to its answer: half of the requests take less than p50, one in a hundred takes more than p99.',
+  help: 'Time from a request to its answer, in the last 2 s: half of the requests take less than p50, one in a hundred takes more than p99.',
   series: [
-    { label: 'p50', metric: 'responseTimeMs', stat: 'p50' },
-    { label: 'p99', metric: 'responseTimeMs', stat: 'p99' },
+    { label: 'p50', metric: 'responseTimeMs', stat: 'p50', overSec: 2 },
+    { label: 'p99', metric: 'responseTimeMs', stat: 'p99', overSec: 2 },
   ],
 };
 

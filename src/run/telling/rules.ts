@@ -33,6 +33,7 @@ export const RULES: readonly Rule[] = [
   takeover,
   waitsForLeader,
   answered,
+  holdsUp,
   slower,
   harmed,
   needless,
@@ -99,6 +100,13 @@ function unhurt({ look, fate }: Facts): ToldPart[] | null {
   return fate.since.without === 0 && look.sinceUs > Math.max(2 * US_PER_S, 2 * look.patienceUs)
     ? say`no request was lost`
     : null;
+}
+
+function holdsUp({ look }: Facts): Said | null {
+  const { action, args } = look.deed.input;
+  const says =
+    action === 'slow' && Number(args[0]) > 1 && look.victim && tellsOf(look, look.victim)?.whileSlow;
+  return says ? { rule: 'harm', tone: 'warn', parts: say`${says}`, addition: harmOf(look) } : null;
 }
 
 function slower({ look }: Facts): Said | null {

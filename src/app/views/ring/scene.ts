@@ -25,11 +25,12 @@ function approach(from: Point, server: Point, all: readonly Point[], r: number):
     const to = between(server, pull, r / apart(server, pull));
     return { from, controlA: between(from, pull, 2 / 3), controlB: between(to, pull, 2 / 3), to };
   };
-  const isClear = (curve: Curve): boolean =>
+  const isClear = (curve: Curve, by: number): boolean =>
     all.every(
-      (other) => other === server || SAMPLES.every((t) => apart(curvePoint(curve, t), other) > r + 4),
+      (other) => other === server || SAMPLES.every((t) => apart(curvePoint(curve, t), other) > r + by),
     );
-  return BENDS.map(bent).find(isClear) ?? bent(0);
+  // A line that only just passes a server seems to end there.
+  return [28, 16, 4].flatMap((by) => BENDS.map(bent).filter((curve) => isClear(curve, by)))[0] ?? bent(0);
 }
 
 /**
