@@ -262,6 +262,7 @@ export const kind = defineNodeKind({
       },
     },
   },
+  tells: { whileSlow: 'it keeps the lock longer, and the other clients wait for it' },
   face,
   machines: ({ leasing }: LockClientState) => leaseMachines(leasing),
   inspect: ({ leasing, phase, read, done }: LockClientState, _params, clockUs) => ({
