@@ -46,6 +46,10 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // Newer pages read the data that the browser has stored.
     'scenario/migrate',
     'scenario/experiment',
+    // Guides as data, those of the labs and own ones.
+    'labs/guides',
+    'scenario/guide',
+    'scenario/guide-file',
     'scenario/first-break',
     'scenario/main-knobs',
     // A part that somebody opens, and a lab around it.
