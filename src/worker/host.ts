@@ -209,11 +209,7 @@ export class Host {
       case 'story':
         return storyOf(session, message);
       case 'inspect':
-        return PARTS.inspecting.code.inspectNode(
-          session.sim,
-          this.node(run, message.node),
-          session.playheadUs,
-        );
+        return PARTS.inspecting.code.inspectNode(session.sim, nodeIn(run, message.node), session.playheadUs);
       case 'glances':
         return glancesOf(session, message);
       case 'operations':
@@ -260,12 +256,6 @@ export class Host {
     const run = this.runs.get(id);
     if (!run) throw new Refused('That run is not open any more.');
     return run;
-  }
-
-  private node(run: ShownRun, id: string) {
-    const index = run.session.model.nodeIndex.get(id);
-    if (index === undefined) throw new Refused(`There is no node called ${id}.`);
-    return run.session.sim.world.nodes[index];
   }
 
   private async open(message: RequestMessage & { type: 'open' }): Promise<Opened> {
@@ -379,6 +369,12 @@ export class Host {
     const { viewOf } = PARTS.view.code;
     return claims[message.experiment](viewOf(run.session), viewOf(beside.session));
   }
+}
+
+function nodeIn({ session }: ShownRun, id: string) {
+  const index = session.model.nodeIndex.get(id);
+  if (index === undefined) throw new Refused(`There is no node called ${id}.`);
+  return session.sim.world.nodes[index];
 }
 
 /** Without a finite target the run would never stop. */
