@@ -1,22 +1,23 @@
-/** The nodes and links that took part in breaking a promise. They are lit for as long as the line tells of it. */
+/**
+ * The nodes and links that took part in breaking a promise.
+ * They are lit while somebody points at it, in the line or on its badge: lit unasked, they look broken.
+ */
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { useHeldLine } from '../line/held-line';
+import { usePointed } from '../line/pointed';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { litBy, type Lit } from '../why/lit';
 
 export const useBlamed = create<{ blamed: Lit | null }>(() => ({ blamed: null }));
 
-/** Keeps the lit set in step with the line. */
+/** Keeps the lit set in step with the pointer. */
 export function useBlaming(isWanted: boolean): void {
   const broken = useLab(({ invariants }) =>
     invariants.flatMap(({ brokenAtUs, brokenAtEvent }) => (brokenAtUs >= 0 ? [brokenAtEvent] : [])).join(' '),
   );
-  const event = useHeldLine(({ held }) =>
-    held?.told?.parts
-      .flatMap(({ link }) => (link && 'event' in link ? [link.event] : []))
-      .find((told) => broken.split(' ').includes(String(told))),
+  const event = usePointed(({ at }) =>
+    at && 'event' in at && broken.split(' ').includes(String(at.event)) ? at.event : undefined,
   );
   useEffect(() => {
     if (!isWanted || event === undefined) return;

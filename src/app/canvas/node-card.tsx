@@ -100,7 +100,7 @@ export const NodeCard = memo(function NodeCard({
           </div>
         </div>
       </Tip>
-      {isBlamed && <span className={styles.tookPart}>example</span>}
+      {isBlamed && <span className={styles.tookPart}>took part</span>}
     </>
   );
 });

@@ -1,5 +1,6 @@
 import { CircleAlert } from 'lucide-react';
 import { formatSince } from '../format';
+import { pointing } from '../line/pointed';
 import { MenuButton } from '../loading/menus';
 import { controller } from '../run/controller';
 import { NONE, notify, useLab } from '../run/store';
@@ -37,6 +38,7 @@ export function PromiseBadge() {
         className={styles.badge}
         title={`${titleOf(first.id)}: ${first.says} Click to see how it broke.`}
         onClick={() => void showBreak(first)}
+        {...pointing({ event: first.brokenAtEvent })}
       >
         {mark}{' '}
         <span>

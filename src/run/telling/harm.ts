@@ -17,6 +17,8 @@ const SETTLED_US = 0.7 * US_PER_S;
 interface Found {
   /** Something still waits, or more goes wrong. */
   goesOn: boolean;
+  /** The number is a sum since the deed. */
+  isTotal: boolean;
   /** The excess over the usual value. */
   score: number;
   parts: ToldPart[];
@@ -42,7 +44,8 @@ export function harmOf(look: Look, goesOn?: boolean): ToldPart[] | null {
       break;
     }
   }
-  return worst?.parts ?? null;
+  if (!worst) return null;
+  return goesOn && worst.isTotal ? say`${worst.parts} since the fault began` : worst.parts;
 }
 
 /** The node stands beside the victim: the same node sends to both, and they are of one kind. */
@@ -71,7 +74,7 @@ function measure(look: Look, one: SimNode, harm: Harm): Found | null {
   const { now, usual, goesOn } = excess;
   const words = countWords(now, harm.one, harm.many);
   const parts = own && isGauge ? say`${words} at ${node(one.id)}` : say`${words}`;
-  return { goesOn, score: (now - usual) / Math.sqrt(usual + 1), parts };
+  return { goesOn, isTotal: !isGauge, score: (now - usual) / Math.sqrt(usual + 1), parts };
 }
 
 interface Excess {

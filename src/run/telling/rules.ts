@@ -46,7 +46,7 @@ export function brokenPromise(facts: Facts): Said | null {
   const { look } = facts;
   const broken = newestBreak(look);
   if (!broken || look.nowUs - broken.atUs >= PROMISE_US) return null;
-  const parts = say`${broken.parts} ${link('(one example is outlined)', { event: broken.event })}`;
+  const parts = say`${broken.parts} ${link('(see the first case)', { event: broken.event })}`;
   const addition = explanation(look) ?? lostSoFar(facts);
   return { rule: 'promise', tone: 'bad', parts, addition };
 }

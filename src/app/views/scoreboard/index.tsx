@@ -74,7 +74,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
         ))}
         <Row
           title="Contradictions"
-          help="old values read, with or without a split"
+          help="old values; AP reads a few at any time"
           stores={stores}
           says={({ anomalies }) => sayCount(anomalies)}
         />
