@@ -85,7 +85,9 @@ test('cards explain themselves, and show what the button will hit and who broke 
   await expect(page.getByRole('tooltip')).toContainText('Its number:');
   await expect(marked('blamed')).toHaveCount(0);
   await line(page).getByRole('button', { name: 'Crash cache' }).click();
-  await expect(marked('blamed').filter({ hasText: /^app/ }).first()).toBeVisible({ timeout: 20_000 });
+  await page.getByRole('button', { name: /^Promise broken/ }).hover();
+  for (const name of [/^app/, /^db/])
+    await expect(marked('blamed').filter({ hasText: name }).first()).toBeVisible();
   await line(page).getByRole('button', { name: 'Undo' }).click();
   await expect(marked('blamed')).toHaveCount(0);
 });

@@ -132,8 +132,9 @@ const GLOB_FILES = [
   'app/panels/stories.ts',
   'app/panels/code.tsx',
 ];
-/** Entry files, files that a glob finds, and files that the build uses as replacements. */
+/** Entry files, types of packages, files that a glob finds, and files that the build uses as replacements. */
 const ENTRIES = [
+  /\.d\.ts$/,
   /^app\/main\.tsx$/,
   /^worker\/main\.ts$/,
   /^cli\/main\.ts$/,

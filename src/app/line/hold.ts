@@ -52,6 +52,8 @@ function countedOn(held: Held, old: Told, next: Told): Held {
 function standsFor(old: Told, next: Told): number {
   // That no client has noticed yet is wrong as soon as one has.
   if (old.rule === 'early' && LOSSES.includes(next.rule)) return 0;
+  // A system recovers fast: old words would say that the healing has not worked.
+  if (old.rule === 'still') return ALOUD_MS;
   // The cards count failed requests from the first one on.
   if (!FAILURES.includes(old.rule) && next.rule === 'loses') return 0;
   return LOSSES.includes(old.rule) && next.rule === 'none' ? CALMED_MS : READ_MS;

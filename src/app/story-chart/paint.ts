@@ -23,7 +23,7 @@ export function readInk(): Ink {
 /** Opacity of the time after the playhead. */
 const FAINT = 0.3;
 const ANSWERED_ALPHA = 0.7;
-const KEY_PX = 80;
+const KEY_PX = 88;
 const LETTER = 6.2;
 
 export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
@@ -206,7 +206,7 @@ function paintKey(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): voi
   to.font = `450 12px ${ink.sans}`;
   to.fillStyle = ink.ink3;
   to.fillText(text, x + 12, stack.axis - 5);
-  to.fillText('answers only', x, picture.heights.lanes[0] - 7);
+  to.fillText('when answered', x, picture.heights.lanes[0] - 7);
   const top = picture.lanes[1]?.now.top ?? 0;
   if (top > 0)
     to.fillText(`0 to ${formatNumber(Number(top.toPrecision(2)))}`, x, picture.heights.lanes[1] - 7);

@@ -39,7 +39,7 @@ export function useShownViews(): ShownViews {
   // The view of the first picture loads while the run opens.
   const firstId = first.view?.id;
   useEffect(() => {
-    if (firstId !== undefined) VIEWS[firstId]?.preload();
+    if (firstId !== undefined) void VIEWS[firstId]?.preload();
   }, [firstId]);
   return {
     all,

@@ -29,7 +29,7 @@ export function tell(session: Session, without = new Without()): Told | null {
   const about = {
     aboutInput: deed.input.id,
     deed: textOf(done(session.model, deed.input)),
-    answer: first ? { atUs: first.atUs, text: textOf(first.parts).split(/[,:] /)[0] } : null,
+    answer: first ? { atUs: first.atUs, text: textOf(first.parts).split(/, which |: /)[0] } : null,
   };
   const said = deed.healedUs === null ? firstOf(facts) : afterwards(facts);
   if (!said) return { parts: say`${head}.`, rule: 'healing', tone: 'calm', ...about };
