@@ -33,7 +33,7 @@ const links = clients.flatMap(({ id }): ScenarioLink[] => [
 
 export const lab: Lab = {
   invitation: {
-    is: 'Three clients update one number in storage. The lock server l1 lets one write at a time.',
+    is: 'c1, c2 and c3 update one number, and the lock server l1 lets one write at a time. web only reads.',
     try: 'Crash l1 and see who can still write.',
   },
   firstBreak: 'crash l1',
@@ -137,7 +137,6 @@ export const lab: Lab = {
       ],
     },
   ],
-  opening: { cards: ['locks', 'clients', 'storage'] },
   figure: { chart: 'holders', title: 'Clients with the lock' },
   mainKnobs: ['clients.ttlMs', 'clients.renews', 'clients.workMs', 'clients.stallRatio'],
   views: ['role-timeline', 'space-time', 'statechart'],
