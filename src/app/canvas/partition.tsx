@@ -115,6 +115,7 @@ export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
 
 const MARGIN = 6;
 const LINE_REACH = 420;
+const LEAST_GAP = 40;
 
 /** The line between the sides of a partition, and the areas to tint; null unless both sides are in the picture. */
 function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
@@ -206,6 +207,8 @@ function dividing(
   const along = ({ x, y }: Point): number => (x - from.x) * ux + (y - from.y) * uy;
   const half = (Math.max(...a.map(along)) + Math.min(...b.map(along))) / 2;
   const middle = { x: from.x + half * ux, y: from.y + half * uy };
-  const [dx, dy] = [-uy * LINE_REACH, ux * LINE_REACH];
+  // Where no straight line parts the sides, it would put nodes on the wrong one. The tint and the cut links remain.
+  const reach = gapAt(best) > LEAST_GAP ? LINE_REACH : 0;
+  const [dx, dy] = [-uy * reach, ux * reach];
   return { x1: middle.x - dx, y1: middle.y - dy, x2: middle.x + dx, y2: middle.y + dy };
 }

@@ -47,7 +47,8 @@ export function SpeakingLine() {
 function Invitation() {
   const lab = useLab((state) => state.lab);
   const summary = useLab((state) => labEntries.find(({ id }) => id === state.labId)?.summary ?? '');
-  const isLoading = useLab(({ opened, missing }) => !opened && !missing);
+  const hasArrived = useShare((share) => share.hasArrived);
+  const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
   return (
     <>
@@ -85,7 +86,11 @@ function Telling({ told }: { told: Told }) {
             <Undo2 size={16} aria-hidden="true" /> Undo
           </Button>
         )}
-        {why && <Button onClick={why}>Why?</Button>}
+        {why && (
+          <Button className={styles.why} onClick={why}>
+            Why?
+          </Button>
+        )}
         {isHealed ? <BreakButton /> : <CureButton />}
       </div>
     </>

@@ -40,7 +40,13 @@ export function Stage() {
           )
         }
       />
-      <Caption />
+      {isPrepared ? (
+        <Caption />
+      ) : (
+        <div className={styles.caption}>
+          <h1 className={styles.long}>Loading… After this, the talk needs no network.</h1>
+        </div>
+      )}
       <footer className={styles.foot}>
         <Progress />
         {!isAtThing && selection && selection.kind !== 'message' && (
@@ -64,9 +70,14 @@ function Caption() {
   const told = useHeldLine(({ held }) => held?.told);
   const invitation = useLab(({ lab }) => lab?.invitation?.is ?? lab?.scenario.title);
   const text = stop?.caption ?? (told && textOf(told)) ?? invitation;
+  // Its numbers are those of the stop that the run has left.
+  const isPast = useGuide(({ phase }) => phase === 'playing');
   return (
     <div className={styles.caption}>
-      <h1 className={classes((!stop || stop.question !== undefined) && styles.long)}>{text}</h1>
+      <h1 hidden={isPast} className={classes((!stop || stop.question !== undefined) && styles.long)}>
+        {text}
+      </h1>
+      {isPast && !stop?.question && <p>{told && textOf(told)}</p>}
       {stop?.question && (
         <p>
           <b>{stop.question.asks}</b> {stop.question.answers.map((answer) => answer.text).join(' · ')}
@@ -92,7 +103,9 @@ function Progress() {
           <i key={i} className={classes(i < index && styles.past, i === index && styles.here)} />
         ))}
       </div>
-      <span className={styles.deed}>{phase === 'astray' ? 'Home leads back to this stop' : deed}</span>
+      <span className={styles.deed}>
+        {phase === 'astray' ? 'Home leads back to this stop' : deed && `Last: ${deed}`}
+      </span>
     </>
   );
 }
@@ -102,6 +115,7 @@ const SHOWN_MS = 5_000;
 
 function Controls() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
+  const isLast = useGuide(({ guide, index }) => index + 1 === guide?.stops.length);
   const [isShown, setShown] = useState(true);
   useEffect(() => {
     let timer = setTimeout(setShown, SHOWN_MS, false);
@@ -120,7 +134,9 @@ function Controls() {
     <div className={classes(styles.controls, !isShown && styles.faded)}>
       <Notices />
       <span>PageDown: next · PageUp: back · Home: this stop again · B: blank</span>
-      <Button onClick={() => void goOn()}>{hasGuide ? 'Next stop' : 'Start the talk'}</Button>
+      <Button refusal={isLast ? 'This is the last stop.' : null} onClick={() => void goOn()}>
+        {hasGuide ? 'Next stop' : 'Start the talk'}
+      </Button>
       <SpeakerNotes />
       <Button onClick={leaveStage}>Leave the stage</Button>
     </div>

@@ -3,6 +3,7 @@ import { Plot } from '../charts/lazy-plot';
 import { loadMenus } from '../loading/menus';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
+import { useShare } from '../share/state';
 import { VIEWS } from '../views/views';
 import { stageGuide } from './remote';
 
@@ -11,7 +12,7 @@ import { stageGuide } from './remote';
  * @returns whether the loading is over
  */
 export function usePrepared(): boolean {
-  const isOpen = useLab(({ opened }) => opened !== null);
+  const isOpen = useShare(({ hasArrived }) => hasArrived);
   const [isPrepared, setPrepared] = useState(false);
   useEffect(() => {
     if (!isOpen) return;

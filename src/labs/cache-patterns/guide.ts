@@ -6,8 +6,8 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'app asks only the cache. The cache fetches from db what it lacks.',
-      text: 'This pattern is called read-through.',
+      caption: 'app reads only from the cache. The cache fetches from db what it lacks.',
+      text: 'This pattern is called read-through. Writes go straight to db.',
       task: { says: 'Crash the cache.', does: 'crash cache' },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
@@ -68,7 +68,7 @@ export const guide: Guide = {
       run: { knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 } },
       atSec: 9.9,
       caption: 'A third pattern, write-behind: the cache confirms writes and saves them later.',
-      text: 'Writes are fast, because they do not wait for db. Until they are saved, only the memory of the cache has them.',
+      text: 'Writes are fast, because they do not wait for db. Until they are saved, only the memory of the cache has them: the amber squares.',
       look: { nodes: ['cache'] },
       task: { says: 'Crash the cache.', does: 'crash cache' },
       shows: [{ metric: 'cache.dirtyWrites', stat: 'now', atLeast: 1 }],
@@ -76,7 +76,7 @@ export const guide: Guide = {
     {
       atSec: 14,
       caption: 'Confirmed writes are lost: they never reached db.',
-      text: 'The more work you give to a cache, the more its crash costs.',
+      text: 'The chart falls to 0 because the unsaved writes are gone. The more work you give to a cache, the more its crash costs.',
       look: { chart: 'unflushed' },
       shows: [{ promise: 'acknowledged-writes-survive', held: false }],
     },

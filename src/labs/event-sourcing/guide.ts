@@ -52,7 +52,7 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'An account was overdrawn. Each service overlooked events of the other.',
+      caption: 'An account fell below zero on the way. Each service overlooked the other’s events.',
       text: 'The remedy: each write names the last event that its service has seen, the expected version.',
       shows: [
         { promise: 'never-overdrawn', held: false },

@@ -58,7 +58,7 @@ export const guide: Guide = {
       run: { inputs: ['10s slow s3 5'] },
       atSec: 10.1,
       caption: 'We start again. This time s3 becomes five times slower.',
-      text: 'It still passes its health checks.',
+      text: 'That has only just begun, so its card still shows the old time. It still passes its health checks.',
       question: {
         asks: 'Where do requests pile up?',
         answers: [
@@ -85,7 +85,7 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'Round robin keeps filling the queue of s3. 79 requests failed.',
+      caption: 'Round robin gives s3 more than it can do. 79 requests failed.',
       text: 'Another strategy, least connections, picks the server with the fewest unanswered requests.',
       look: { nodes: ['s3'] },
       pace: 2,
@@ -98,12 +98,13 @@ export const guide: Guide = {
     },
     {
       atSec: 36,
-      caption: 'Now s3 gets fewer requests, and its queue is short.',
-      text: 'Least connections has its own trap: a server that fails at once looks idle and attracts requests.',
+      caption: 'Now s3 gets fewer requests, and far fewer fail.',
+      text: 's3 is still slow, so a few of its answers come too late. Story has more strategies to try.',
       look: { nodes: ['s3'], chart: 'share' },
       shows: [
         { metric: 's3.requests.arrived', stat: 'rate', fromSec: 26, atMost: 6 },
         { metric: 's3.queueLength', stat: 'mean', fromSec: 26, atMost: 3 },
+        { metric: 'errorsPerSec', stat: 'count', fromSec: 26, atLeast: 1, atMost: 20 },
       ],
     },
   ],

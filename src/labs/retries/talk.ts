@@ -14,7 +14,7 @@ export const guide: Guide = {
         },
       },
       atSec: 10,
-      caption: 'Clients send 30 requests a second. api has time to spare.',
+      caption: 'Clients send 30 requests a second. After a timeout they retry once.',
       task: { says: 'Stall api.', does: 'slow api 1000' },
       notes:
         'The service can answer fifty requests a second. A client waits one second for its answer, and then retries once. That would pass any code review. Now the service stalls for five seconds, as in a long garbage collection.',
@@ -38,7 +38,7 @@ export const guide: Guide = {
       caption: 'The stall is over. api works at full speed again.',
       pace: 4,
       question: {
-        asks: 'When do clients get answers again?',
+        asks: 'When do new requests get answers again?',
         answers: [
           {
             text: 'Within seconds',

@@ -170,6 +170,8 @@ function spareOf(look: Look): string | null {
 }
 
 function unnoticed({ look }: Facts): Said {
+  const broken = newestBreak(look);
+  if (broken) return { rule: 'harm', tone: 'warn', parts: broken.parts };
   const spare = spareOf(look);
   if (spare !== null) return { rule: 'none', tone: 'calm', parts: say`clients notice nothing: ${spare}` };
   const now = look.responseTimes(Math.max(look.atUs, look.nowUs - 5 * US_PER_S), look.nowUs);

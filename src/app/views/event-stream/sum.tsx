@@ -4,7 +4,7 @@ import type { Reader } from './words';
 
 /** The balance as the sum of the events above it, and the nodes that keep a copy of it. */
 export function Sum({
-  part: { state, lastVersion },
+  part: { state, lastVersion, events },
   readers,
 }: {
   part: StreamPicture;
@@ -14,7 +14,10 @@ export function Sum({
     <section className={styles.sum} aria-label="State at this version">
       <p>
         Balance = sum of {state.version === lastVersion ? 'all' : 'the first'} {state.version} events
-        <strong>{state.fields.find(({ name }) => name === 'balance')?.value}</strong>
+        <strong>
+          {events.find(({ version }) => version === state.version)?.balance ??
+            state.fields.find(({ name }) => name === 'balance')?.value}
+        </strong>
       </p>
       <ul aria-label="Progress of the read models">
         {readers.map(({ id, version }) => (

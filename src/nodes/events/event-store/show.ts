@@ -85,7 +85,9 @@ export function streamPart({ durable: store }: Disk, ask: StreamAsk): StreamPict
   const lastVersion = stream?.events.length ?? 0;
   const { first, end } = stretchOf(ask, lastVersion);
   const events = stream?.events.items.slice(first - 1, end - 1) ?? [];
-  const account = stateBefore(store, id, first);
+  // Without snapshots: a service that has overlooked events saves wrong ones.
+  const account = createAccount();
+  replay(account, stream?.events.items.slice(0, first - 1) ?? []);
   return {
     role: 'store',
     streams,
