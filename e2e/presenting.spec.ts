@@ -88,7 +88,7 @@ function send(page: Page, message: object): Promise<unknown> {
         addEventListener('message', ({ data }: MessageEvent<{ id?: number }>) => {
           if (data.id === 1) done(data);
         });
-        frames[0]?.postMessage({ ...sent, id: 1 }, '*');
+        frames[0].postMessage({ ...sent, id: 1 }, '*');
       }),
     message,
   );

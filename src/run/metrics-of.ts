@@ -119,6 +119,3 @@ export function totalCount(model: Model, m: Metrics, name: string, nowUs: number
   if (!Object.hasOwn(DERIVED, name)) return sum([name]);
   return sum(DERIVED[name].plus) - sum(DERIVED[name].minus);
 }
-
-/** Length of the trailing window for percentiles, means of samples and ratios. */
-export const TRAILING_US = 5_000_000;

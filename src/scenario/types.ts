@@ -108,7 +108,7 @@ export interface ChartSeries {
    */
   stat: 'rate' | 'count' | 'share' | 'ratio' | 'mean' | 'p50' | 'p95' | 'p99' | Level;
   over?: string;
-  /** The trailing window of a histogram, 5 s when left out. */
+  /** The trailing window of a histogram or a ratio, 5 s when left out. */
   overSec?: number;
   colour?: 'calm' | 'good' | 'warn' | 'bad' | 'muted';
 }

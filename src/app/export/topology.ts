@@ -51,6 +51,13 @@ export function drawCard(pen: Pen, box: Box, face: ShownFace, palette: Palette):
   const fitting = (words: Word[], room: number): Word[] =>
     [words, words.filter(({ isBold }) => isBold)].find((some) => widthOf(pen, some, palette) <= room) ?? [];
   const shown = fitting(beside, free);
+  if (isLow && shown.length === 0) {
+    // The smallest cards have two rows of small words.
+    const small = numbers.map((word) => ({ ...word, size: 12 }));
+    write(pen, [{ ...name, size: 12 }], { x: box.x + 8, y: y - 7 }, palette);
+    write(pen, fitting(small, box.width - 10), { x: box.x + 8, y: y + 8 }, palette);
+    return;
+  }
   write(pen, [name], { x: left, y }, palette);
   write(pen, shown, { x: right - widthOf(pen, shown, palette), y }, palette);
   if (!isLow)
@@ -59,7 +66,7 @@ export function drawCard(pen: Pen, box: Box, face: ShownFace, palette: Palette):
 
 function numbersOf({ life, died, tally, headline }: ShownFace, palette: Palette, size: number): Word[] {
   if (life === 'down')
-    return [{ text: died === '' ? 'crashed' : 'died', size: 15, colour: palette.you, isBold: true }];
+    return [{ text: died === '' ? 'crashed' : 'died', size: 13, colour: palette.you, isBold: true }];
   const reading = (text: string, unit: string, colour = palette.ink): Word[] => [
     { text: `${text} `, size, colour, isBold: true },
     { text: `${unit}  `, size: 12, colour: palette.ink2 },

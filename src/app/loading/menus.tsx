@@ -1,27 +1,7 @@
 /** Menus: their code is loaded when the first of them is opened. */
-import {
-  cloneElement,
-  useEffect,
-  useState,
-  type ButtonHTMLAttributes,
-  type ComponentType,
-  type ReactElement,
-} from 'react';
-import { create } from 'zustand';
+import { cloneElement, useEffect, useState, type ButtonHTMLAttributes, type ReactElement } from 'react';
 import type { MenuProps } from '../../ui/menu';
-import { withCode } from './on-demand';
-
-const useCode = create<{ Menu: ComponentType<MenuProps> | null }>(() => ({ Menu: null }));
-
-const load = () => import('../../ui/menu');
-
-/** Loads the code of menus. */
-export function loadMenus(): void {
-  const take = ({ Menu }: Awaited<ReturnType<typeof load>>): void => {
-    useCode.setState({ Menu });
-  };
-  void withCode('The menu', load, take, 'The menu could not be shown.');
-}
+import { load, loadMenus, useCode } from './menu-code';
 
 /** A button with a menu. */
 export function MenuButton({

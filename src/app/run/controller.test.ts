@@ -190,7 +190,7 @@ it('shows at once what is done to a run that stands', async () => {
   controller.pause();
   await done(controller.seek(500_000));
   await done(controller.act({ action: 'crash', target: 'back', args: [] }));
-  expect(state().faces.back?.life).toBe('down');
+  expect(state().faces.back.life).toBe('down');
   expect(state().life).toBe('paused');
 });
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { Plot } from '../charts/lazy-plot';
-import { loadMenus } from '../loading/menus';
+import { loadMenus } from '../loading/menu-code';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { useShare } from '../share/state';
@@ -22,6 +22,7 @@ export function usePrepared(): boolean {
       controller.ask('prepare', {}),
       stageGuide(labId),
       Plot.preload(),
+      import('../commands/palette'),
       ...(lab?.views ?? []).map(async (id) => VIEWS[id]?.preload()),
       document.fonts.load(`1em ${getComputedStyle(document.body).getPropertyValue('--mono')}`),
     ]).then(() => {

@@ -4,6 +4,9 @@ import { isLevel, type ChartSpec, type Lab } from '../../scenario/types';
 import { isShare, shownUnit } from '../charts/shot';
 import type { Column } from './columns';
 
+/** Cards read their numbers over this time, so the lab's figure does too. */
+const CARD_SEC = 2.5;
+
 /** The median as the line, and the slowest of a hundred as the edge above it. */
 export const RESPONSE_TIME: ChartSpec = {
   id: 'response-time',
@@ -28,7 +31,11 @@ export function figureOf({ charts, figure }: Pick<Lab, 'charts' | 'figure'>): Ch
     charts.find(({ unit }) => unit !== 'ms');
   if (!chart) return null;
   const series = chart.series.filter(({ label }) => label === (own?.series ?? label)).slice(0, 1);
-  return { ...chart, title: own?.title ?? chart.title, series };
+  return {
+    ...chart,
+    title: own?.title ?? chart.title,
+    series: series.map((one) => ({ ...one, overSec: CARD_SEC })),
+  };
 }
 
 /** A value of a lane at a time. */
