@@ -71,7 +71,7 @@ export const guide: Guide = {
         inputs: ['5s partition s1,s2,c1 | s3,s4,s5,c2'],
       },
       atSec: 5.2,
-      caption: 'The same split. Now one copy is enough for a read or a write.',
+      caption: 'We start again with the same split. Now one copy is enough for a read or a write.',
       pace: 1,
       question: {
         asks: 'Does c1 get answers now?',
@@ -85,7 +85,7 @@ export const guide: Guide = {
     {
       atSec: 13,
       caption: 'Both clients get answers, but some answers are out of date.',
-      text: 'Neither side sees the writes of the other. Asking fewer copies gives more answers, and less certain ones.',
+      text: 'Neither side sees the writes of the other. An old answer counts as answered, but breaks a promise: see the top. Requests across the cut still fail.',
       look: { nodes: ['c1', 'c2'] },
       shows: [
         { metric: 'c1.answered', stat: 'count', fromSec: 7, atLeast: 1 },
