@@ -107,6 +107,8 @@ function setWords(model: Model, { target, args }: Input): ToldPart[] {
   const spec = Object.hasOwn(kind.params, knob.param) ? kind.params[knob.param] : undefined;
   const who = model.nodeIndex.has(knob.node) ? node(knob.node) : { text: knob.node };
   if (!spec) return say`${knob.param} of ${who} is ${String(args[0])} now`;
+  if (knob.param.endsWith('Ratio'))
+    return say`“${spec.title}” of ${who} is ${Number((100 * Number(args[0])).toPrecision(4))} % now`;
   const option = spec.type === 'choice' ? spec.options.find(({ value }) => value === args[0]) : undefined;
   const value = typeof args[0] === 'boolean' ? (args[0] ? 'on' : 'off') : (option?.title ?? String(args[0]));
   const unit = spec.type === 'number' && spec.unit !== '' ? ` ${spec.unit}` : '';

@@ -180,12 +180,12 @@ function unnoticed({ look }: Facts): Said {
   const said = { rule: 'none', tone: 'calm' } as const;
   const words = timeWords(took * US_PER_MS);
   if (Math.abs(took - before) < 0.1 * before)
-    return { ...said, parts: say`clients notice nothing: answers are as fast as before` };
+    return { ...said, parts: say`no request fails, and answers are as fast as before` };
   // A few answers may be fast or slow by chance.
   if (took > before && Math.min(now.count, usual.count) >= FEWEST_ANSWERS)
     return {
       ...said,
       parts: say`no request fails, but on average answers take ${words} instead of ${timeWords(before * US_PER_MS)}`,
     };
-  return { ...said, parts: say`clients notice nothing` };
+  return { ...said, parts: say`no request fails` };
 }

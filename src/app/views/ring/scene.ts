@@ -6,6 +6,7 @@ import { chord, SOCKET } from './layout';
 
 /** How far the link of a client may bend to pass other servers, the straightest first. */
 const BENDS = [0, 40, -40, 80, -80, 120, -120, 170, -170, 230, -230];
+const GENTLE = 5;
 const SAMPLES = Array.from({ length: 40 }, (_, i) => i / 40);
 
 function between(a: Point, b: Point, share: number): Point {
@@ -29,8 +30,13 @@ function approach(from: Point, server: Point, all: readonly Point[], r: number):
     all.every(
       (other) => other === server || SAMPLES.every((t) => apart(curvePoint(curve, t), other) > r + by),
     );
-  // A line that only just passes a server seems to end there.
-  return [28, 16, 4].flatMap((by) => BENDS.map(bent).filter((curve) => isClear(curve, by)))[0] ?? bent(0);
+  const curves = BENDS.map(bent);
+  // A line that only just passes a server seems to end there. A wide bend may leave the picture.
+  return (
+    curves.slice(0, GENTLE).find((curve) => isClear(curve, 20)) ??
+    curves.find((curve) => isClear(curve, 4)) ??
+    bent(0)
+  );
 }
 
 /**

@@ -74,7 +74,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
         ))}
         <Row
           title="Contradictions"
-          help="old values; AP reads a few at any time"
+          help="old values; rare without a split"
           stores={stores}
           says={({ anomalies }) => sayCount(anomalies)}
         />
@@ -88,7 +88,7 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
         )}
         <Row
           title="Conflicts"
-          help="two values of a key, found when copies meet"
+          help="found after a split; rare without one"
           stores={stores}
           says={({ conflicts, settled }) => sayCount(conflicts, `${String(settled)} settled`)}
         />
