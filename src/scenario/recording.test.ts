@@ -33,8 +33,6 @@ describe('a recording file', () => {
       problem: 'evil of the moment is not a known field.',
     });
     const other = readRecording({ ...content, faultline: 'poem' });
-    expect(!other.ok && other.problem).toBe(
-      'Its field faultline must be "recording" or "guide".',
-    );
+    expect(!other.ok && other.problem).toBe('Its field faultline must be "recording" or "guide".');
   });
 });

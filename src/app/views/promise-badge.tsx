@@ -51,7 +51,10 @@ export function PromiseBadge() {
     <MenuButton
       button={
         <button type="button" className={styles.badge}>
-          {mark} {broken.length} promises broke
+          {mark}{' '}
+          <span>
+            {broken.length} promises broke, such as “{titleOf(first.id)}”
+          </span>
         </button>
       }
       side="bottom"
