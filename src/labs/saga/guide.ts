@@ -33,7 +33,7 @@ export const guide: Guide = {
     {
       atSec: 16,
       caption: '14 orders from web were undone, step by step, in reverse.',
-      text: 'Each early step has a second step that undoes it: its compensation.',
+      text: 'Each early step has a second step that undoes it: its compensation. No request fails: the orders were accepted first, and cancelled later.',
       shows: [
         { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 14, atLeast: 14 },
         { promise: 'undone-in-reverse', held: true },

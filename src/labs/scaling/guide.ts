@@ -11,7 +11,7 @@ export const guide: Guide = {
       text: 'Buying a bigger machine is scaling up. Adding machines is scaling out. The big one answers faster.',
       look: { chart: 'response-time' },
       pace: 0.05,
-      task: { says: 'Crash big. The small s2 will crash with it.', does: 'crash big' },
+      task: { says: 'Crash big. To compare, we crash the small s2 too.', does: 'crash big' },
       shows: [
         { metric: 'clients.otherTimeMs', stat: 'mean', atLeast: 475, atMost: 485 },
         { metric: 'clients.timeMs', stat: 'mean', atLeast: 615, atMost: 625 },
