@@ -11,7 +11,7 @@ function shown(...said: readonly (readonly [ms: number, told: Told | null, atOnc
   let held: Held | null = null;
   return said.map(([ms, told, atOnce = false]) => {
     held = hold(held, told, ms, atOnce);
-    return held.told?.parts[0].text ?? '';
+    return held.told?.parts.map(({ text }) => text).join('') ?? '';
   });
 }
 

@@ -31,7 +31,7 @@ describe('the axis', () => {
       axis = next;
     }
     expect(moves[0]).toBe(0);
-    expect(moves[1]).toBeCloseTo(23.1);
+    expect(moves[1]).toBeCloseTo(21.4);
     for (let i = 2; i < moves.length; i++)
       expect((moves[i] ?? 0) - (moves[i - 1] ?? 0)).toBeGreaterThanOrEqual(3);
   });

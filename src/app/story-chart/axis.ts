@@ -16,7 +16,7 @@ const LEAST_PIXELS = 6;
 /** A fast run passes through the chart in no less real time. */
 const PASSES_IN_SEC = 6;
 const GROWTH = [1, 2, 5, 10, 20, 50, 100, 200, 500];
-/** The axis moves on when the playhead is so far, and then the playhead stands here. */
+/** The axis moves on when the playhead is so far, which leaves room for the key, and then the playhead stands here. */
 const TURNS_AT = 0.89;
 const STANDS_AT = 0.75;
 const STRIDES = 8;
