@@ -61,7 +61,7 @@ function faultsOf({ scenario }: Lab): string[] {
   return [...ids.flatMap((id) => [`crash ${id}`, `pause ${id}`, `slow ${id} 5`, `isolate ${id}`]), ...cuts];
 }
 
-/** The state of each node, its mean response time, and the number of messages on its links. */
+/** The state of each node, its mean response time, the messages on its links, and the fate of its requests. */
 function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, unknown> {
   const tookMs = (id: string): number =>
     model.catalog.places.has(`${id}.responseTimeMs`)
@@ -70,7 +70,10 @@ function statesOf({ sim: { world, model }, playheadUs }: Session): Map<string, u
   const sentBy = (index: number): number[] =>
     world.links.filter(({ from, to }) => [from, to].includes(index)).map(({ sent }) => sent);
   return new Map(
-    world.nodes.map(({ id, state, index }) => [id, [structuredClone(state), tookMs(id), sentBy(index)]]),
+    world.nodes.map(({ id, state, index }) => [
+      id,
+      [structuredClone(state), tookMs(id), sentBy(index), askedBetween(world.metrics, 0, Infinity, index)],
+    ]),
   );
 }
 

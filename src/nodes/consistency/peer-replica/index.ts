@@ -169,7 +169,7 @@ function face({ durable, held, waiting }: PeerReplicaState): Face {
     chip:
       waiting.length > 0
         ? { text: `${String(waiting.length)} waiting`, tone: 'warn' }
-        : { text: holds > 0 ? `holds ${String(holds)} back` : 'serves at once', tone: 'muted' },
+        : { text: holds > 0 ? `holds ${String(holds)} back` : 'nobody waits', tone: 'muted' },
     meters: Array.from({ length: KEYS_SHOWN }, (_, key) => ({
       label: `key ${String(key)}`,
       text: String(latest.get(key)?.value ?? '–'),
