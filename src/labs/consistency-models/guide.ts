@@ -35,6 +35,7 @@ export const guide: Guide = {
     {
       atSec: 5,
       caption: 'No client misses its own writes. But 22 reads missed a newer write of others.',
+      text: 'A row mixes several keys: w is a write, r a read, and the number is the value.',
       look: { views: ['anomalies'] },
       shows: [
         { metric: 'c.readYourWrites', stat: 'count', atMost: 0 },

@@ -54,7 +54,7 @@ export const guide: Guide = {
     {
       atSec: 24,
       caption: 'With one point each, the shares are very uneven.',
-      text: 'A ring moves few keys, but it needs many points per cache to share them fairly.',
+      text: 'Taking the points away moved many keys, once. A new cache moves few, but fair shares need many points per cache.',
       shows: [{ metric: 'router.fullest', stat: 'now', atLeast: 1.8 }],
     },
   ],
