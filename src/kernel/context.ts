@@ -19,6 +19,7 @@ import { nextBelow, nextUniform } from './random';
 import { countEnd, countLogicalEnd, countLogicalStart } from './requests';
 import { EVENT, eventMeta } from './events';
 import type { Simulation } from './simulation';
+import { tell, type Wording } from './steps';
 import { receiverIndex } from './targets';
 import { ENTRY, type NoteFacts } from './trace';
 import type { SimNode } from './world';
@@ -58,6 +59,9 @@ export class NodeContext implements Context {
   }
   get trafficFactor(): number {
     return this.node.trafficFactor;
+  }
+  get isHeard(): boolean {
+    return this.sim.heard !== null;
   }
   clockUs(): number {
     return localTimeUs(this.node, this.sim.world.nowUs);
@@ -264,6 +268,10 @@ export class NodeContext implements Context {
 
   log(text: string, facts?: NoteFacts): void {
     this.sim.log(this.node.index, text, facts);
+  }
+
+  step<F>(say: Wording<F>, fact: F): void {
+    tell(this.sim, this.node.id, say, fact);
   }
 
   stateChanged(): void {

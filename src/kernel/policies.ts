@@ -16,6 +16,7 @@ import {
 import { nextUniform } from './random';
 import { EVENT, eventMeta } from './events';
 import type { Simulation } from './simulation';
+import { tell, type Wording } from './steps';
 import type { NoteFacts } from './trace';
 import type { PolicyState, SimNode } from './world';
 
@@ -139,5 +140,9 @@ export class CallPolicyContext implements PolicyContext {
 
   log(text: string, facts?: NoteFacts): void {
     this.sim.log(this.node.index, text, facts);
+  }
+
+  step<F>(say: Wording<F>, fact: F): void {
+    tell(this.sim, this.node.id, say, fact);
   }
 }

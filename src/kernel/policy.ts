@@ -10,6 +10,7 @@ import type { NodeId, Status } from './message';
 import type { ParamSpecs, ParamsOf } from './params';
 import type { Plain } from './plain';
 import type { EventHandle } from './queue';
+import type { Wording } from './steps';
 import type { NoteFacts } from './trace';
 
 export const POLICY_ORDER = [
@@ -80,6 +81,8 @@ export interface PolicyContext<P extends ParamSpecs = ParamSpecs> {
   askAgain(call: number): boolean;
   changeMode(change: Omit<ModeChange, 'atUs'>): void;
   log(text: string, facts?: NoteFacts): void;
+  /** Tells a step of the policy. `say` is called only while somebody steps through the run. */
+  step<F>(say: Wording<F>, fact: F): void;
 }
 
 /** One kind of policy. */
@@ -103,6 +106,8 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   /** Modes of its machine that answer a fault, in words. */
   answers?: Answers;
   until?: Until;
+  /** What happens when a timer fires, by its name, without a full stop: `the breaker of {me} has waited long enough`. */
+  events?: Readonly<Record<string, string>>;
   inspect: (state: S, params: ParamsOf<P>) => Plain;
 }
 

@@ -21,12 +21,13 @@ import { PROBE, type Probe } from './probe';
 import { ARG, AT, CAUSE, LINK_STRIDE, META, PARKED_US, STRIDE } from './queue';
 import { earliest, pendingInOrder, pushEvent, takeEarliest, type EventHandle } from './queue';
 import { streamOffset } from './random';
+import type { Step } from './steps';
 import { RunStopped } from './stopped';
 import { countArrival } from './requests';
 import { MOST_AT_ONCE, standstill } from './too-much';
 import { ENTRY, writeEntry, type Note, type NoteFacts, type Recorder } from './trace';
 import { InvariantWatch } from './watch';
-import { createWorld, type SimNode, type World } from './world';
+import { createWorld, isPaused, type SimNode, type World } from './world';
 
 export interface SimulationOptions {
   recorder?: Recorder | null;
@@ -59,6 +60,8 @@ export class Simulation {
   readonly handlers: readonly Handlers[];
   /** Number of the event that caused the current one. */
   cause = 0;
+  /** The steps that nodes tell are added to this list. Null while nobody listens. */
+  heard: Step[] | null = null;
 
   /** A cache of node indices by the end of their ids, which avoids most look-ups in the map. */
   private readonly lastAsked = new Array<number>(16).fill(0);
@@ -390,9 +393,4 @@ export class Simulation {
   hashHex(): string {
     return traceHashHex(this.world.hash);
   }
-}
-
-/** Tells whether the events of a node wait. A node that is down is never paused: messages to it are lost. */
-function isPaused(node: SimNode): boolean {
-  return node.pauses > 0 && node.up;
 }

@@ -14,10 +14,10 @@ import type { JourneyAsk, ShownJourneys } from '../run/journeys';
 import type { Mark } from '../run/marks';
 import type { Hit, SearchPlan } from '../run/search';
 import type { Searched, Seeds } from '../run/seeds';
-import type { SaidNext } from '../run/next';
 import type { HistoryQuery, ShownHistory } from '../run/operations';
 import type { Act, RunSpec } from '../run/session';
 import type { ShivizLog } from '../run/shiviz';
+import type { StepSize, ToldStep } from '../run/stepping/told-step';
 import type { Told } from '../run/telling/told';
 import type { SweepPlan } from '../run/sweep-plan';
 import type { RunSummary } from '../run/view';
@@ -75,6 +75,16 @@ export interface Requests {
   open: { ask: { lab: string; spec: RunSpec; at: Position | null }; answer: Opened };
   close: { ask: Nothing; answer: null };
   step: { ask: { grain: 'event' | 'meaningful'; back: boolean; focus: string | null }; answer: Moved };
+  /**
+   * Goes to a step of the protocol: the next or the previous one of the case that is followed, or the one in which the
+   * system notices what was done at a time. `told` is null when there is none.
+   */
+  protocolStep: {
+    ask: { to: 'next' | 'previous' | { afterUs: number }; follows: string | null };
+    answer: { position: Position; told: ToldStep | null };
+  };
+  /** The words of the last step up to the playhead, and of the next one. */
+  tellStep: { ask: { size: StepSize; follows: string | null }; answer: ToldStep };
   /** Moves to a time, or to the moment after this many events. */
   seek: { ask: { us: number; events?: number }; answer: Moved };
   /** Runs until a time without pacing, in slices. */
@@ -322,7 +332,8 @@ export interface Frame {
   flashes: Flash[];
   /** Faces that changed. */
   faces: ShownFace[];
-  next: SaidNext | null;
+  /** The time of the next event; Infinity when there is none. */
+  nextUs: number;
   invariants: InvariantStanding[];
   /** Marks of the branch from number `marksFrom` on. */
   marks: Mark[];
@@ -365,6 +376,7 @@ export type { Hit, SearchPlan } from '../run/search';
 export type { HistoryQuery, ShownHistory, ShownOperation } from '../run/operations';
 export type { Act, RunSpec } from '../run/session';
 export type { ShivizLog } from '../run/shiviz';
+export type { NextStep, ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
 export type { SweepPlan } from '../run/sweep-plan';
 export type { Told, ToldLink, ToldPart } from '../run/telling/told';
 export type { RunSummary } from '../run/view';

@@ -22,6 +22,8 @@ export interface OpenedNode {
 
 export interface Opened {
   nodes: OpenedNode[];
+  /** Some of its nodes tell the steps of a protocol. */
+  hasProtocol: boolean;
   links: { from: string; to: string }[];
   /** Parameter specs by node kind. */
   params: Record<string, Record<string, ParamSpec>>;

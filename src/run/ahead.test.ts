@@ -1,5 +1,5 @@
 /**
- * Tests the look ahead and the comparison of branches: the next event, running until a condition, the point where
+ * Tests the look ahead and the comparison of branches: running until a condition, the point where
  * branches differ.
  */
 import { describe, expect, it, vi } from 'vitest';
@@ -7,9 +7,8 @@ import { US_PER_S } from '../kernel/time';
 import type { Input } from '../kernel/input';
 import { parseInput } from '../scenario/words';
 import { compareRuns, type Divergence } from './divergence';
-import { sayNext } from './next';
 import type { Session } from './session';
-import { chain, logOf, openSession, quiet } from './testing/sessions';
+import { chain, logOf, openSession } from './testing/sessions';
 import { setOut, type Progress, type Until } from './until';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -19,51 +18,6 @@ const input = (text: string, id = text): Input => {
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed.value;
 };
-
-describe('the next event', () => {
-  it('says what set it, and how long before', () => {
-    const session = openSession(quiet);
-    const said: string[] = [];
-    for (let i = 0; i < 4; i++) {
-      const next = sayNext(session);
-      if (next) said.push(`${next.text}, ${next.why}`);
-      session.stepEvent();
-    }
-    expect(said).toEqual([
-      'clients: think timer, comes by itself',
-      'back gets a read of request 1 from clients, 10 ms after the think timer of clients fired',
-      'back: serve done, 5.14 ms after back gets a read of request 1 from clients',
-      'clients gets a good reply of request 1 from back, 10 ms after back: serve done',
-    ]);
-  });
-
-  it('is an input where the user put one', () => {
-    const session = openSession(quiet, { log: logOf(input('1ms..2ms crash back')) });
-    expect(sayNext(session)).toEqual({
-      text: 'you: back crash',
-      why: 'you put it there',
-      atUs: 1_000,
-      node: 'back',
-    });
-    session.stepEvent();
-    expect(sayNext(session)?.why).toBe('its clip ends');
-  });
-
-  it('that is a message tells when it was sent, where the trace reaches back no further', () => {
-    const session = openSession(quiet, { recorded: false });
-    while (session.sim.peek()?.kind !== 'deliver') session.stepEvent();
-    session.advance(session.playheadUs + 2_000);
-    expect(sayNext(session)?.why).toBe('clients sent it 2 ms ago');
-  });
-
-  it('gives no reason that is not known, and is nothing where nothing will ever happen', () => {
-    const session = openSession(quiet, { log: logOf(input('1s crash clients')), recorded: false });
-    while (session.sim.peek()?.kind !== 'work') session.stepEvent();
-    expect(sayNext(session)?.why).toBe('');
-    session.advance(5 * US_PER_S);
-    expect(sayNext(session)).toBeNull();
-  });
-});
 
 function run(session: Session, until: Until, limitUs = 60 * US_PER_S): Progress {
   const journey = setOut(session, until, limitUs);

@@ -47,7 +47,11 @@ interface Stretch {
 }
 
 /** A separate run that begins at a checkpoint of a session. */
-export function replayFrom(traced: Traced, checkpoint: Checkpoint, recorder: Recorder): Simulation {
+export function replayFrom(
+  traced: Traced,
+  checkpoint: Pick<Checkpoint, 'events' | 'world'>,
+  recorder: Recorder,
+): Simulation {
   const sim = new Simulation(traced.model, { recorder, without: ['windows', 'hash'] });
   // A new run writes the entries of its start. They belong only to the first checkpoint.
   if (checkpoint.events > 0) {

@@ -4,11 +4,10 @@
  */
 import type { CallTimer } from '../kernel/events';
 import { parseLinkTarget, parseSides, takesDown } from '../kernel/input';
-import type { LostMessage, Message } from '../kernel/message';
+import type { LostMessage, Message, Named } from '../kernel/message';
 import type { Model } from '../kernel/model';
 import type { TraceEntry } from '../kernel/trace';
 import { clipsOf } from './log';
-import { isRoot } from './next';
 import { entryInRing, replayTime, type PastTrace } from './past';
 
 /** Entries that explain the end of another entry: usually none or one. */
@@ -213,4 +212,9 @@ function faultOnNode(
       (endsAtUs === null || endsAtUs >= heard.atUs),
   );
   return clip ? past.entryOfInput(clip.input) : null;
+}
+
+/** Tells whether a timer starts something new whenever it fires, such as the next request of a source. */
+function isRoot(model: Model, node: number, subject: unknown): boolean {
+  return model.nodes[node].kind.roots?.includes((subject as Named).name) === true;
 }

@@ -16,7 +16,7 @@ import {
 import type { EntryKind } from '../kernel/trace';
 import { chain, openSession } from './testing/sessions';
 import { traceRows } from './rows';
-import { describe, describeNext, messageName } from './words';
+import { describe, messageName } from './words';
 
 const silence = defineInvariant<{ said: number }>({
   id: 'silence',
@@ -205,23 +205,6 @@ group('the trace in words', () => {
     expect(lost([at(5, 'cut', 'a->b')])).toEqual(words('the link is cut'));
     expect(lost([at(5, 'crash', 'b')])).toEqual(words('nobody is there'));
     expect(lost([], 1)).toEqual(words('the link loses messages'));
-  });
-});
-
-group('what comes next', () => {
-  it('is said as it will be when it has happened', () => {
-    const session = openSession(chain);
-    for (let i = 0; i < 400; i++) {
-      const next = describeNext(session.model, session.sim.peek());
-      expect(session.stepEvent()).toBe(true);
-      const { events } = session.sim.world;
-      const happened = entriesOf(session.sim).find((entry) => entry.event === events);
-      const words = happened ? describe(session.model, happened) : null;
-      if (happened?.kind !== 'drop') expect(next).toEqual({ text: words?.text, node: words?.node });
-    }
-    session.act({ action: 'crash', target: 'back', args: [] });
-    expect(describeNext(session.model, session.sim.peek())?.text).toBe('you: back crash');
-    expect(describeNext(session.model, null)).toBeNull();
   });
 });
 

@@ -5,7 +5,6 @@ import type { Edge } from '../kernel/faults';
 import type { LifeEntry } from '../kernel/lifecycle';
 import type { LossReason, LostMessage, Message, Named } from '../kernel/message';
 import type { Model } from '../kernel/model';
-import type { NextEvent } from '../kernel/events';
 import type { Note, TraceEntry } from '../kernel/trace';
 import { withArticle } from '../scenario/wording';
 import { inputWords } from '../scenario/words';
@@ -34,7 +33,7 @@ const STATUS_WORDS = {
   lost: 'lost',
 } as const;
 
-const DROP_WORDS: Readonly<Record<LossReason, string>> = {
+export const DROP_WORDS: Readonly<Record<LossReason, string>> = {
   cut: 'the link is cut',
   down: 'nobody is there',
   loss: 'the link loses messages',
@@ -44,16 +43,11 @@ const DROP_WORDS: Readonly<Record<LossReason, string>> = {
 /** A trace entry in words; null for entries without a description. */
 export function describe(
   model: Model,
-  entry: TraceEntry,
+  entry: Pick<TraceEntry, 'kind' | 'node' | 'subject'>,
 ): { text: string; tone: Tone; node: string | null } | null {
   const node =
     entry.node >= 0 && entry.kind !== 'drop' && entry.kind !== 'send' ? model.nodes[entry.node].id : null;
   const id = node ?? '';
-  const calm = (text: string): { text: string; tone: Tone; node: string | null } => ({
-    text,
-    tone: 'calm',
-    node,
-  });
   switch (entry.kind) {
     case 'deliver': {
       const message = entry.subject as Message;
@@ -77,11 +71,12 @@ export function describe(
       return { text, tone: 'bad', node: message.to };
     }
     case 'timer':
-      return calm(`${id}: ${(entry.subject as Named).name} timer`);
     case 'work':
-      return calm(`${id}: ${(entry.subject as Named).name} done`);
-    case 'call':
-      return describeCall(id, entry.subject as CallTimer, node);
+    case 'call': {
+      const subject = entry.subject as Named | CallTimer;
+      const text = ownEventWords(model, entry.node, subject).replaceAll('{me}', id);
+      return { text, tone: 'purpose' in subject && subject.purpose === 'giveUp' ? 'bad' : 'calm', node };
+    }
     case 'input':
       return describeInput(model, entry.subject as Edge);
     case 'mode':
@@ -109,20 +104,20 @@ function toneOf(message: Message): Tone {
   return message.status === 'degraded' ? 'warn' : 'bad';
 }
 
-function describeCall(
-  id: string,
-  timer: CallTimer,
-  node: string | null,
-): { text: string; tone: Tone; node: string | null } {
-  const words = {
-    giveUp: 'gives a call up: no answer in time',
-    refused: `makes no call: ${timer.policy === '' ? 'it has nobody to ask' : `its ${timer.policy} refuses`}`,
-    retry: 'tries a call again',
-    hedge: 'sends a second copy',
-    wait: 'asks to call again',
-    policy: `${timer.policy}: ${timer.name} timer`,
-  } as const;
-  return { text: `${id} ${words[timer.purpose]}`, tone: timer.purpose === 'giveUp' ? 'bad' : 'calm', node };
+/** A timer or the end of some work, in the words of its kind or policy. `{me}` stands for the node. */
+export function ownEventWords(model: Model, node: number, subject: Named | CallTimer): string {
+  const { name } = subject;
+  const general = `{me} is done with its ${spell(name)}`;
+  if (!('purpose' in subject)) return model.nodes[node].kind.steps?.events?.[name] ?? general;
+  const policy = subject.policy.replaceAll('-', ' ');
+  return {
+    giveUp: '{me} gives a call up: no answer in time',
+    refused: `{me} makes no call: ${policy === '' ? 'it has nobody to ask' : `its ${policy} refuses`}`,
+    retry: '{me} tries a call again',
+    hedge: '{me} sends a second copy',
+    wait: '{me} asks to call again',
+    policy: model.policies.get(subject.policy)?.events?.[name] ?? general,
+  }[subject.purpose];
 }
 
 function describeInput(model: Model, edge: Edge): { text: string; tone: Tone; node: string | null } {
@@ -154,28 +149,6 @@ export function moveWords({ from, to }: { from: string; to: string }): string {
 }
 
 /** The words in a name of the code: `callArrives` is `call arrives`. */
-function spell(name: string, between = ' '): string {
+export function spell(name: string, between = ' '): string {
   return name.replace(/[A-Z]/g, (letter) => `${between}${letter.toLowerCase()}`);
-}
-
-/** The next event in words. */
-export function describeNext(model: Model, next: NextEvent): { text: string; node: string | null } | null {
-  if (next === null) return null;
-  if (next.kind === 'input') {
-    const { text, node } = describeInput(model, { $shared: true, ...next });
-    return { text, node };
-  }
-  const { id } = model.nodes[next.node];
-  switch (next.kind) {
-    case 'deliver': {
-      const message = next.subject as Message;
-      return { text: `${id} gets ${withArticle(aboutMessage(message))} from ${message.from}`, node: id };
-    }
-    case 'timer':
-      return { text: `${id}: ${(next.subject as Named).name} timer`, node: id };
-    case 'work':
-      return { text: `${id}: ${(next.subject as Named).name} done`, node: id };
-    case 'call':
-      return { text: describeCall(id, next.subject as CallTimer, id).text, node: id };
-  }
 }

@@ -13,6 +13,8 @@ export function labWith(lab: Lab, scenario: Scenario): Lab {
     scenario,
     // These speak of nodes that the scenario does not have.
     opening: undefined,
+    stepping: undefined,
+    hasProtocol: undefined,
     stacks: undefined,
     matrix: undefined,
     capacity: undefined,

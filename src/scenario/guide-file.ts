@@ -84,6 +84,9 @@ const stop = v.strictObject({
       chart: v.optional(idText),
     }),
   ),
+  step: v.optional(
+    v.union([v.literal(true), said(GUIDE_LIMITS.title)], 'must be true, or the name of a case'),
+  ),
   pace: v.optional(between(0.001, 1000)),
   task: v.optional(v.strictObject({ says: said(GUIDE_LIMITS.caption), does: inputText })),
   question: v.optional(

@@ -44,6 +44,11 @@ export interface Stop {
     link?: readonly [from: string, to: string];
     chart?: string;
   };
+  /**
+   * The run stands at a step of its protocol: the next message is a letter, and the visitor can step on to the next
+   * stop. A text names the case to follow: `trip 42`.
+   */
+  step?: true | string;
   /** Simulated seconds per real second on the way to the next stop; the scenario's pace when left out. */
   pace?: number;
   /** An input right after the stop, without its time: `crash s2`. The visitor does it, or else the guide does. */

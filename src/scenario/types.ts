@@ -303,6 +303,10 @@ export interface Lab {
   views: readonly string[];
   /** The picture as the lab opens. All cards and no other view when left out. */
   opening?: Opening;
+  /** The picture while the user steps, where the first one has no wires for the messages of the protocol. */
+  stepping?: Opening;
+  /** The step buttons go by the steps that policies tell, such as a breaker. A kind with a protocol says so itself. */
+  hasProtocol?: true;
   /** Systems of the same shape that stand side by side, in place of lanes. */
   stacks?: readonly Stack[];
   /** Groups that are one card with a sum, until the user opens one or selects a member. */

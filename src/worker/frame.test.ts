@@ -369,12 +369,11 @@ describe('what is sent', () => {
     expect([rig.lastFrame.marks, rig.lastFrame.marksFrom]).toEqual([marks, 0]);
   });
 
-  it('is what happens next, in words, and when', async () => {
+  it('is the time of the next event', async () => {
     const rig = await rigWithRun();
     await rig.ask('runUntil', { us: SECOND_US });
-    const { next } = rig.lastFrame;
-    expect(next?.text).not.toBe('');
+    const { nextUs } = rig.lastFrame;
     const { position } = await rig.ask('step', { grain: 'event', back: false, focus: null });
-    expect(position.us).toBe(next?.atUs);
+    expect(position.us).toBe(nextUs);
   });
 });

@@ -22,6 +22,7 @@ import { chartsOf, glancesOf, storyOf } from './glances';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
 import { Line, loadFor, loading, NotLoaded, PARTS } from './parts';
+import { finite, nodeIn, Refused } from './refused';
 import type { Searches, SearchMessage } from './searches';
 import { momentFacts, scenarioWith } from './sharing';
 import { SHOWN_EVERY_MS, ShownRun, SLICE_MS } from './shown-run';
@@ -41,6 +42,7 @@ export interface HostOptions {
 const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([
   'open',
   'step',
+  'protocolStep',
   'seek',
   'runUntil',
   'act',
@@ -52,11 +54,6 @@ const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([
 
 /** The simulated time that is searched for the next meaningful event. */
 const LOOKED_FOR_US = 600_000_000;
-
-/** A request that cannot be fulfilled. The message is for the user, and the run continues. */
-class Refused extends Error {
-  override readonly name = 'Refused';
-}
 
 /** Errors that tell the user why a request was refused. They leave the run as it was. */
 const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
@@ -180,6 +177,10 @@ export class Host {
         return null;
       case 'step':
         return this.step(run, message);
+      case 'protocolStep':
+        return { told: PARTS.steps.code.takeStep(run, message), ...this.moved(run, true) };
+      case 'tellStep':
+        return PARTS.steps.code.tellStep(session, message.size, message.follows);
       case 'seek':
         run.seek(finite(message.us), message.events === undefined ? undefined : finite(message.events));
         return this.moved(run, true);
@@ -224,11 +225,7 @@ export class Host {
       case 'lacks':
         return PARTS.lacks.code.lacksOf(session.model, session.branch.inputs);
       case 'summary':
-        return PARTS.view.code.summarise(
-          session,
-          this.labs.get(run.id) ?? '',
-          session.branch.inputs.filter(({ muted }) => !muted).map(formatInput),
-        );
+        return this.summary(run);
       case 'judge':
         return this.judge(run, message);
       case 'holds':
@@ -271,6 +268,11 @@ export class Host {
     if (message.at) await this.takeUp(run, message.at);
     run.jumped();
     return openedOf(session.model, began);
+  }
+
+  private summary({ id, session }: ShownRun): Answer<'summary'> {
+    const inputs = session.branch.inputs.filter(({ muted }) => !muted).map(formatInput);
+    return PARTS.view.code.summarise(session, this.labs.get(id) ?? '', inputs);
   }
 
   private act({ session }: ShownRun, message: RequestMessage & { type: 'act' }): Acted {
@@ -370,18 +372,6 @@ export class Host {
     const { viewOf } = PARTS.view.code;
     return claims[message.experiment](viewOf(run.session), viewOf(beside.session));
   }
-}
-
-function nodeIn({ session }: ShownRun, id: string) {
-  const index = session.model.nodeIndex.get(id);
-  if (index === undefined) throw new Refused(`There is no node called ${id}.`);
-  return session.sim.world.nodes[index];
-}
-
-/** Without a finite target the run would never stop. */
-function finite(value: number): number {
-  if (!Number.isFinite(value)) throw new Refused(`There is no moment ${String(value)}.`);
-  return value;
 }
 
 function messageOf(error: unknown): string {

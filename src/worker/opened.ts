@@ -22,6 +22,7 @@ export function openedOf(model: Model, began: readonly string[]): Opened {
       actions: offeredActions(kind, params),
       ...(kind.cluster && { cluster: kind.cluster }),
     })),
+    hasProtocol: [...kinds].some(({ steps }) => steps?.isProtocol),
     links: model.links.map(({ from, to }) => ({ from, to })),
     params: Object.fromEntries([...kinds].map((kind) => [kind.kind, kind.params])),
     invariants: model.invariants.map(({ id, title, explain }) => ({ id, title, explain })),

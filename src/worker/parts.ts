@@ -51,6 +51,7 @@ export const PARTS = {
   facts: new Part(() => import('../run/facts')),
   lacks: new Part(() => import('../scenario/lacks')),
   stills: new Part(() => import('./stills')),
+  steps: new Part(() => import('./steps')),
   telling: new Part(() => import('./teller')),
 };
 
@@ -101,6 +102,9 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       return PARTS.tasks.load();
     case 'step':
       return message.grain === 'meaningful' && !message.back ? PARTS.longTasks.load() : null;
+    case 'protocolStep':
+    case 'tellStep':
+      return PARTS.steps.load();
     case 'runTo':
     case 'switchBranch':
     case 'editLog':
@@ -127,7 +131,7 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       return PARTS.lookingBack.load();
     case 'holds':
       // All that a guide needs comes at its first stop, so that it goes on without a network.
-      return together(PARTS.facts.load(), PARTS.longTasks.load(), PARTS.telling.load());
+      return together(PARTS.facts.load(), PARTS.longTasks.load(), PARTS.telling.load(), PARTS.steps.load());
     case 'summary':
     case 'judge':
       return PARTS.view.load();

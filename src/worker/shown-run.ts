@@ -6,7 +6,6 @@ import type { ShownFace } from '../run/faces';
 import { showFace } from '../run/faces';
 import { clipsOf, type Branch } from '../run/log';
 import { Session, type RunSpec } from '../run/session';
-import { sayNext } from '../run/next';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
@@ -255,7 +254,7 @@ export class ShownRun {
       dials: packDials(sim),
       flashes,
       faces: hasFaces ? this.changedFaces(nowMs, counts) : [],
-      next: sayNext(session),
+      nextUs: sim.nextUs(),
       invariants: standings(sim),
       ...news,
       clips: clipsChanged ? clipsOf(inputs, session.marks) : null,

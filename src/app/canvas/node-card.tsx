@@ -122,7 +122,7 @@ function looksOf(face: ShownFace): string {
 
 /** The classes by which other parts of the page point at a card. */
 function useMarks(id: string, members: readonly string[], own: boolean): string {
-  const next = useLab((state) => own && state.step !== null && members.includes(state.next?.node ?? ''));
+  const next = useLab((state) => own && members.includes(state.step?.next?.node ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
   const isPointed = useIsPointed(id);
   const isAimed = useAimed(({ target }) => own && members.includes(target ?? ''));

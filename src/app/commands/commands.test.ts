@@ -71,6 +71,7 @@ function stateWith(change: Partial<LabState> = {}): LabState {
     selection: null,
     trial: null,
     opened: {
+      hasProtocol: false,
       nodes: [node('clients', 'clients'), node('s1', 'service'), node('s2', 'service', false)],
       links: [
         { from: 'clients', to: 's1' },

@@ -11,6 +11,7 @@ import { guideCommands } from '../guide/guide-commands';
 import { closeTool, themeInForce, toggleTheme, usePrefs } from '../prefs';
 import { startWith } from '../run/baseline';
 import { controller } from '../run/controller';
+import { takeStep, type Grain } from '../run/steps';
 import { leaveExperiment, skipToVerdict, startExperiment, startOver } from '../run/experiments';
 import { notify, select, useLab, type LabState } from '../run/store';
 import { enterStage } from '../stage/state';
@@ -121,9 +122,10 @@ export const FOUND_ONLY: ReadonlySet<string> = new Set(['Nodes', 'Links', 'Speed
 
 function timeCommands({ life, speed }: LabState): Command[] {
   const make = maker('Time');
-  const step = (grain: 'event' | 'meaningful', back = false) => {
-    return () => void controller.step(grain, back);
-  };
+  const step =
+    (grain: Grain, back = false) =>
+    () =>
+      void takeStep(grain, back);
   const pace = (up: boolean) => () => {
     controller.setSpeed(nextStop(speed, up));
   };
@@ -138,6 +140,8 @@ function timeCommands({ life, speed }: LabState): Command[] {
       },
       { keywords: ['play', 'pause', 'go', 'stop'] },
     ),
+    make('next step', 'Next step', step('step'), { keywords: ['step forward', 'deliver'] }),
+    make('previous step', 'Previous step', step('step', true), { keywords: ['step back'] }),
     make('next event', 'Next event', step('event'), { keywords: ['step forward'] }),
     make('previous event', 'Previous event', step('event', true), { keywords: ['step back'] }),
     make('next meaningful', 'Next meaningful event', step('meaningful'), { keywords: ['step forward'] }),

@@ -19,8 +19,14 @@ export const KEY_ROWS: readonly KeyRow[] = [
   { group: 'Time', title: 'Play or pause, while no control has the focus', commands: { Space: 'play' } },
   {
     group: 'Time',
-    title: 'Next, previous event',
-    commands: { n: 'next event', p: 'previous event' },
+    title: 'Next, previous step',
+    commands: { n: 'next step', p: 'previous step' },
+    repeats: true,
+  },
+  {
+    group: 'Time',
+    title: 'Next, previous single event',
+    commands: { '.': 'next event', ',': 'previous event' },
     repeats: true,
   },
   {
@@ -31,7 +37,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   },
   {
     group: 'Time',
-    title: 'Next, previous event, while no node is selected',
+    title: 'Next, previous single event, while no node is selected',
     commands: { ArrowRight: 'next event', ArrowLeft: 'previous event' },
     repeats: true,
   },

@@ -5,6 +5,7 @@ import { goToStop, nextStop, previousStop } from '../guide/player';
 import { useGuide } from '../guide/store';
 import { textOf } from '../line/hold';
 import { controller } from '../run/controller';
+import { takeStep } from '../run/steps';
 import { useLab } from '../run/store';
 import { fieldsOf, type Fields } from '../storage';
 
@@ -29,7 +30,7 @@ function stateNow(): Fields {
 async function obey({ faultline: command, seconds, back, to }: Fields): Promise<string | null> {
   if (command === 'play') controller.play();
   else if (command === 'pause') controller.pause();
-  else if (command === 'step') await controller.step('event', back === true);
+  else if (command === 'step') await takeStep('event', back === true);
   else if (command === 'seek') return seek(seconds);
   else if (command === 'stop') return goTo(to);
   else if (command !== 'state') return '“faultline” must be play, pause, seek, step, stop or state.';

@@ -10,6 +10,7 @@ import { useBarPlace } from '../canvas/bar-place';
 import { formatSince } from '../format';
 import { followLine, useHeldLine } from '../line/held-line';
 import line from '../line/speaking-line.module.css';
+import { StepButton, StepWords } from '../line/step-line';
 import { part } from '../loading/part';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
@@ -19,7 +20,7 @@ import styles from './guide-card.module.css';
 import { doTask, goToStop, guess, leaveGuide, nextStop, previousStop, restartGuide } from './player';
 import { scoreOf, verdictOf } from './result';
 import { ResultDialog, VerdictLine } from './result-dialog';
-import { awaitsGuess, useGuide } from './store';
+import { awaitsGuess, mayStepOn, useGuide } from './store';
 
 const GuideChart = part('The chart', async () => (await import('./guide-chart')).GuideChart);
 
@@ -54,6 +55,7 @@ function Card(at: AtStop) {
   const verdict = verdictOf(guide, index - 1, state);
   const asks = !isPlaying && (stop.question ?? stop.task) !== undefined;
   const chart = stop.look?.chart;
+  const step = useLab((lab) => lab.step);
   useEffect(followLine, []);
   useEffect(() => {
     // The button that was pressed may be gone.
@@ -81,7 +83,8 @@ function Card(at: AtStop) {
           )}
         </div>
         {asks && <Asking {...at} />}
-        {(isPlaying || (!asks && verdict && chart === undefined)) && <Told />}
+        {step && !asks && <StepWords step={step} />}
+        {(isPlaying || (!asks && !step && verdict && chart === undefined)) && <Told />}
         {chart !== undefined && (
           <div className={styles.chart}>
             <GuideChart id={chart} />
@@ -191,6 +194,7 @@ function Foot({ guide, index, stop }: AtStop) {
   const waits =
     stop.question && !(index in state.guesses) ? 'Go on without a guess' : stop.task && 'Let the guide do it';
   const quiet = isPlaying ? 'Skip ahead' : waits;
+  const step = useLab((lab) => (mayStepOn(stop) ? lab.step : null));
   return (
     <div className={styles.foot}>
       <div className={styles.where}>
@@ -220,6 +224,7 @@ function Foot({ guide, index, stop }: AtStop) {
             {isRunning ? 'Pause' : 'Play'}
           </Button>
         )}
+        {step && <StepButton step={step} className={styles.step} />}
         {isLast ? (
           <>
             <Button look="ghost" onClick={() => void restartGuide()}>

@@ -5,11 +5,12 @@ import type { Lab } from '../../scenario/types';
 import { inputWords } from '../../scenario/words';
 import { controller } from '../run/controller';
 import { runOf } from '../run/same-run';
+import { showStep } from '../run/steps';
 import { notify, sameKnob, select, useLab, type LabState } from '../run/store';
 import { useShare } from '../share/state';
 import { setOpenViews } from '../views/open-views';
 import { deedIn } from './deeds';
-import { NO_GUIDE, useGuide } from './store';
+import { mayStepOn, NO_GUIDE, useGuide } from './store';
 
 /** The lab of each guide that was not made for the present scenario. */
 const labs = new WeakMap<Guide, Lab>();
@@ -122,7 +123,9 @@ async function stand(guide: Guide, wanted: number): Promise<void> {
   const held = await controller.ask('holds', { claims: answers.map(({ when }) => when) });
   const { spec, labId } = useLab.getState();
   if (asked !== visit || !spec) return;
-  useLab.setState({ lab, selection: null, step: null });
+  if (stop.step) await showStep('protocol', stop.step === true ? null : stop.step);
+  if (asked !== visit) return;
+  useLab.setState({ lab, selection: null, ...(!stop.step && { step: null }) });
   useShare.setState({ arrival: null, offer: null });
   setOpenViews(labId, stop.look?.views ?? []);
   useGuide.setState((state) => {
@@ -236,7 +239,11 @@ function watchStop(state: LabState, before: LabState, guide: Guide, index: numbe
   if (life === 'running' && index + 1 < guide.stops.length) {
     void nextStop();
     controller.pause();
-  } else if (step || Math.abs(position.us - stopUs(stop)) > NEAR_US) useGuide.setState({ phase: 'astray' });
+  } else if (step && mayStepOn(stop) && position.us >= stopUs(stop)) {
+    const next = guide.stops[index + 1];
+    if (next && !next.run && position.us >= stopUs(next)) void goToStop(index + 1);
+  } else if ((step && !stop.step) || Math.abs(position.us - stopUs(stop)) > NEAR_US)
+    useGuide.setState({ phase: 'astray' });
   else if (selection !== before.selection && selection?.kind === 'node') {
     const answer = stop.question?.answers.findIndex(({ node }) => node === selection.id) ?? -1;
     // After the guess, a click belongs to the task.

@@ -46,3 +46,8 @@ export function isLed({ guide, phase }: GuideState): boolean {
 export function awaitsGuess({ guide, index, phase }: GuideState): boolean {
   return phase !== 'astray' && guide?.stops[phase === 'playing' ? index + 1 : index]?.question !== undefined;
 }
+
+/** Tells whether the visitor can step on from a stop. A task would not be done then, and a question not be asked. */
+export function mayStepOn({ step, task, question }: Stop): boolean {
+  return step !== undefined && !task && !question;
+}

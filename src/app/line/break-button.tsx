@@ -59,11 +59,9 @@ const WAITS_US = 3_000_000;
 
 /** Breaks a thing and selects it, so that its actions are at hand. */
 async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
-  if (when)
-    await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US }, false);
-  const { life, opened } = useLab.getState();
+  if (when) await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
+  const { opened } = useLab.getState();
   void controller.act(next);
-  if (life !== 'running') controller.play();
   // On a narrow screen the actions would cover the chart. A node that acts is not the victim.
   if (next.action !== 'do' && matchMedia(WIDE).matches && opened?.nodes.some(({ id }) => id === next.target))
     select({ kind: 'node', id: next.target });

@@ -69,7 +69,7 @@ export function aloud(held: Held, nowMs: number): { words: string; text: string 
   return { words: wordsOf(held.told), text: textOf(held.told) };
 }
 
-export function textOf({ parts }: Told): string {
+export function textOf({ parts }: Pick<Told, 'parts'>): string {
   return parts.map(({ text }) => text).join('');
 }
 

@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react';
 import { useEffect } from 'react';
-import type { Told, ToldLink, ToldPart, WhyAsk } from '../../protocol/messages';
+import type { Told } from '../../protocol/messages';
 import { labEntries } from '../../labs/index';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
@@ -10,15 +10,16 @@ import { ShowMe } from '../guide/show-me';
 import { useHistory } from '../run/history';
 import { undo } from '../run/log-changes';
 import { healRefusal } from '../run/open-clips';
-import { select, useLab } from '../run/store';
+import { useLab } from '../run/store';
 import { useShare } from '../share/state';
-import { StepLine } from '../timeline/step-line';
 import { askWhy } from '../why/why-store';
 import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
 import { followLine, useHeldLine } from './held-line';
-import { pointing } from './pointed';
 import styles from './speaking-line.module.css';
+import { StepLine } from './step-line';
+import { StepThroughButton } from './step-through-button';
+import { lossesIn, Words } from './words';
 
 /** One to two sentences: what this is and what to break first, and then what followed from what was done last. */
 export function SpeakingLine() {
@@ -81,9 +82,7 @@ function Telling({ told }: { told: Told }) {
   return (
     <>
       <p className={styles.words}>
-        {told.parts.map((part, i) => (
-          <Part key={i} part={part} next={told.parts[i + 1]} isBad={told.tone === 'bad'} />
-        ))}
+        <Words parts={told.parts} isBad={told.tone === 'bad'} />
       </p>
       <div className={styles.buttons}>
         {last !== undefined && (
@@ -96,6 +95,7 @@ function Telling({ told }: { told: Told }) {
             Why?
           </Button>
         )}
+        <StepThroughButton input={told.aboutInput} />
         {isHealed ? <BreakButton /> : <CureButton />}
       </div>
     </>
@@ -111,33 +111,4 @@ function whyOf({ parts, tone }: Told): (() => void) | null {
   if (requests && tone !== 'good') return () => void askWhy(lossesIn(requests));
   const node = links.find((link) => 'node' in link);
   return node ? () => void askWhy({ about: 'node', node: node.node }) : null;
-}
-
-function lossesIn({ asked: [fromUs, toUs] }: Extract<ToldLink, { asked: unknown }>): WhyAsk {
-  return { about: 'lost', fromUs, toUs };
-}
-
-/** A punctuation mark stays in the line of the name before it. */
-const MARK = /^[.,:;]/;
-
-function Part({ part: { text, link }, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
-  if (!link) return text.replace(MARK, '');
-  const isLoss = 'asked' in link;
-  const go = (): void => {
-    if ('node' in link) select({ kind: 'node', id: link.node });
-    else void askWhy(isLoss ? lossesIn(link) : { about: 'event', event: link.event });
-  };
-  return (
-    <span className={styles.whole}>
-      <button
-        type="button"
-        className={classes(styles.ref, isLoss && isBad && styles.bad)}
-        onClick={go}
-        {...pointing(link)}
-      >
-        {text}
-      </button>
-      {next?.text.match(MARK)}
-    </span>
-  );
 }

@@ -17,7 +17,7 @@ export function RunFacts() {
   const [known, setKnown] = useState<{ summary: RunSummary; position: Position } | null>(null);
   const paused = useLab((state) => state.life === 'paused');
   const scenario = useLab((state) => state.spec?.scenario);
-  const nextUs = useLab((state) => state.next?.atUs);
+  const nextUs = useLab((state) => state.nextUs);
   const home = useShare((state) => state.home);
   // This object changes with every frame, so the facts are updated even when only the past has changed.
   const position = useLab((state) => state.position);

@@ -157,9 +157,9 @@ describe('jumps', () => {
   });
 
   it('by steps say when there is nothing to step to', async () => {
-    const { controller, notices, done } = await openPage();
+    const { controller, steps, notices, done } = await openPage();
     await done(controller.seek(0));
-    await done(controller.step('event', true));
+    await done(steps.takeStep('event', true));
     expect(notices()).toEqual(['This is the start.']);
   });
 
@@ -354,7 +354,7 @@ describe('code that does not come', () => {
 
 describe('a run that cannot go on', () => {
   it('pauses where it stopped, and says why until it stands elsewhere', async () => {
-    const { controller, state, done } = await openPage();
+    const { controller, steps, state, done } = await openPage();
     const service = nodeKinds.get('service');
     if (!service) throw new Error('There are no services.');
     const works = vi.spyOn(service, 'onWork').mockImplementation((ctx) => {
@@ -366,7 +366,7 @@ describe('a run that cannot go on', () => {
     expect(stopped).toMatch(/^The run stopped at .* ms: \w+ is out of paper\.$/);
     expect([life, failure, HostWorker.made.length]).toEqual(['paused', null, 1]);
     expect(controller.frames.latest?.position).toEqual(position);
-    await done(controller.step('event', true));
+    await done(steps.takeStep('event', true));
     expect(state().stopped).toBeNull();
     works.mockRestore();
   });

@@ -20,10 +20,6 @@ const SPEED_MAX = 1000;
 const STORE_EVERY_MS = 160;
 /** After this number of failures in a row, the run is given up. */
 const BREAKS_ALLOWED = 3;
-const NOTHING_MORE = {
-  event: 'There are no more events.',
-  meaningful: 'There is no meaningful event in the next ten minutes.',
-} as const;
 
 export class RunController {
   readonly frames = new FrameBus();
@@ -250,14 +246,14 @@ export class RunController {
 
   private takeChanges(frame: Frame, due: boolean): void {
     const change = changesBy(frame, useLab.getState());
-    if (due) Object.assign(change, positionOf(frame), { invariants: frame.invariants, next: frame.next });
+    if (due) Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });
     if (Object.keys(change).length > 0) useLab.setState(change);
     for (const sentence of frame.refusals) notify(sentence, 'warn');
   }
 
   private storePosition(): void {
     const { latest } = this.frames;
-    if (latest) useLab.setState({ ...positionOf(latest), next: latest.next });
+    if (latest) useLab.setState({ ...positionOf(latest), nextUs: latest.nextUs });
   }
 
   /** Calls back once at a time, which no tick jumps over. A new alarm or another run replaces it. */
@@ -266,15 +262,6 @@ export class RunController {
   }
 
   // Jumps to other times.
-
-  async step(grain: 'event' | 'meaningful', back = false): Promise<void> {
-    this.life.send({ type: 'pause' });
-    const { selection, position: from } = useLab.getState();
-    const focus = selection?.kind === 'node' ? selection.id : null;
-    const answer = await this.ask('step', { grain, back, focus });
-    if (answer && !answer.moved) notify(back ? 'This is the start.' : NOTHING_MORE[grain]);
-    else if (answer && !this.playing) useLab.setState({ step: { from, to: answer.position, back } });
-  }
 
   /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
   async seek(us: number, events?: number): Promise<void> {
@@ -324,7 +311,7 @@ export class RunController {
     const from = this.frames.latest?.position;
     const answer = await this.ask('act', act);
     if (!answer) return;
-    useLab.setState({ log: answer.log, step: null });
+    useLab.setState({ log: answer.log });
     remember({ words: inputWords(act), log: answer.before });
     if (answer.forked && from) {
       notify('You changed the past. The previous future is kept as a branch.', 'calm', {
@@ -351,7 +338,7 @@ export class RunController {
     const place = this.place();
     if (!place) return;
     const spec = { ...place.spec, knobs: knobs ?? knobsNow(useLab.getState()), log: createLog() };
-    await this.openInstead('start over', { spec });
+    await this.openInstead('start over', { spec, playing: this.life.value !== 'paused' });
   }
 
   // Requests.

@@ -13,6 +13,7 @@ import type {
   RunSpec,
   ShownFace,
   Told,
+  ToldStep,
 } from '../../protocol/messages';
 import type { Experiment, Lab } from '../../scenario/types';
 import type { Life } from './life';
@@ -72,11 +73,11 @@ export interface RunPlace {
   speed: number;
 }
 
-/** A step by event that the user has taken. */
-export interface Step {
-  from: Position;
-  to: Position;
-  back: boolean;
+/** The step at which the run stands. */
+export interface Step extends ToldStep {
+  at: Position;
+  /** The step from which the user came here, so that a step back returns to it. */
+  before: Step | null;
 }
 
 export interface LabState {
@@ -104,7 +105,7 @@ export interface LabState {
   clips: readonly Clip[];
   log: InputLog | null;
   invariants: Frame['invariants'];
-  next: Frame['next'];
+  nextUs: Frame['nextUs'];
   /** The step that led here; null once the run has moved or changed in another way. */
   step: Step | null;
   /** The time and the reason why the run cannot continue, in a sentence. */
@@ -136,7 +137,7 @@ export const EMPTY_RUN = {
   clips: [],
   log: null,
   invariants: [],
-  next: null,
+  nextUs: Infinity,
   step: null,
   stopped: null,
   told: null,

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { stopUs } from '../../scenario/guide';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { ActionButtons } from '../canvas/action-buttons';
@@ -69,12 +70,18 @@ function Caption() {
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const told = useHeldLine(({ held }) => held?.told);
   const invitation = useLab(({ lab }) => lab?.invitation?.is ?? lab?.scenario.title);
-  const text = stop?.caption ?? (told && textOf(told)) ?? invitation;
+  const step = useLab((state) => state.step);
+  // At a stop its caption stands until the speaker takes a step.
+  const stepped = step && (!stop || step.at.us !== stopUs(stop)) ? textOf(step) : undefined;
+  const text = stepped ?? stop?.caption ?? (told && textOf(told)) ?? invitation;
   // Its numbers are those of the stop that the run has left.
   const isPast = useGuide(({ phase }) => phase === 'playing');
   return (
     <div className={styles.caption}>
-      <h1 hidden={isPast} className={classes((!stop || stop.question !== undefined) && styles.long)}>
+      <h1
+        hidden={isPast}
+        className={classes((!stop || stepped !== undefined || stop.question !== undefined) && styles.long)}
+      >
         {text}
       </h1>
       {isPast && !stop?.question && <p>{told && textOf(told)}</p>}
@@ -135,7 +142,7 @@ function Controls() {
   return (
     <div className={classes(styles.controls, !isShown && styles.faded)}>
       <Notices />
-      <span>PageDown: next · PageUp: back · Home: this stop again · B: blank</span>
+      <span>PageDown: next · PageUp: back · N: one step · Home: this stop again · B: blank</span>
       <Button refusal={isLast ? 'This is the last stop.' : null} onClick={() => void goOn()}>
         {hasGuide ? 'Next stop' : 'Start the talk'}
       </Button>

@@ -2,6 +2,7 @@ import { Redo2, RotateCcw, SkipBack, SkipForward, Undo2 } from 'lucide-react';
 import { Button, IconButton } from '../../ui/button';
 import { shortcutOf } from '../commands/keys';
 import { controller } from '../run/controller';
+import { takeStep } from '../run/steps';
 import { startOver } from '../run/experiments';
 import { useHistory } from '../run/history';
 import { redo, undo } from '../run/log-changes';
@@ -23,13 +24,13 @@ export function ToolRow() {
         label="Previous meaningful event"
         shortcut="⇧P"
         icon={<SkipBack size={16} />}
-        onClick={() => void controller.step('meaningful', true)}
+        onClick={() => void takeStep('meaningful', true)}
       />
       <IconButton
         label="Next meaningful event"
         shortcut="⇧N"
         icon={<SkipForward size={16} />}
-        onClick={() => void controller.step('meaningful')}
+        onClick={() => void takeStep('meaningful')}
       />
       <LiveButton />
       <SpeedMenu />

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react';
 import { IconButton } from '../../ui/button';
 import { formatMoment, formatSince } from '../format';
 import { controller } from '../run/controller';
+import { hasProtocol, takeStep } from '../run/steps';
 import { useLab } from '../run/store';
 import { StoryChart } from '../story-chart/story-chart';
 import { speedWords } from './speed';
@@ -22,6 +23,7 @@ export function Transport() {
 }
 
 function Clockwork() {
+  const step = useLab(hasProtocol) ? 'step' : 'event';
   return (
     <div className={styles.clockwork}>
       <div className={styles.now}>
@@ -31,18 +33,18 @@ function Clockwork() {
       <div className={styles.buttons}>
         <PlayButton />
         <IconButton
-          label="Back one event"
+          label={`Back one ${step}`}
           shortcut="P"
           look="ghost"
           icon={<StepBack size={18} />}
-          onClick={() => void controller.step('event', true)}
+          onClick={() => void takeStep('step', true)}
         />
         <IconButton
-          label="Next event"
+          label={`Next ${step}`}
           shortcut="N"
           look="ghost"
           icon={<StepForward size={18} />}
-          onClick={() => void controller.step('event')}
+          onClick={() => void takeStep('step')}
         />
         <ToolsButton />
       </div>
@@ -73,7 +75,13 @@ function Pace() {
   const adaptive = useLab((state) => state.adaptive);
   const isStepping = useLab((state) => state.step !== null);
   const isOther = real > 0 && (adaptive || real < asked * 0.8);
-  if (isStepping || (!isOther && asked === 1)) return null;
+  if (isStepping)
+    return (
+      <span className={styles.pace}>
+        <b>paused</b> step by step
+      </span>
+    );
+  if (!isOther && asked === 1) return null;
   const speed = isOther ? real : asked;
   const name = isOther && !adaptive ? 'your device lags' : speed < 1 ? 'slow motion' : 'fast forward';
   return (
@@ -89,17 +97,14 @@ function Pace() {
 /** The current time. It is updated with every frame without a React render. */
 function Clock() {
   const text = useRef<HTMLOutputElement>(null);
-  // A step of less than a millisecond takes more digits to be seen.
-  const isFine = useLab(({ step }) => step !== null && Math.abs(step.to.us - step.from.us) < 1000);
   useEffect(
     () =>
       controller.frames.subscribe(({ position: { us }, realSpeed }) => {
         if (!text.current) return;
-        if (isFine) text.current.textContent = `${(us / 1_000_000).toFixed(6)} s`;
         // While time runs, nobody can read more than tenths.
-        else text.current.textContent = realSpeed > 0 ? formatSince(us) : formatMoment(us);
+        text.current.textContent = realSpeed > 0 ? formatSince(us) : formatMoment(us);
       }),
-    [isFine],
+    [],
   );
   return (
     <output ref={text} className={styles.clock} aria-label="Simulated time" aria-live="off">

@@ -34,7 +34,8 @@ export function useShownViews(): ShownViews {
     ...COMPARING.filter((id) => wanted.includes(id) || (pinned && id !== 'sweep')),
   ];
   const mine = wanted.filter((id) => all.includes(id)).slice(0, roomy ? 2 : 1);
-  const first = lab?.opening ?? {};
+  const isStepping = useLab((state) => state.step !== null);
+  const first = (isStepping ? lab?.stepping : undefined) ?? lab?.opening ?? {};
   const isFirst = mine.length === 0;
   // The view of the first picture loads while the run opens.
   const firstId = first.view?.id;

@@ -1,7 +1,8 @@
 /** The commands that a `raft-client` sends to a cluster with a leader, and how a server of any protocol answers them. */
 import type { Context, MetricSpec } from '../../kernel/contract';
-import type { Asked } from '../../kernel/exchange';
+import type { Asked, OtherType, Sent } from '../../kernel/exchange';
 import type { Shared } from '../../kernel/plain';
+import type { Letter } from '../../kernel/steps';
 import { US_PER_MS } from '../../kernel/time';
 import type { Answer, Operation } from '../../patterns/raft/index';
 
@@ -98,4 +99,61 @@ export function shortOperation(operation: Operation): string {
   const key = operation.key === 0 ? '' : ` k${String(operation.key)}`;
   if (operation.kind === 'read') return `read${key}`;
   return `${operation.kind === 'write' ? 'write' : 'swap'} ${String(operation.value)}${key}`;
+}
+
+const KEY_NAMES = 'xyzabcdefghuvw';
+
+/** The name of a key in a cell or a step: `x`, `y`, `z`, … */
+export function keyName(key: number): string {
+  return KEY_NAMES.charAt(key) || `k${String(key)}`;
+}
+
+/** An operation as an entry of a log: `x=3`, `read x`. A compare-and-set may fail, so it has a question mark. */
+export function shortCommand(operation: Operation): string {
+  const key = keyName(operation.key);
+  if (operation.kind === 'read') return `read ${key}`;
+  return `${key}=${String(operation.value)}${operation.kind === 'cas' ? '?' : ''}`;
+}
+
+/** A scenario may connect any nodes, and others have reads and writes of their own. */
+function isCommand(
+  message: Sent<CommandMessages>,
+): message is Exclude<Sent<CommandMessages>, { type: OtherType }> {
+  const { type, role, body } = message;
+  return type in COMMAND_FIELDS && (role === 'reply' ? 'leader' : 'operation') in Object(body);
+}
+
+/** A command, or its answer, as a letter. */
+export function commandLetter(message: Sent<CommandMessages>): Letter | null {
+  if (!isCommand(message)) return null;
+  const [from, to] = [`{${message.from}}`, `{${message.to}}`];
+  if (message.role !== 'reply') {
+    const { operation } = message.body;
+    const key = keyName(operation.key);
+    if (operation.kind === 'read')
+      return { title: 'Read', says: `${from} asks ${to} for ${key}`, fields: [['key', key]] };
+    const { value } = operation;
+    const sets = `${from} asks ${to} to set ${key} to ${String(value)}`;
+    const fields = [
+      ['key', key],
+      ['value', value],
+    ] as const;
+    if (operation.kind === 'write') return { title: 'Write', says: sets, fields };
+    const expected = String(operation.expected ?? 'empty');
+    return {
+      title: 'Compare-and-set',
+      says: `${sets} if it is ${expected}`,
+      fields: [...fields, ['expected', expected]],
+    };
+  }
+  const { status, body } = message;
+  if (status === 'completed' && body)
+    return { title: 'Answer', says: `${from} answers ${to}`, fields: [['value', body.value ?? 'empty']] };
+  if (status !== 'rejected' || !body) return null;
+  const leader = body.leader === '' ? 'unknown' : body.leader;
+  return {
+    title: 'Redirect',
+    says: `${from} tells ${to} that it does not lead`,
+    fields: [['leader', leader]],
+  };
 }

@@ -16,6 +16,9 @@ export const diskParam = real({
   high: 'followers would think that the leader has failed.',
 });
 
+/** The end of a write, for `steps.events` of a kind. */
+export const DISK_EVENT = { disk: '{me} has saved its change on disk' };
+
 export type Disk<Effect> = {
   writing: boolean;
   /** Effects that wait for the end of the current write, and effects that wait for the next one. */

@@ -1,13 +1,21 @@
 /** Committed entries are applied at once, in order. When there are enough of them, a snapshot replaces them. */
 import { isMember } from './config';
-import { configAt, entryAt, replaceBySnapshot, termAt, type Entry, type LogSnapshot } from './log';
+import { configAt, entryAt, lastIndex, replaceBySnapshot, termAt, type Entry, type LogSnapshot } from './log';
 import type { RaftServer } from './server';
 import { applyCommand, copyStore, type Outcome } from './store';
 import { changeRole, respond, type Turn } from './turn';
 
 /** Marks entries up to an index as committed and applies them. */
 export function commitUpTo(server: RaftServer, index: number, turn: Turn): void {
-  while (server.commitIndex < index) {
+  const to = Math.min(index, lastIndex(server.durable));
+  if (to > server.commitIndex)
+    turn.facts?.push({
+      type: 'committed',
+      from: server.commitIndex + 1,
+      to,
+      isLeader: server.role === 'leader',
+    });
+  while (server.commitIndex < to) {
     const entry = entryAt(server.durable, server.commitIndex + 1);
     if (entry === undefined) return;
     applyEntry(server, entry, turn);
@@ -37,6 +45,7 @@ function applyEntry(server: RaftServer, entry: Entry, turn: Turn): void {
 
 /** The server is no longer a member, so it starts no election. */
 export function leave(server: RaftServer, turn: Turn): void {
+  turn.facts?.push({ type: 'removed' });
   changeRole(server, { type: 'removed' }, turn);
   turn.effects.push({ type: 'stopTimer', timer: 'election' });
 }
@@ -60,6 +69,7 @@ export function compact(server: RaftServer, turn: Turn): boolean {
     config: configAt(durable, index).config,
     store: copyStore(store),
   };
+  turn.facts?.push({ type: 'compacted', index });
   replaceBySnapshot(durable, snapshot);
   turn.effects.push({ type: 'persist' }, { type: 'snapshot', index });
   return true;

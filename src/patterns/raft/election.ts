@@ -3,17 +3,25 @@
  * an Understandable Consensus Algorithm, section 5.2
  */
 import { isMember, reachedByMajority, votersOf } from './config';
+import type { Refusal } from './facts';
 import { isUpToDate, lastIndex, lastTerm } from './log';
 import type { RequestVote, VoteReply } from './messages';
 import { takeOffice } from './replication';
-import type { RaftServer } from './server';
+import { countOf, type RaftServer } from './server';
 import { adoptTerm, changeRole, persist, resetElectionTimer, send, type Turn } from './turn';
 
 /**
  * The election timer has fired: the server has not heard from a leader for too long, or an election had no result.
  */
 export function onElectionTimeout(server: RaftServer, turn: Turn): void {
-  const { config, id, settings } = server;
+  const { config, id, settings, role, votes, durable } = server;
+  const hasAsked = role === 'candidate' || role === 'preCandidate';
+  turn.facts?.push({
+    type: 'timedOut',
+    failed: hasAsked
+      ? { ...countOf(server, votes.length), term: durable.term, isPreVote: role !== 'candidate' }
+      : null,
+  });
   const event = {
     type: 'electionTimeout',
     isMember: isMember(config, id),
@@ -63,6 +71,7 @@ function askForVotes(server: RaftServer, turn: Turn, type: RequestVote['type'], 
   const { durable, transferred: transfer } = server;
   const index = lastIndex(durable);
   const inTerm = lastTerm(durable);
+  turn.facts?.push({ type: 'stood', term, isPreVote: type === 'preVote', isTransfer: transfer });
   for (const id of votersOf(server.config))
     if (id !== server.id) send(turn, id, { type, term, lastIndex: index, lastTerm: inTerm, transfer });
 }
@@ -84,30 +93,54 @@ function countVotes(server: RaftServer, turn: Turn): void {
 /** Handles a request for a vote or pre-vote. */
 export function onRequestVote(server: RaftServer, from: string, request: RequestVote, turn: Turn): void {
   const { durable, settings } = server;
-  const { term } = request;
   const real = request.type === 'requestVote';
   if (settings.putsOffForEveryone && server.role !== 'leader') resetElectionTimer(server, turn);
   // A server that hears from a leader grants no votes against it, unless the leader itself wants a transfer.
-  const loyal = settings.checkQuorum || !real;
-  if (loyal && !request.transfer && hearsFromLeader(server, turn.nowUs)) {
-    reply(server, from, request, false, turn);
-    return;
-  }
-  if (real && term > durable.term) adoptTerm(server, term, turn);
-  const inTime = real ? term === durable.term : term > durable.term;
-  const complete = settings.ignoresLogs || isUpToDate(durable, request.lastTerm, request.lastIndex);
-  if (!inTime || !complete || (real && !isFreeFor(server, from))) {
-    reply(server, from, request, false, turn);
-    return;
-  }
-  if (real) {
+  const isLoyal = (settings.checkQuorum || !real) && !request.transfer && hearsFromLeader(server, turn.nowUs);
+  if (!isLoyal && real && request.term > durable.term) adoptTerm(server, request.term, turn);
+  const refusal = isLoyal ? 'hasLeader' : refusalOf(server, from, request);
+  noteVerdict(server, from, request, refusal, turn);
+  if (real && refusal === null) {
     if (durable.votedFor !== from) {
       durable.votedFor = from;
       persist(turn);
     }
     resetElectionTimer(server, turn);
   }
-  reply(server, from, request, true, turn);
+  reply(server, from, request, refusal === null, turn);
+}
+
+/** The reason to refuse a vote; null when there is none. */
+function refusalOf(server: RaftServer, candidate: string, request: RequestVote): Refusal | null {
+  const { durable, settings } = server;
+  const real = request.type === 'requestVote';
+  if (real ? request.term < durable.term : request.term <= durable.term) return 'oldTerm';
+  if (real && !isFreeFor(server, candidate)) return 'hasVoted';
+  return settings.ignoresLogs || isUpToDate(durable, request.lastTerm, request.lastIndex)
+    ? null
+    : 'logIsAhead';
+}
+
+function noteVerdict(
+  server: RaftServer,
+  candidate: string,
+  request: RequestVote,
+  refusal: Refusal | null,
+  turn: Turn,
+): void {
+  const { durable } = server;
+  const verdict = {
+    candidate,
+    term: request.term,
+    isPreVote: request.type === 'preVote',
+    refusal,
+    ownTerm: durable.term,
+    votedFor: durable.votedFor,
+    own: { index: lastIndex(durable), term: lastTerm(durable) },
+    theirs: { index: request.lastIndex, term: request.lastTerm },
+  };
+  server.verdicts = [...server.verdicts.filter((one) => one.candidate !== candidate), verdict];
+  turn.facts?.push({ type: 'voted', verdict });
 }
 
 /** A server has one vote per term. The same candidate may ask for it again. */
@@ -136,11 +169,13 @@ export function onVoteReply(server: RaftServer, from: string, answer: VoteReply,
     answer.type === 'voteReply'
       ? role === 'candidate' && answer.asked === durable.term
       : role === 'preCandidate' && answer.asked === durable.term + 1;
-  if (!wanted || votes.includes(from)) return;
-  if (!answer.granted) {
-    if (!refusals.includes(from)) refusals.push(from);
+  const { granted } = answer;
+  if (!wanted || votes.includes(from) || (!granted && refusals.includes(from))) {
+    turn.facts?.push({ type: 'lateVote', voter: from });
     return;
   }
-  votes.push(from);
-  countVotes(server, turn);
+  (granted ? votes : refusals).push(from);
+  const isPreVote = role === 'preCandidate';
+  turn.facts?.push({ type: 'counted', voter: from, granted, isPreVote, ...countOf(server, votes.length) });
+  if (granted) countVotes(server, turn);
 }

@@ -6,6 +6,7 @@ import {
   cutFrom,
   firstOfTerm,
   lastIndex,
+  lastTerm,
   replaceBySnapshot,
   termAt,
   type Entry,
@@ -20,6 +21,7 @@ export function onAppend(server: RaftServer, from: string, message: AppendEntrie
   const { durable } = server;
   const { prevIndex, entries, commit } = message;
   if (message.term < durable.term) {
+    turn.facts?.push({ type: 'refusedOldTerm', leader: from, term: message.term, ownTerm: durable.term });
     refuse(server, from, message, 0, 0, turn);
     return;
   }
@@ -28,10 +30,22 @@ export function onAppend(server: RaftServer, from: string, message: AppendEntrie
   if (prevIndex >= durable.snapshot.index && termAt(durable, prevIndex) !== message.prevTerm) {
     const tooShort = prevIndex > lastIndex(durable);
     const hintIndex = tooShort ? lastIndex(durable) + 1 : firstOfTerm(durable, prevIndex);
-    refuse(server, from, message, hintIndex, tooShort ? 0 : termAt(durable, prevIndex), turn);
+    const ownTerm = tooShort ? null : termAt(durable, prevIndex);
+    turn.facts?.push({
+      type: 'refusedEntries',
+      leader: from,
+      index: prevIndex,
+      term: message.prevTerm,
+      ownTerm,
+    });
+    refuse(server, from, message, hintIndex, ownTerm ?? 0, turn);
     return;
   }
-  if (takeEntries(server, entries)) persist(turn);
+  const taken = takeEntries(server, entries, turn);
+  if (taken > 0) {
+    turn.facts?.push({ type: 'stored', leader: from, entries: entries.slice(-taken) });
+    persist(turn);
+  }
   const index = prevIndex + entries.length;
   // The answer is sent before the commit index changes, because the next committed entry may remove this server.
   const { round, sentUs } = message;
@@ -42,7 +56,13 @@ export function onAppend(server: RaftServer, from: string, message: AppendEntrie
 
 /** There is a leader in this term, so no other election is needed. */
 function hearLeader(server: RaftServer, leader: string, turn: Turn): void {
-  if (server.role !== 'follower') changeRole(server, { type: 'leaderCalls' }, turn);
+  const { role: was, durable } = server;
+  turn.facts?.push(
+    server.leader === leader && was === 'follower'
+      ? { type: 'heartbeat', leader }
+      : { type: 'follows', leader, term: durable.term, was },
+  );
+  if (was !== 'follower') changeRole(server, { type: 'leaderCalls' }, turn);
   server.leader = leader;
   server.leaderHeardUs = turn.nowUs;
   resetElectionTimer(server, turn);
@@ -64,27 +84,34 @@ function refuse(
 /**
  * Adds the missing entries. An entry that contradicts the log replaces the old one, and all later entries are
  * removed. An entry that agrees changes nothing, so a late message removes nothing.
- * @returns whether anything changed
+ * @returns the number of entries that were added
  */
-function takeEntries(server: RaftServer, entries: readonly Entry[]): boolean {
+function takeEntries(server: RaftServer, entries: readonly Entry[], turn: Turn): number {
   const { durable } = server;
-  let changed = false;
+  let taken = 0;
   for (const entry of entries) {
     if (entry.index <= durable.snapshot.index || termAt(durable, entry.index) === entry.term) continue;
-    if (entry.index <= lastIndex(durable)) cut(server, entry.index);
+    if (entry.index <= lastIndex(durable)) cut(server, entry, turn);
     append(durable, entry);
-    changed = true;
+    taken++;
     if (entry.kind === 'config') {
       server.config = entry.config;
       server.configIndex = entry.index;
     }
   }
-  return changed;
+  return taken;
 }
 
 /** Removes entries that were never committed. A configuration among them no longer counts. */
-function cut(server: RaftServer, index: number): void {
-  cutFrom(server.durable, index);
+function cut(server: RaftServer, { index, term }: Entry, turn: Turn): void {
+  const { durable } = server;
+  turn.facts?.push({
+    type: 'dropped',
+    from: index,
+    to: lastIndex(durable),
+    isOlder: lastTerm(durable) < term,
+  });
+  cutFrom(durable, index);
   if (server.configIndex >= index) findConfig(server);
 }
 
@@ -101,6 +128,7 @@ export function onSnapshot(server: RaftServer, from: string, message: InstallSna
   if (message.term >= durable.term) {
     hearLeader(server, from, turn);
     if (snapshot.index > server.commitIndex) {
+      turn.facts?.push({ type: 'installed', leader: from, index: snapshot.index });
       replaceBySnapshot(durable, snapshot);
       persist(turn);
       server.store = copyStore(snapshot.store);
@@ -109,7 +137,8 @@ export function onSnapshot(server: RaftServer, from: string, message: InstallSna
       findConfig(server);
       turn.effects.push({ type: 'snapshot', index: snapshot.index });
     }
-  }
+  } else
+    turn.facts?.push({ type: 'refusedOldTerm', leader: from, term: message.term, ownTerm: durable.term });
   const { term } = durable;
   const ok = message.term === term;
   const { index } = snapshot;

@@ -6,6 +6,7 @@ import { serveReads, onCommand, type ClientCommand } from './clients';
 import { compact, compactIfLong } from './commit';
 import { isMember } from './config';
 import { onElectionTimeout, onRequestVote, onTimeoutNow, onVoteReply } from './election';
+import type { Fact } from './facts';
 import { onAppend, onSnapshot } from './following';
 import { changeMembers, continueChange, continueTransfer, transferTo } from './membership';
 import type { RaftMessage, Wish } from './messages';
@@ -33,6 +34,7 @@ export type RaftEvent =
  * Handles one event of a server.
  * @param nowUs the server's own clock, in microseconds
  * @param chance random numbers on [0, 1), for election timeouts
+ * @param facts gets what the server has done, and why
  * @returns the effects for the host, in order
  */
 export function handle(
@@ -40,8 +42,9 @@ export function handle(
   event: RaftEvent,
   nowUs: number,
   chance: () => number,
+  facts: Fact[] | null = null,
 ): readonly Effect[] {
-  const turn: Turn = { nowUs, chance, effects: [] };
+  const turn: Turn = { nowUs, chance, effects: [], facts };
   compactIfLong(server, turn);
   dispatch(server, event, turn);
   if (server.role === 'leader') lead(server, turn);

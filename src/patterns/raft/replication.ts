@@ -4,10 +4,11 @@
  * @see Diego Ongaro and John Ousterhout, In Search of an Understandable Consensus Algorithm, sections 5.3 and 5.4
  */
 import { commitUpTo } from './commit';
-import { votersOf, type Config } from './config';
+import { isMember, votersOf, type Config } from './config';
+import type { Fact } from './facts';
 import { append, entriesFrom, lastIndex, lastOfTerm, termAt, type Content, type Entry } from './log';
 import type { AppendReply } from './messages';
-import { majorityReaches, peerOf, type Peer, type RaftServer } from './server';
+import { countOf, majorityReaches, peerOf, type Peer, type RaftServer } from './server';
 import { changeRole, persist, send, type Turn } from './turn';
 
 /** The most entries per message. */
@@ -15,12 +16,14 @@ const ENTRIES_A_MESSAGE = 64;
 
 /** A candidate has won. It informs the others at once, with an empty entry of its own term. */
 export function takeOffice(server: RaftServer, turn: Turn): void {
+  const { durable, votes, settings } = server;
+  turn.facts?.push({ type: 'won', term: durable.term, voters: [...votes], noOp: settings.noOp });
   server.leader = server.id;
   server.handedOver = false;
   server.peers = [];
   enrolPeers(server, turn);
   turn.effects.push({ type: 'stopTimer', timer: 'election' });
-  if (server.settings.noOp) appendEntry(server, { kind: 'noOp' }, turn);
+  if (settings.noOp) appendEntry(server, { kind: 'noOp' }, turn);
   beginRound(server, turn);
   advanceCommit(server, turn);
 }
@@ -48,6 +51,7 @@ export function appendEntry(server: RaftServer, content: Content, turn: Turn): n
   const index = lastIndex(durable) + 1;
   const entry: Entry = { $shared: true, index, term: durable.term, ...content };
   append(durable, entry);
+  turn.facts?.push({ type: 'appended', entry });
   persist(turn);
   if (content.kind === 'config') adoptConfig(server, content.config, index, turn);
   return index;
@@ -83,8 +87,10 @@ export function onHeartbeatTimeout(server: RaftServer, turn: Turn): void {
   if (server.role !== 'leader') return;
   const { checkQuorum, electionTimeoutMinUs } = server.settings;
   const heardUs = checkQuorum ? majorityReaches(server, turn.nowUs, (peer) => peer.heardUs) : turn.nowUs;
-  if (turn.nowUs - heardUs >= electionTimeoutMinUs) changeRole(server, { type: 'quorumLost' }, turn);
-  else beginRound(server, turn);
+  if (turn.nowUs - heardUs >= electionTimeoutMinUs) {
+    turn.facts?.push({ type: 'quorumLost' });
+    changeRole(server, { type: 'quorumLost' }, turn);
+  } else beginRound(server, turn);
 }
 
 /** Sends a follower the entries that it lacks, or the snapshot that contains them. */
@@ -121,12 +127,29 @@ export function onAppendReply(server: RaftServer, from: string, reply: AppendRep
     if (peer.next <= lastIndex(server.durable)) sendEntries(server, peer, turn);
     if (reply.index <= peer.match) return;
     peer.match = reply.index;
+    turn.facts?.push(confirmation(server, peer));
     advanceCommit(server, turn);
   } else if (isNews(peer, reply)) {
     peer.next = Math.max(peer.match + 1, nextToTry(server, reply));
     peer.probing = true;
+    turn.facts?.push({ type: 'goesBack', follower: from, next: peer.next });
     sendEntries(server, peer, turn);
   }
+}
+
+/** What the leader knows about the last entry that a follower has confirmed. */
+function confirmation(server: RaftServer, { id: follower, match: index }: Peer): Fact {
+  const { durable, peers, config, settings } = server;
+  const holders = [server.id, ...peers.flatMap(({ id, match }) => (match >= index ? [id] : []))];
+  const hasMajority = majorityReaches(server, lastIndex(durable), (peer) => peer.match) >= index;
+  return {
+    type: 'confirmed',
+    follower,
+    index,
+    isCommitted: index <= server.commitIndex,
+    isOfOldTerm: hasMajority && termAt(durable, index) !== durable.term && !settings.countsOldTerms,
+    ...countOf(server, holders.filter((id) => isMember(config, id)).length),
+  };
 }
 
 /** Tells whether a refusal answers the last request and not an older one. */

@@ -1,5 +1,6 @@
 /** A server as plain data. The data in `durable` survives a crash; everything else is created again. */
-import { reachedByMajority, type Config } from './config';
+import { quorumOf, reachedByMajority, type Config } from './config';
+import type { Count, Verdict } from './facts';
 import { configAt, emptyDisk, lastIndex, type Durable } from './log';
 import { compiled, type Role } from './machine';
 import type { RaftSettings } from './settings';
@@ -34,6 +35,8 @@ export type RaftServer = {
   /** The servers that have granted a vote or a pre-vote, and those that have refused. */
   votes: string[];
   refusals: string[];
+  /** Its last answer to each candidate, the newest last. It is for views. */
+  verdicts: Verdict[];
   /** The leader has requested this election. */
   transferred: boolean;
   /** A leader's records of the other servers; empty for all other roles. */
@@ -113,6 +116,7 @@ export function createServer(
     store: copyStore(snapshot.store),
     votes: [],
     refusals: [],
+    verdicts: [],
     transferred: false,
     peers: [],
     round: 0,
@@ -132,6 +136,11 @@ export function majorityReaches(server: RaftServer, own: number, other: (peer: P
     const peer = peerOf(server, id);
     return peer === undefined ? -Infinity : other(peer);
   });
+}
+
+/** So many voices, beside those that the server needs. */
+export function countOf({ config, settings }: RaftServer, has: number): Count {
+  return { has, needs: config.next === null ? quorumOf(config.members.length, settings.halfIsEnough) : null };
 }
 
 /** The leader's record of a server; undefined when the leader sends it no messages. */

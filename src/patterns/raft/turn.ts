@@ -1,5 +1,6 @@
 /** The handling of one event: the inputs from the host, and the resulting effects. */
 import { changeOf, nextMode, type Change, type Step } from '../machine/index';
+import type { Fact } from './facts';
 import type { Entry } from './log';
 import { compiled, type Role, type RoleEvent } from './machine';
 import type { RaftMessage } from './messages';
@@ -39,6 +40,8 @@ export interface Turn {
   /** Random numbers on [0, 1). */
   readonly chance: () => number;
   readonly effects: Effect[];
+  /** Null when the host does not ask for facts. */
+  readonly facts: Fact[] | null;
 }
 
 export function send(turn: Turn, to: string, message: RaftMessage): void {
@@ -100,6 +103,7 @@ function leaveOffice(server: RaftServer, turn: Turn): void {
 /** Another server has a newer term. This server becomes a follower, whatever its role was. */
 export function adoptTerm(server: RaftServer, term: number, turn: Turn): void {
   const { durable } = server;
+  turn.facts?.push({ type: 'newTerm', term, was: server.role });
   durable.term = term;
   durable.votedFor = '';
   server.leader = '';

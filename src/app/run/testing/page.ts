@@ -45,6 +45,7 @@ export async function openPage() {
   animations = [];
   turns.length = 0;
   const { controller } = await import('../controller');
+  const steps = await import('../steps');
   const { useLab } = await import('../store');
   const opening = controller.openLab('chain', lab);
   await settle();
@@ -62,7 +63,7 @@ export async function openPage() {
   };
   const hash = async () => (await done(controller.ask('summary', {})))?.traceHash;
   const notices = () => state().notices.map(({ text }) => text);
-  return { controller, state, worker, done, hash, notices };
+  return { controller, steps, state, worker, done, hash, notices };
 }
 
 /** Resets the parts of the browser before each test of a file. */

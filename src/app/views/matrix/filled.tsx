@@ -5,6 +5,7 @@ import { parseInput } from '../../../scenario/words';
 import { Switch } from '../../../ui/switch';
 import { knobSpec, turnKnob } from '../../panels/knob-spec';
 import { controller } from '../../run/controller';
+import { offerToPlay } from '../../run/offer-to-play';
 import { knobValue, useLab, type LabState } from '../../run/store';
 import { useLook } from '../cluster/use-look';
 import styles from './matrix.module.css';
@@ -88,7 +89,7 @@ function OwnCell({ row, words }: { row: LabMatrix['rows'][number]; words: LabMat
     if (!parsed.ok) throw new Error(parsed.problem);
     const { action, target, args } = parsed.value;
     void controller.act({ action, target, args });
-    controller.play();
+    offerToPlay();
   };
   const outcome =
     bad > 0

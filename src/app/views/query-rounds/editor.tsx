@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { Button } from '../../../ui/button';
 import { controller } from '../../run/controller';
-import { useLab } from '../../run/store';
+import { offerToPlay } from '../../run/offer-to-play';
 import styles from './query-rounds.module.css';
 
 /** Inputs hold no longer text. */
@@ -18,8 +18,7 @@ export function Editor({ server, text, children }: { server: string; text: strin
   const run = async (): Promise<void> => {
     if (refusal !== null) return;
     await controller.act({ action: 'do', target: server, args: query === '' ? ['query'] : ['query', query] });
-    // The answer needs simulated time.
-    if (useLab.getState().life !== 'running') controller.play();
+    offerToPlay();
   };
   return (
     <div className={styles.editor}>

@@ -40,7 +40,7 @@ export const Server = memo(function Server({
   const face = useLab((state) => state.faces[id]);
   const button = useNodeButton(id);
   const counted = `${useWords(id).epoch} ${String(epoch)}`;
-  const next = useLab((state) => state.step !== null && state.next?.node === id);
+  const next = useLab((state) => state.step?.next?.node === id);
   const down = face?.life === 'down';
   const fault = faultOn(face);
   const style: CSSProperties & Record<'--term', string> = {

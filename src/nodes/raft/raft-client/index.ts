@@ -9,6 +9,7 @@ import type { Plain } from '../../../kernel/plain';
 import { US_PER_MS } from '../../../kernel/time';
 import type { Operation } from '../../../patterns/raft/index';
 import { closeOperation, inspectHistory } from '../../serving/client-history';
+import { commandLetter } from '../../serving/commands';
 import {
   beginOperation,
   byHand,
@@ -252,5 +253,9 @@ export const kind = defineNodeKind({
   inspect,
   pictures: [ownServer],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
+  steps: {
+    events: { think: '{me} begins its next operation', retry: '{me} tries its operation again' },
+    letter: commandLetter,
+  },
   roots: ['think'],
 });

@@ -3,6 +3,7 @@
  * write.
  */
 import type { ModeChange } from '../../../kernel/contract';
+import type { Sent, Told } from '../../../kernel/exchange';
 import type { Timer } from '../../../kernel/message';
 import { DEFAULT_BYTES } from '../../../kernel/network';
 import { NO_EVENT } from '../../../kernel/queue';
@@ -15,7 +16,9 @@ import {
 } from '../../../patterns/raft/index';
 import { answerCommand, keepCommand } from '../../serving/commands';
 import { holdBack, onWritten } from '../../serving/disk';
+import type { RaftMessages } from '../messages';
 import type { Command, RaftContext, RaftNodeState } from './state';
+import { sayFacts } from './steps';
 
 /** Size of an entry, or of a key in a snapshot. */
 const ENTRY_BYTES = 100;
@@ -30,7 +33,9 @@ export function happen(
   const { commitIndex, durable } = state;
   const { term } = durable;
   const { length } = durable.log;
-  const effects = handle(state, event, ctx.clockUs(), () => ctx.uniform('elections'));
+  const facts = ctx.isHeard ? [] : null;
+  const effects = handle(state, event, ctx.clockUs(), () => ctx.uniform('elections'), facts);
+  if (facts) ctx.step(sayFacts, facts);
   if (ctx.params.diskMs > 0 && (state.disk.writing || effects.some(isPersist))) {
     for (const effect of effects) if (!isOutward(effect)) carryOut(ctx, state, effect, fired);
     holdBack(ctx, state.disk, effects.filter(isOutward), effects.some(isPersist));
@@ -38,6 +43,12 @@ export function happen(
   if (state.commitIndex !== commitIndex) ctx.gauge('commitIndex', state.commitIndex);
   if (durable.term !== term) ctx.gauge('term', durable.term);
   if (durable.log.length !== length) ctx.gauge('logEntries', durable.log.length);
+}
+
+/** Tells whether a message is a note between Raft servers: its body repeats its type. */
+export function isFromServer(message: Sent<RaftMessages>): message is Told<RaftMessages> {
+  const { role, type, body } = message;
+  return role === 'note' && typeof body === 'object' && body !== null && 'type' in body && body.type === type;
 }
 
 function isPersist(effect: Effect): boolean {

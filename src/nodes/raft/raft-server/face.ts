@@ -13,6 +13,7 @@ import {
 import { counted } from '../../serving/phrases';
 import type { LogEntry, LogPicture, Membership, ReplicatedLog } from '../../serving/shown';
 import { stretchOf } from '../../serving/stretch';
+import { shortEntry } from './entries';
 import type { raftServerParams } from './params';
 import type { RaftNodeState } from './state';
 
@@ -110,7 +111,7 @@ function drawLog({ durable, commitIndex, peers = [] }: LogHolder, ask: Replicate
   for (let index = Math.max(first, snapshot.index + 1); index < end; index++) {
     const entry = entryAt(durable, index);
     if (entry !== undefined)
-      entries.push({ index, epoch: entry.term, text: contentText(entry), short: shortText(entry) });
+      entries.push({ index, epoch: entry.term, text: contentText(entry), short: shortEntry(entry) });
   }
   return {
     snapshotIndex: snapshot.index,
@@ -142,16 +143,6 @@ function isRunning(state: LogHolder): state is RaftNodeState {
 }
 
 type Content = Omit<Entry, 'index' | 'term'>;
-
-/** An entry as short text for a cell. */
-function shortText(entry: Entry): string {
-  if (entry.kind === 'noOp') return '·';
-  if (entry.kind === 'config') return 'members';
-  const { operation } = entry;
-  const key = String(operation.key);
-  if (operation.kind === 'read') return `? ${key}`;
-  return `${key} ${operation.kind === 'write' ? '←' : '⇐'} ${String(operation.value)}`;
-}
 
 function contentText(content: Content): string {
   const entry = content as Entry;

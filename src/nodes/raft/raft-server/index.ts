@@ -3,7 +3,7 @@
  * The protocol itself is in `patterns/raft`.
  */
 import { defineNodeKind, type NoteMeaning } from '../../../kernel/contract';
-import type { Received, Told } from '../../../kernel/exchange';
+import type { Received } from '../../../kernel/exchange';
 import type { Timer } from '../../../kernel/message';
 import type { Plain } from '../../../kernel/plain';
 import { NO_EVENT } from '../../../kernel/queue';
@@ -13,9 +13,10 @@ import { createDisk } from '../../serving/disk';
 import { RAFT_SERVER } from '../kinds';
 import type { RaftMessages } from '../messages';
 import { actions } from './actions';
-import { askServer, happen, onDisk } from './effects';
+import { askServer, happen, isFromServer, onDisk } from './effects';
 import { firstDisk } from './first-logs';
 import { dial, face, inspect, log, machinesOf, member } from './face';
+import { steps } from './letters';
 import { raftServerParams, raftSettings } from './params';
 import type { RaftContext, RaftNodeState } from './state';
 
@@ -57,12 +58,6 @@ function onMessage(ctx: RaftContext, state: RaftNodeState, message: Received<Raf
   } else if (message.type === 'read' || message.type === 'write' || message.type === 'cas')
     askServer(ctx, state, message);
   else if (message.role !== 'note') ctx.reply(message, 'failed');
-}
-
-/** Tells whether a message is a note between Raft servers: its body repeats its type. */
-function isFromServer(message: Received<RaftMessages>): message is Told<RaftMessages> {
-  const { role, type, body } = message;
-  return role === 'note' && typeof body === 'object' && body !== null && 'type' in body && body.type === type;
 }
 
 /** An append without entries, and its acceptance, are heartbeats. */
@@ -171,6 +166,7 @@ export const kind = defineNodeKind({
   noteMeaning: meaningOf,
   dial,
   pictures: [log, member],
+  steps,
   tells: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'leads' } },
   unaffectedBy: ({ preVote, checkQuorum, reads, diskMs }) => {
     const faults: Record<string, string> = {};

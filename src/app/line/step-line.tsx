@@ -1,0 +1,67 @@
+import { Play, StepForward } from 'lucide-react';
+import { Button } from '../../ui/button';
+import { formatSpan } from '../format';
+import { controller } from '../run/controller';
+import { takeStep } from '../run/steps';
+import type { Step } from '../run/store';
+import { askWhy } from '../why/why-store';
+import line from './speaking-line.module.css';
+import styles from './step-line.module.css';
+import { Words } from './words';
+
+/** In the place of the line: what a step did, what comes next, and the button that takes the next step. */
+export function StepLine({ step }: { step: Step }) {
+  return (
+    <>
+      <StepWords step={step} />
+      <div className={line.buttons}>
+        {step.event > 0 && (
+          <Button className={line.why} onClick={() => void askWhy({ about: 'event', event: step.event })}>
+            Why?
+          </Button>
+        )}
+        <Button
+          onClick={() => {
+            controller.play();
+          }}
+        >
+          <Play size={16} aria-hidden="true" /> Play on
+        </Button>
+        <StepButton step={step} className={line.break} />
+      </div>
+    </>
+  );
+}
+
+/** A shorter wait is not worth its words. */
+const LEAST_WAIT_US = 1_000;
+
+export function StepWords({ step: { parts, next, at } }: { step: Step }) {
+  const waitUs = next ? next.atUs - at.us : 0;
+  return (
+    <div className={styles.step} aria-live="polite">
+      <p className={styles.did}>
+        <Words parts={parts} />
+      </p>
+      {next && (
+        <p className={styles.next}>
+          <b>Next</b> <Words parts={next.parts} />
+          {next.letter || waitUs < LEAST_WAIT_US ? '.' : `, in ${formatSpan(waitUs)}.`}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Takes the step that the line announces. */
+export function StepButton({ step: { next, size }, className }: { step: Step; className?: string }) {
+  return (
+    <Button
+      className={className}
+      refusal={next ? null : 'Nothing more will happen.'}
+      onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}
+    >
+      <StepForward size={16} aria-hidden="true" /> {next?.letter ? 'Deliver it' : 'Let time pass'}
+    </Button>
+  );
+}

@@ -1,0 +1,40 @@
+import type { ToldLink, ToldPart, WhyAsk } from '../../protocol/messages';
+import { classes } from '../../ui/classes';
+import { select } from '../run/store';
+import { askWhy } from '../why/why-store';
+import { pointing } from './pointed';
+import styles from './speaking-line.module.css';
+
+/** Sentences whose names are links. @param isBad lost requests are named in the colour of harm */
+export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; isBad?: boolean }) {
+  return parts.map((part, i) => <Part key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
+}
+
+export function lossesIn({ asked: [fromUs, toUs] }: Extract<ToldLink, { asked: unknown }>): WhyAsk {
+  return { about: 'lost', fromUs, toUs };
+}
+
+/** A punctuation mark stays in the line of the name before it. */
+const MARK = /^[.,:;]/;
+
+function Part({ part: { text, link }, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
+  if (!link) return text.replace(MARK, '');
+  const isLoss = 'asked' in link;
+  const go = (): void => {
+    if ('node' in link) select({ kind: 'node', id: link.node });
+    else void askWhy(isLoss ? lossesIn(link) : { about: 'event', event: link.event });
+  };
+  return (
+    <span className={styles.whole}>
+      <button
+        type="button"
+        className={classes(styles.ref, isLoss && isBad && styles.bad)}
+        onClick={go}
+        {...pointing(link)}
+      >
+        {text}
+      </button>
+      {next?.text.match(MARK)}
+    </span>
+  );
+}

@@ -1,0 +1,27 @@
+/** Steps through a run as the page does, for tests. */
+import type { Session } from '../../run/session';
+import { stepOn } from '../../run/stepping/index';
+import type { ToldStep } from '../../run/stepping/told-step';
+import { textOf } from '../../run/telling/parts';
+
+/** The sentences of a step. */
+export function saysOf({ parts }: ToldStep): string {
+  return textOf(parts);
+}
+
+/** Presses *Next step* until `isDone`, at most so many times. @param from the step at which the run stands */
+export function pressNext(
+  session: Session,
+  most: number,
+  isDone: (step: ToldStep) => boolean = () => false,
+  from: ToldStep | null = null,
+): ToldStep[] {
+  const steps: ToldStep[] = [];
+  for (let last = from; steps.length < most;) {
+    last = stepOn(session, last?.follows ?? null);
+    if (!last) break;
+    steps.push(last);
+    if (isDone(last)) break;
+  }
+  return steps;
+}

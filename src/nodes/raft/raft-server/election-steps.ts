@@ -1,0 +1,110 @@
+/** The steps of an election in words. */
+import { diskOf, stateOf, type SeenNode } from '../../../kernel/kinds';
+import type { Step } from '../../../kernel/steps';
+import { quorumOf, type Count, type Fact, type Verdict } from '../../../patterns/raft/index';
+import { linked } from '../../serving/phrases';
+import { RAFT_SERVER } from '../kinds';
+
+const SPLIT = 'Nobody has a majority: the vote is split.';
+
+type Of<T extends Fact['type']> = Extract<Fact, { type: T }>;
+
+/** `2 of the 3 votes it needs`. */
+function votesWords({ has, needs }: Count, isPreVote: boolean): string {
+  const votes = isPreVote ? 'pre-votes' : 'votes';
+  if (needs !== null) return `${String(has)} of the ${String(needs)} ${votes} it needs`;
+  return `${String(has)} of the ${votes}, and needs a majority of the old members and of the new ones`;
+}
+
+/** The beginning of an election, with the timeout that has caused it. */
+export function stood(
+  { term, isPreVote, isTransfer }: Of<'stood'>,
+  timeout: Of<'timedOut'> | undefined,
+  me: string,
+  nodes: readonly SeenNode[],
+): Step {
+  const inTerm = `term ${String(term)}`;
+  const does = isPreVote
+    ? `asks whether the others would vote for it in ${inTerm}`
+    : `starts ${inTerm} as a candidate and votes for itself`;
+  const after = !isPreVote && isSplit(nodes, me, term) ? ` ${SPLIT}` : '';
+  if (!timeout)
+    return { says: `${isTransfer ? `The leader hands over to {${me}}. ` : ''}It ${does}.${after}` };
+  const { failed } = timeout;
+  if (!failed)
+    return { says: `{${me}} hears from no leader and times out. It ${does}.${after}`, notices: true };
+  const before = !failed.isPreVote && isSplit(nodes, me, failed.term, true) ? `${SPLIT} ` : '';
+  return { says: `${before}{${me}} times out with ${votesWords(failed, failed.isPreVote)}. It ${does}.` };
+}
+
+export function voted(verdict: Verdict, me: string, nodes: readonly SeenNode[]): Step {
+  const { candidate, term, isPreVote, refusal, votedFor } = verdict;
+  const [who, whom, inTerm] = [`{${me}}`, `{${candidate}}`, `in term ${String(term)}`];
+  if (refusal !== null) return { says: `${who} refuses ${whom}: ${refusalWords(verdict, me)}.` };
+  if (isPreVote) return { says: `${who} would vote for ${whom} ${inTerm}: it hears from no leader either.` };
+  if (votedFor === candidate) return { says: `${who} repeats its vote for ${whom} ${inTerm}.` };
+  const split = isSplit(nodes, me, term) ? ` ${SPLIT}` : '';
+  return { says: `${who} votes for ${whom} ${inTerm}${grantWords(verdict)}.${split}` };
+}
+
+function refusalWords(
+  { candidate, term, refusal, ownTerm, votedFor, own, theirs }: Verdict,
+  me: string,
+): string {
+  if (refusal === 'hasLeader') return 'it has heard from a leader a moment ago';
+  if (refusal === 'oldTerm')
+    return `it is in term ${String(ownTerm)} already, and the request is for term ${String(term)}`;
+  if (refusal === 'hasVoted')
+    return `it has voted for ${votedFor === me ? 'itself' : `{${votedFor}}`} in term ${String(term)}`;
+  return own.term === theirs.term
+    ? `its log is longer. It ends at entry ${String(own.index)}, and that of {${candidate}} at entry ${String(theirs.index)}`
+    : `its log is newer. It ends in term ${String(own.term)}, and that of {${candidate}} in term ${String(theirs.term)}`;
+}
+
+/** Why a vote is granted, or which rule it breaks. */
+function grantWords({ votedFor, own, theirs }: Verdict): string {
+  if (votedFor !== '') return `, although it has voted for {${votedFor}}`;
+  const lead = own.term - theirs.term || own.index - theirs.index;
+  if (lead > 0) return ', although its own log is ahead';
+  return `: it has not voted yet, and ${lead === 0 ? 'both logs end with the same entry' : 'its own log is behind'}`;
+}
+
+export function counted(fact: Of<'counted'>, me: string): Step {
+  const { voter, granted, isPreVote } = fact;
+  const answer = `{${voter}} says ${granted ? 'yes' : 'no'}.`;
+  return {
+    says: `${answer} {${me}} ${granted ? 'has' : 'still has'} ${votesWords(fact, isPreVote)}.`,
+    isMinor: !granted,
+  };
+}
+
+export function won({ term, voters, noOp }: Of<'won'>, me: string): Step {
+  const others = voters.filter((id) => id !== me);
+  const by =
+    others.length === 0
+      ? 'its own vote'
+      : `its own vote and ${others.length === 1 ? 'that' : 'those'} of ${linked(others)}`;
+  return { says: `It leads term ${String(term)}, with ${by}.${noOp ? ' It appends a no-op.' : ''}` };
+}
+
+/**
+ * Tells whether several candidates share the votes of a term, and none can win it. No server knows that: it is read
+ * from all disks.
+ * @param hasLeft this server was a candidate, and has just given the term up. Others need not have voted then
+ */
+function isSplit(nodes: readonly SeenNode[], me: string, term: number, hasLeft = false): boolean {
+  const [own] = nodes.flatMap((node) => (node.id === me ? (stateOf(node, RAFT_SERVER) ?? []) : []));
+  const { members, next } = own.config;
+  if (next !== null || own.settings.votesTwice) return false;
+  const votes = hasLeft ? [me] : [];
+  for (const node of nodes) {
+    const disk = members.includes(node.id) && !(hasLeft && node.id === me) && diskOf(node, RAFT_SERVER);
+    if (!disk) continue;
+    // A later term has overwritten the vote.
+    if (disk.term > term) return false;
+    if (disk.term === term && disk.votedFor !== '') votes.push(disk.votedFor);
+    else if (node.up && !hasLeft) return false;
+  }
+  const needs = quorumOf(members.length, own.settings.halfIsEnough);
+  return new Set(votes).size > 1 && votes.every((one) => votes.filter((id) => id === one).length < needs);
+}

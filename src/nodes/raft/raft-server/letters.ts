@@ -1,0 +1,92 @@
+/** The messages and timers of a server in words. The names and fields are those of the paper. */
+import type { Sent } from '../../../kernel/exchange';
+import type { Letter, StepWords } from '../../../kernel/steps';
+import type { RaftMessage } from '../../../patterns/raft/index';
+import { DISK_EVENT } from '../../serving/disk';
+import type { RaftMessages } from '../messages';
+import { isFromServer } from './effects';
+import { entriesFromTo, namedEntries, shortEntry } from './entries';
+
+export const steps: StepWords<Sent<RaftMessages>> = {
+  isProtocol: true,
+  events: {
+    ...DISK_EVENT,
+    election: 'the election timer of {me} runs out',
+    heartbeat: 'it is time for the next heartbeat of {me}',
+  },
+  letter: (message) =>
+    isFromServer(message) ? letterOf(message.body, `{${message.from}}`, `{${message.to}}`) : null,
+};
+
+function letterOf(said: RaftMessage, from: string, to: string): Letter | null {
+  const term = ['term', said.term] as const;
+  switch (said.type) {
+    case 'requestVote':
+    case 'preVote': {
+      const isReal = said.type === 'requestVote';
+      return {
+        title: isReal ? 'RequestVote' : 'PreVote',
+        says: `${from} asks ${to} ${isReal ? 'for its vote' : 'whether it would vote for it'}`,
+        fields: [term, ['lastIndex', said.lastIndex], ['lastTerm', said.lastTerm]],
+      };
+    }
+    case 'voteReply':
+    case 'preVoteReply':
+      return {
+        title: said.type === 'voteReply' ? 'Vote' : 'Pre-vote',
+        says: `${from} sends its ${said.granted ? 'yes' : 'no'} to ${to}`,
+        fields: [term, ['granted', said.granted ? 'yes' : 'no']],
+      };
+    case 'append':
+      return appendLetter(said, from, to);
+    case 'appendReply':
+      return {
+        title: 'Answer',
+        says: `${from} tells ${to} that its log ${said.ok ? 'matches' : 'does not match'}`,
+        fields: [term, ['success', said.ok ? 'yes' : 'no'], ['index', said.index]],
+      };
+    case 'snapshot':
+      return {
+        title: 'InstallSnapshot',
+        says: `${from} sends ${to} a snapshot`,
+        fields: [term, ['lastIndex', said.snapshot.index], ['lastTerm', said.snapshot.term]],
+      };
+    case 'timeoutNow':
+      return { title: 'TimeoutNow', says: `${from} asks ${to} to start an election`, fields: [term] };
+    case 'wish':
+      return {
+        title: 'Request',
+        says: `${from} passes your request on to ${to}`,
+        fields: [[said.what, said.servers.join(', ')]],
+      };
+    default:
+      return null;
+  }
+}
+
+function appendLetter(said: Extract<RaftMessage, { type: 'append' }>, from: string, to: string): Letter {
+  const { term, prevIndex, prevTerm, entries, commit } = said;
+  const before = [
+    ['term', term],
+    ['prevIndex', prevIndex],
+    ['prevTerm', prevTerm],
+  ] as const;
+  if (entries.length === 0)
+    return {
+      title: 'Heartbeat',
+      says: `${from} sends ${to} a heartbeat`,
+      fields: [...before, ['commit', commit]],
+    };
+  const content =
+    entries.length === 1
+      ? (['entry', shortEntry(entries[0])] as const)
+      : ([
+          'entries',
+          entriesFromTo(prevIndex + 1, prevIndex + entries.length).replace('entries ', ''),
+        ] as const);
+  return {
+    title: 'AppendEntries',
+    says: `${from} sends ${to} ${namedEntries(entries)}`,
+    fields: [...before, content],
+  };
+}

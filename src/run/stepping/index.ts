@@ -1,0 +1,102 @@
+/** Steps through a run, and tells each step with the one that comes next. */
+import type { NextEvent } from '../../kernel/events';
+import type { Message } from '../../kernel/message';
+import type { Model } from '../../kernel/model';
+import type { Session } from '../session';
+import { withLinks } from '../telling/parts';
+import type { ToldPart } from '../telling/told';
+import { eventWords, triggerWords } from './event-words';
+import { letterOf } from './letters';
+import { Scout, type Heard } from './scout';
+import { stopAfter, stopOfNotice, stopUpTo, type Stop } from './stops';
+import type { NextStep, StepSize, ToldStep } from './told-step';
+
+/** A step of the protocol, and the number of events after which the run stands at it. */
+interface Landing {
+  told: ToldStep;
+  events: number;
+}
+
+/** Goes to the next step of the protocol. Null when there is none: the run then stays where it is. */
+export function stepOn(session: Session, follows: string | null): ToldStep | null {
+  const stop = stopAfter(session, session.sim.world.events, follows);
+  return stop && land(session, landingAt(session, stop));
+}
+
+/** Goes back to the last step of the protocol, or to the start. Null at the start. */
+export function stepBack(session: Session, follows: string | null): ToldStep | null {
+  const { events, nowUs } = session.sim.world;
+  if (events === 0) return null;
+  const isBetween = session.playheadUs > nowUs;
+  for (let stop = stopUpTo(session, events, follows); ; stop = stopUpTo(session, stop.event - 1, follows)) {
+    const landing = landingAt(session, stop);
+    if (!stop) return land(session, { ...landing, events: 0 });
+    if (landing.events < events + Number(isBetween)) return land(session, landing);
+  }
+}
+
+/** Goes to the step in which the system first notices what was done at a time. Null when it takes no step. */
+export function stepThrough(session: Session, atUs: number): ToldStep | null {
+  const { events } = session.sim.world;
+  const us = session.playheadUs;
+  session.seek(atUs);
+  const stop = stopOfNotice(session, session.sim.world.events);
+  if (!stop) session.returnTo(events, us);
+  return stop && land(session, landingAt(session, stop));
+}
+
+/** Tells the last step up to the playhead. It does not move the run. */
+export function tellStep(session: Session, size: StepSize, follows: string | null): ToldStep {
+  const { model, sim } = session;
+  const { events } = sim.world;
+  if (size === 'protocol') {
+    const { told, events: sent } = landingAt(session, stopUpTo(session, events, follows));
+    // A message that has not left yet is on no wire.
+    return told.next && sent > events ? { ...told, next: { ...told.next, letter: null } } : told;
+  }
+  const heard = events === 0 ? null : new Scout(session, events - 1).next();
+  return { size, event: events, parts: partsOf(model, heard), follows, next: nextOf(model, sim.peek()) };
+}
+
+/** The run stands after the step, and as much later as the next message needs to get on its wire. */
+function landingAt(session: Session, stop: Stop | null): Landing {
+  const { model } = session;
+  const [event, follows] = [stop?.event ?? 0, stop?.follows ?? null];
+  const next = stopAfter(session, event, follows)?.trigger ?? null;
+  return {
+    told: { size: 'protocol', event, parts: partsOf(model, stop), follows, next: nextOf(model, next) },
+    events: next?.kind === 'deliver' ? Math.max(event, next.cause) : event,
+  };
+}
+
+function land(session: Session, { events, told }: Landing): ToldStep {
+  session.seekEvent(events);
+  return events === 0 ? tellStep(session, 'protocol', null) : told;
+}
+
+function partsOf(model: Model, heard: Heard | null): ToldPart[] {
+  if (!heard) return [{ text: 'Nothing has happened yet.' }];
+  const sentences = eventWords(model, heard).map((words) => capital(model, words).replace(/[.]?$/, '.'));
+  return withLinks(sentences.join(' '));
+}
+
+/** Names of nodes keep their small letter. */
+function capital({ nodeIndex }: Model, words: string): string {
+  return nodeIndex.has(words.split(/[ :’]/)[0]) ? words : words.charAt(0).toUpperCase() + words.slice(1);
+}
+
+function nextOf(model: Model, next: NextEvent): NextStep | null {
+  if (next === null) return null;
+  const parts = withLinks(triggerWords(model, next));
+  const { atUs } = next;
+  if (next.kind === 'input') {
+    const { target } = next.input;
+    return { atUs, node: model.nodeIndex.has(target) ? target : null, parts, letter: null };
+  }
+  const node = model.nodes[next.node].id;
+  if (next.kind !== 'deliver') return { atUs, node, parts, letter: null };
+  const message = next.subject as Message;
+  const { title, fields } = letterOf(model, message);
+  const { from, to, link, number } = message;
+  return { atUs, node, parts, letter: { title, fields, from, to, link, number } };
+}

@@ -1,0 +1,55 @@
+/** A second run that goes ahead of the one on screen, or through its past, and listens to what its nodes tell. */
+import type { NextEvent } from '../../kernel/events';
+import type { Simulation } from '../../kernel/simulation';
+import type { Step } from '../../kernel/steps';
+import { RunStopped } from '../../kernel/stopped';
+import { createRecorder, entryAt, type TraceEntry } from '../../kernel/trace';
+import { checkpointAtEvent } from '../checkpoints';
+import { replayFrom, type Traced } from '../past';
+
+/** One event, and what was told in it. */
+export interface Heard {
+  event: number;
+  trigger: NonNullable<NextEvent>;
+  steps: readonly Step[];
+  entries: readonly TraceEntry[];
+}
+
+/** An event with more entries loses its first ones. */
+const ENTRIES = 1_024;
+
+export class Scout {
+  private readonly sim: Simulation;
+  private readonly recorder = createRecorder(ENTRIES);
+
+  /** Stands after this many events. */
+  constructor(traced: Traced, events: number) {
+    const { world } = traced.sim;
+    const from = world.events === events ? { events, world } : checkpointAtEvent(traced.kept, events);
+    this.sim = replayFrom(traced, from, this.recorder);
+    this.sim.advance(Infinity, events - from.events);
+  }
+
+  /** The event that will be heard next. */
+  peek(): NextEvent {
+    return this.sim.peek();
+  }
+
+  /** Handles the next event. Null when there is none, or when the run ends at it. */
+  next(): Heard | null {
+    const { sim, recorder } = this;
+    const trigger = sim.peek();
+    if (trigger === null) return null;
+    const steps: Step[] = [];
+    sim.heard = steps;
+    recorder.first = recorder.written = 0;
+    try {
+      sim.step();
+    } catch (error) {
+      if (error instanceof RunStopped) return null;
+      throw error;
+    }
+    const entries = Array.from({ length: recorder.written - recorder.first }, (_, i) => entryAt(recorder, i));
+    return { event: sim.world.events, trigger, steps, entries };
+  }
+}

@@ -1,0 +1,19 @@
+/** Checks of what a request names. */
+import type { ShownRun } from './shown-run';
+
+/** A request that cannot be fulfilled. The message is for the user, and the run continues. */
+export class Refused extends Error {
+  override readonly name = 'Refused';
+}
+
+export function nodeIn({ session }: ShownRun, id: string) {
+  const index = session.model.nodeIndex.get(id);
+  if (index === undefined) throw new Refused(`There is no node called ${id}.`);
+  return session.sim.world.nodes[index];
+}
+
+/** Without a finite target the run would never stop. */
+export function finite(value: number): number {
+  if (!Number.isFinite(value)) throw new Refused(`There is no moment ${String(value)}.`);
+  return value;
+}
