@@ -29,3 +29,10 @@ describe('the first picture', () => {
           expect(toggled(toggled([], id, opening, isRoomy), id, opening, isRoomy)).toEqual([]);
   });
 });
+
+it('a second view takes the place of the cards, and gives way to a chosen one', () => {
+  const opening = { view: { id: 'ring', share: 0.45, isLeft: true }, beside: 'log' };
+  expect(firstViews(opening)).toEqual(['ring', 'log']);
+  expect(toggled([], 'chart', opening, true)).toEqual(['ring', 'chart']);
+  expect(toggled(['ring', 'chart'], 'chart', opening, true)).toEqual([]);
+});

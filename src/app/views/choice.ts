@@ -7,10 +7,10 @@ export const TOPOLOGY = 'topology';
 export const COMPARING: readonly string[] = ['twin', 'comparison', 'sweep'];
 
 /** The views of a first picture, from left to right. */
-export function firstViews({ view }: Opening): string[] {
+export function firstViews({ view, beside = TOPOLOGY }: Opening): string[] {
   if (!view) return [TOPOLOGY];
   if (view.share === 1) return [view.id];
-  return view.isLeft ? [view.id, TOPOLOGY] : [TOPOLOGY, view.id];
+  return view.isLeft ? [view.id, beside] : [beside, view.id];
 }
 
 /** The views that show something that the first picture lacks. */
@@ -24,7 +24,8 @@ export function otherViews(all: readonly string[], opening: Opening): string[] {
  * @param isRoomy two views fit side by side
  */
 export function toggled(chosen: readonly string[], id: string, opening: Opening, isRoomy: boolean): string[] {
-  const main = opening.view && opening.view.share > 0.5 ? opening.view.id : TOPOLOGY;
+  const { view, beside } = opening;
+  const main = view && (view.share > 0.5 || beside !== undefined) ? view.id : TOPOLOGY;
   if (chosen.includes(id)) {
     const rest = chosen.filter((one) => one !== id);
     return rest[0] === main ? [] : rest;

@@ -37,11 +37,11 @@ export function useShownViews(): ShownViews {
   const isStepping = useLab((state) => state.step !== null);
   const first = (isStepping ? lab?.stepping : undefined) ?? lab?.opening ?? {};
   const isFirst = mine.length === 0;
-  // The view of the first picture loads while the run opens.
-  const firstId = first.view?.id;
+  // The views of the first picture load while the run opens.
+  const firstIds = firstViews(first).join(' ');
   useEffect(() => {
-    if (firstId !== undefined) void VIEWS[firstId]?.preload();
-  }, [firstId]);
+    for (const id of firstIds.split(' ')) void VIEWS[id]?.preload();
+  }, [firstIds]);
   return {
     all,
     others: otherViews(all, first),
