@@ -178,8 +178,6 @@ export interface Opening {
     /** The view is left of the cards, or above them. */
     isLeft?: boolean;
   };
-  /** A second view, in the place of the cards. */
-  beside?: string;
   /** A second view, in place of the cards. It has the rest of the width. */
   beside?: string;
 }
