@@ -1,5 +1,12 @@
 import '@xyflow/react/dist/base.css';
-import { ReactFlow, ReactFlowProvider, useReactFlow, type EdgeChange, type NodeChange } from '@xyflow/react';
+import {
+  ReactFlow,
+  ReactFlowProvider,
+  useReactFlow,
+  useStore,
+  type EdgeChange,
+  type NodeChange,
+} from '@xyflow/react';
 import {
   useCallback,
   useEffect,
@@ -24,6 +31,7 @@ import { Backdrop } from './backdrop';
 import { useBlaming } from './blamed';
 import type { Point } from './geometry';
 import { isPointed, nearestMessage, placeOfMenu, thingAt } from './hit';
+import { NextLetter, type LetterProps } from './letter';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
 import { MessageLayer } from './message-layer';
 import { NodeCard, type CardNode } from './node-card';
@@ -114,6 +122,13 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
     },
     [messageAt, paused],
   );
+  const avoid = useMemo(
+    () => [
+      ...(picture.headings ?? []),
+      ...(corner && size ? [{ x: 0, y: size.height - corner.height, ...corner }] : []),
+    ],
+    [picture, corner, size],
+  );
   const menus = useMenus(picture, messageAt, paused);
   return (
     <section
@@ -162,12 +177,17 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
       </div>
       {own && (
         <>
+          <MovedLetter scene={scene} boxes={boxes} avoid={avoid} />
           <PartitionVeils boxes={boxes} />
           <PartitionTool boxes={boxes} />
         </>
       )}
     </section>
   );
+}
+
+function MovedLetter(props: LetterProps) {
+  return <NextLetter {...props} transform={useStore((state) => state.transform)} />;
 }
 
 /** The handlers that open the menu of a node, a link or a message: by the other button, or by a long press. */

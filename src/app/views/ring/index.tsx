@@ -2,6 +2,7 @@ import { useMemo, useRef, useState, type MouseEvent, type RefObject } from 'reac
 import type { Membership, OwnServer } from '../../../nodes/serving/shown';
 import type { Glance, OpenedNode } from '../../../protocol/messages';
 import { nearestMessage, placeOfMenu } from '../../canvas/hit';
+import { NextLetter } from '../../canvas/letter';
 import { openActionMenu } from '../../canvas/open-menu';
 import { useLongPress } from '../../canvas/use-long-press';
 import { useSize } from '../../charts/use-size';
@@ -98,6 +99,7 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
             {[...layout.boxes].map(
               ([id, box]) => layout.sockets.has(id) && <Client key={id} id={id} box={box} />,
             )}
+            <NextLetter scene={picture.scene} boxes={layout.boxes} />
           </>
         )}
       </div>
