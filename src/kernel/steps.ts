@@ -49,6 +49,8 @@ export interface StepWords<M> {
   isProtocol?: true;
   /** What happens when a timer fires or work ends, by its name, without a full stop: `{me} starts a request`. */
   events?: Readonly<Record<string, string>>;
+  /** The names of messages in a sentence, by type, where the type is no noun: `{ acquire: 'request for the lock' }`. */
+  messages?: Readonly<Record<string, string>>;
   /** The sender's kind is asked first, then the receiver's. Without an answer, the letter has the first fields of the body. */
   letter?(message: M): Letter | null;
 }

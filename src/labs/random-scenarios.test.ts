@@ -5,6 +5,8 @@ import { US_PER_S } from '../kernel/time';
 import { TooMuch } from '../kernel/too-much';
 import { createLog } from '../run/log';
 import { Session } from '../run/session';
+import { eventWords } from '../run/stepping/event-words';
+import { Scout } from '../run/stepping/scout';
 import { ScenarioProblem } from '../scenario/build';
 import { labEntries, loadLab } from './index';
 import { randomCase } from './testing/random-scenarios';
@@ -15,10 +17,12 @@ const EACH_TEST = 100;
 const UNTIL_SEC = 4;
 /** Some values create very much traffic. So a run ends after this many events at the latest. */
 const EVENTS = 8_000;
+/** So many more events are told as steps. */
+const TOLD = 150;
 
 const labs = (await Promise.all(labEntries.map(async ({ id }) => (await loadLab(id)) ?? []))).flat();
 
-/** Runs a case, and draws its nodes as the page does. @returns false when the scenario was refused */
+/** Runs a case, draws its nodes and tells its steps as the page does. @returns false when the scenario was refused */
 function run(seed: number): boolean {
   const { scenario, invariants, inputs } = randomCase(seed, labs);
   const spec = { scenario, invariants, knobs: {}, seed, log: createLog(inputsOf(inputs)) };
@@ -35,6 +39,8 @@ function run(seed: number): boolean {
     sim.kindOf(node).face(node.state, node.params, node.policies, sim.world.nodes);
     sim.kindOf(node).inspect(node.state, node.params, sim.world.nowUs);
   }
+  const scout = new Scout(session, sim.world.events);
+  for (let i = 0, heard; i < TOLD && (heard = scout.next()); i++) eventWords(session.model, heard);
   return true;
 }
 

@@ -144,12 +144,12 @@ group('the trace in words', () => {
   });
 
   it('tells of timers, work and calls', () => {
-    expect(said('timer')[0]).toEqual(['a: plan timer', 'calm', 'a']);
-    expect(said('work')[0]).toEqual(['b: serve done', 'calm', 'b']);
+    expect(said('timer')[0]).toEqual(['a is done with its plan', 'calm', 'a']);
+    expect(said('work')[0]).toEqual(['b is done with its serve', 'calm', 'b']);
     expect(said('call')).toEqual([
       ['a makes no call: its bulkhead refuses', 'calm', 'a'],
       ['a tries a call again', 'calm', 'a'],
-      ['a timeout: bell timer', 'calm', 'a'],
+      ['a is done with its bell', 'calm', 'a'],
       ['a gives a call up: no answer in time', 'bad', 'a'],
       ['a makes no call: it has nobody to ask', 'calm', 'a'],
     ]);

@@ -43,7 +43,7 @@ export const DROP_WORDS: Readonly<Record<LossReason, string>> = {
 /** A trace entry in words; null for entries without a description. */
 export function describe(
   model: Model,
-  entry: Pick<TraceEntry, 'kind' | 'node' | 'subject'>,
+  entry: TraceEntry,
 ): { text: string; tone: Tone; node: string | null } | null {
   const node =
     entry.node >= 0 && entry.kind !== 'drop' && entry.kind !== 'send' ? model.nodes[entry.node].id : null;

@@ -9,5 +9,5 @@ export function counted(count: number, one: string, many = `${one}s`): string {
 /** A noun with `a` or `an`. Plural nouns, such as `events` or `news`, stay as they are. */
 export function withArticle(words: string): string {
   if (/^\w+[^su]s\b/.test(words)) return words;
-  return `${/^[aeiou]/i.test(words) ? 'an' : 'a'} ${words}`;
+  return `${/^([aeiou]|HTTP)/i.test(words) ? 'an' : 'a'} ${words}`;
 }

@@ -103,7 +103,7 @@ describe('when a key does something', () => {
   });
 
   it('repeats steps while a key is held, and nothing else', () => {
-    expect(commandOf(press('n', { repeat: true }), place())).toBe('next event');
+    expect(commandOf(press('n', { repeat: true }), place())).toBe('next step');
     expect(commandOf(press('+', { repeat: true }), place())).toBe('faster');
     expect(commandOf(press('x', { repeat: true }), place())).toBeNull();
     expect(commandOf(press('k', { repeat: true }), place())).toBeNull();

@@ -258,3 +258,9 @@ export const leaseMetrics = {
     better: 'less',
   },
 } as const satisfies Readonly<Record<string, MetricSpec>>;
+
+/** The timers of a lease in words, for `steps.events` of a kind. */
+export const LEASE_EVENTS = {
+  [ASK]: 'it is time for {me} to ask for the lease',
+  [END]: 'the time for which {me} trusts its lease is over',
+};

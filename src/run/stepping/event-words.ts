@@ -1,15 +1,18 @@
 /** One event in words, for kinds that tell no steps of their own. Ids stand in braces. */
+import type { ModeChange } from '../../kernel/contract';
 import type { CallTimer, NextEvent } from '../../kernel/events';
+import type { Edge } from '../../kernel/faults';
 import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { TraceEntry } from '../../kernel/trace';
-import { describe, DROP_WORDS, ownEventWords } from '../words';
-import { letterOf, nameOf } from './letters';
+import { done, undone } from '../telling/deed-words';
+import { describe, DROP_WORDS, ownEventWords, spell } from '../words';
+import { arrivalWords, letterOf } from './letters';
 import type { Heard } from './scout';
 
 /** What an event begins with, as a clause. */
 export function triggerWords(model: Model, trigger: NonNullable<NextEvent>): string {
-  if (trigger.kind === 'input') return entryWords(model, { kind: 'input', node: -1, subject: trigger });
+  if (trigger.kind === 'input') return `the run reaches what you did: ${deedOf(model, trigger)}`;
   if (trigger.kind === 'deliver') return letterOf(model, trigger.subject as Message).says;
   const own = ownEventWords(model, trigger.node, trigger.subject as Named | CallTimer);
   return own.replaceAll('{me}', `{${model.nodes[trigger.node].id}}`);
@@ -19,45 +22,77 @@ export function triggerWords(model: Model, trigger: NonNullable<NextEvent>): str
 const EFFECTS: readonly TraceEntry['kind'][] = ['mode', 'node', 'drop', 'log', 'send'];
 
 /** The sentences of an event: its own steps, or else what it began with and its most important effect. */
-export function eventWords(model: Model, { trigger, steps, entries }: Heard): string[] {
+export function eventWords(model: Model, heard: Heard): string[] {
+  const { trigger, steps, entries } = heard;
   const broken = entries.filter(({ kind }) => kind === 'invariant').map((one) => entryWords(model, one));
   const own = steps.map(({ says }) => says);
-  if (own.length > 0 && trigger.kind !== 'input') return [...own, ...broken];
-  const [effect] = EFFECTS.flatMap((kind) => entries.filter((entry) => entry.kind === kind && isNews(entry)));
-  const followed = own.length > 0 ? own : effect ? [effectWords(model, effect, entries)] : [];
-  // A lost message did not arrive, and a crash says itself what was done.
-  const isSaid = entries[0]?.kind === 'drop' || (trigger.kind === 'input' && effect?.kind === 'node');
-  if (isSaid) return [entryWords(model, entries[0].kind === 'drop' ? entries[0] : effect), ...own, ...broken];
+  if (trigger.kind === 'input') return [deedOf(model, trigger), ...own, ...broken];
+  if (own.length > 0) return [...own, ...broken];
+  // A lost message did not arrive.
+  if (entries.at(0)?.kind === 'drop') return [entryWords(model, entries[0])];
   const began =
-    trigger.kind === 'deliver' ? arrivalWords(trigger.subject as Message) : triggerWords(model, trigger);
-  return [began, ...followed, ...broken];
+    trigger.kind === 'deliver'
+      ? arrivalWords(model, trigger.subject as Message)
+      : triggerWords(model, trigger);
+  const effects = EFFECTS.flatMap((kind) => entries.filter((entry) => entry.kind === kind && isNews(entry)));
+  return [began, ...effects.slice(0, 1).map((effect) => effectWords(model, effect, heard)), ...broken];
+}
+
+/** The fault that each healing action ends. */
+const ENDED_BY: Partial<Record<string, string>> = { restart: 'crash', resume: 'pause', restore: 'cut' };
+
+function deedOf(model: Model, { input, ends }: Pick<Edge, 'input' | 'ends'>): string {
+  if (input.action === 'heal') return 'all faults are healed';
+  const ended = ends ? input.action : ENDED_BY[input.action];
+  const parts = ended === undefined ? done(model, input) : undone({ ...input, action: ended });
+  return parts.map(({ text, link }) => (link ? `{${text}}` : plain(text))).join('');
+}
+
+/** What a user has typed may have braces, which are no links. */
+function plain(text: string): string {
+  return text.replaceAll('{', '\uff5b').replaceAll('}', '\uff5d');
 }
 
 /** A machine that stays in its state has nothing to tell. */
 function isNews({ kind, subject }: TraceEntry): boolean {
   if (kind !== 'mode') return true;
-  const { from, to } = (subject as { change: { from: string; to: string } }).change;
+  const { from, to } = (subject as { change: ModeChange }).change;
   return from !== to;
 }
 
-function arrivalWords(message: Message): string {
-  const { from, to, role, status } = message;
-  const what =
-    role !== 'reply' ? `the ${nameOf(message)}` : status === 'completed' ? 'the answer' : 'the bad news';
-  return `{${to}} gets ${what} from {${from}}`;
-}
-
-function effectWords(model: Model, effect: TraceEntry, entries: readonly TraceEntry[]): string {
+function effectWords(model: Model, effect: TraceEntry, { entries, modes }: Heard): string {
+  if (effect.kind === 'mode') return modeWords(model, effect, modes);
   const more = effect.kind === 'send' ? entries.filter(({ kind }) => kind === 'send').length - 1 : 0;
   const others = more > 0 ? `, and sends ${String(more)} more ${more === 1 ? 'message' : 'messages'}` : '';
   return entryWords(model, effect) + others;
 }
 
-function entryWords(model: Model, entry: Pick<TraceEntry, 'kind' | 'node' | 'subject'>): string {
+function entryWords(model: Model, entry: TraceEntry): string {
   if (entry.kind === 'send') return letterOf(model, entry.subject as Message).says;
   if (entry.kind === 'drop') {
     const { message, why } = entry.subject as LostMessage;
-    return `the message from {${message.from}} to {${message.to}} is lost: ${DROP_WORDS[why]}`;
+    return `the message from {${message.from}} to {${message.to}} is lost: ${why === 'down' ? `{${message.to}} is down` : DROP_WORDS[why]}`;
   }
-  return (describe(model, entry)?.text ?? '').replace(/[{}]/g, '');
+  if (entry.kind === 'invariant') {
+    const { title, says } = entry.subject as { title: string; says: string };
+    return plain(`“${title}” no longer holds. ${says}`);
+  }
+  return plain(describe(model, entry)?.text ?? '');
+}
+
+function modeWords(model: Model, { node, subject }: TraceEntry, modes: Heard['modes']): string {
+  // `machine` is empty for the node itself, `key/policy` for a policy, and else what the machine is about.
+  const { machine, change } = subject as { machine: string; change: ModeChange };
+  const me = `{${model.nodes[node].id}}`;
+  const [about, policy] = machine.split('/') as [string, string?];
+  const [was, is] = [change.from, change.to].map(
+    (mode) => modes.find(({ id }) => id === mode)?.title.toLowerCase() ?? spell(mode, '-'),
+  );
+  if (model.nodeIndex.has(about) && policy === undefined)
+    return `${me} now counts {${about}} as ${is}, no longer as ${was}`;
+  const whose =
+    about === ''
+      ? me
+      : `the ${model.policies.get(policy ?? '')?.title.toLowerCase() ?? plain(policy ?? about)} of ${me}`;
+  return `${whose} goes from “${was}” to “${is}”`;
 }

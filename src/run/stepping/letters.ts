@@ -1,49 +1,69 @@
 /** A message as a letter: in the words of its protocol, or else in general ones. */
 import { CANCEL, type Message, type Status } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
-import { PROBE } from '../../kernel/probe';
 import type { Letter } from '../../kernel/steps';
+import { MESSAGE_NAMES } from '../../nodes/serving/step-words';
 import { withArticle } from '../../scenario/wording';
 import { spell } from '../words';
 
 const MOST_FIELDS = 4;
 /** A longer text has no room on a wire. The bar of the message has it. */
 const LONGEST_VALUE = 16;
+const LONGEST_TITLE = 20;
 
-/** The title of a reply, and what its sender does with the request. */
-const REPLIES: Readonly<Record<Status, readonly [title: string, does: string]>> = {
-  completed: ['Answer', 'answers'],
-  degraded: ['Fallback', 'gives a fallback for'],
-  failed: ['Error', 'reports an error for'],
-  rejected: ['Refusal', 'refuses'],
-  timedOut: ['Timeout', 'reports a timeout for'],
-  cancelled: ['Cancelled', 'cancels'],
-  dropped: ['Dropped', 'drops'],
-  lost: ['Lost', 'has lost'],
+/** The title of a reply, what its sender does with the request, and what its receiver gets. */
+const REPLIES: Readonly<Record<Status, { title: string; does: string; arrives: string }>> = {
+  completed: { title: 'Answer', does: 'answers', arrives: 'the answer' },
+  degraded: { title: 'Fallback', does: 'gives a fallback for', arrives: 'a fallback' },
+  failed: { title: 'Error', does: 'reports an error for', arrives: 'an error' },
+  rejected: { title: 'Refusal', does: 'refuses', arrives: 'a refusal' },
+  timedOut: { title: 'Timeout', does: 'reports a timeout for', arrives: 'word of a timeout' },
+  cancelled: { title: 'Cancelled', does: 'cancels', arrives: 'a cancellation' },
+  dropped: { title: 'Dropped', does: 'drops', arrives: 'word of a dropped request' },
+  lost: { title: 'Lost', does: 'has lost', arrives: 'word of a lost request' },
 };
 
+/** The words of the sender's kind, and then those of the receiver's. */
+function wordsOfEnds({ nodes, nodeIndex }: Model, { from, to }: Message) {
+  return [from, to].flatMap((id) => nodes[nodeIndex.get(id) ?? 0].kind.steps ?? []);
+}
+
 export function letterOf(model: Model, message: Message): Letter {
-  for (const id of [message.from, message.to]) {
-    const own = model.nodes[model.nodeIndex.get(id) ?? 0].kind.steps?.letter?.(message);
+  for (const words of wordsOfEnds(model, message)) {
+    const own = words.letter?.(message);
     if (own) return own;
   }
-  return { ...generalWords(message), fields: firstFields(message) };
+  return { ...generalWords(message, nameOf(model, message)), fields: firstFields(message) };
 }
 
 /** The name of a message in a sentence, without an article: `read`, `health probe`. */
-export function nameOf({ type }: Pick<Message, 'type'>): string {
-  return type === PROBE ? 'health probe' : spell(type).replaceAll('-', ' ');
+function nameOf(model: Model, message: Message): string {
+  const { type } = message;
+  const lists = [...wordsOfEnds(model, message).map(({ messages = {} }) => messages), MESSAGE_NAMES];
+  return lists.find((names) => Object.hasOwn(names, type))?.[type] ?? spell(type);
 }
 
-function generalWords(message: Message): Omit<Letter, 'fields'> {
-  const [from, to, name] = [`{${message.from}}`, `{${message.to}}`, nameOf(message)];
+/** The arrival of a message, as a clause. */
+export function arrivalWords(model: Model, message: Message): string {
+  const { from, to, role, status, type, connection } = message;
+  const letter = letterOf(model, message);
+  // These say what happens themselves.
+  if (connection || type === CANCEL || wordsOfEnds(model, message).some((words) => words.letter?.(message)))
+    return letter.says;
+  if (role !== 'reply') return `{${to}} gets ${withArticle(nameOf(model, message))} from {${from}}`;
+  return `{${to}} gets ${REPLIES[status ?? 'completed'].arrives} from {${from}}`;
+}
+
+function generalWords(message: Message, name: string): Omit<Letter, 'fields'> {
+  const [from, to] = [`{${message.from}}`, `{${message.to}}`];
   if (message.connection)
     return { title: `Connection ${message.connection}`, says: `the connection of ${to} to ${from} fails` };
   if (message.role === 'reply') {
-    const [title, does] = REPLIES[message.status ?? 'completed'];
+    const { title, does } = REPLIES[message.status ?? 'completed'];
     return { title, says: `${from} ${does} the ${name} from ${to}` };
   }
-  const title = name.charAt(0).toUpperCase() + name.slice(1);
+  const short = name.length > LONGEST_TITLE ? spell(message.type) : name;
+  const title = short.charAt(0).toUpperCase() + short.slice(1);
   if (message.type === CANCEL) return { title, says: `${from} tells ${to} that it no longer waits` };
   return { title, says: `${from} sends ${to} ${withArticle(name)}` };
 }

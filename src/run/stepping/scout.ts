@@ -1,10 +1,12 @@
 /** A second run that goes ahead of the one on screen, or through its past, and listens to what its nodes tell. */
+import type { ModeChart } from '../../kernel/contract';
 import type { NextEvent } from '../../kernel/events';
 import type { Simulation } from '../../kernel/simulation';
 import type { Step } from '../../kernel/steps';
 import { RunStopped } from '../../kernel/stopped';
 import { createRecorder, entryAt, type TraceEntry } from '../../kernel/trace';
 import { checkpointAtEvent } from '../checkpoints';
+import { machinesOf } from '../faces';
 import { replayFrom, type Traced } from '../past';
 
 /** One event, and what was told in it. */
@@ -13,6 +15,8 @@ export interface Heard {
   trigger: NonNullable<NextEvent>;
   steps: readonly Step[];
   entries: readonly TraceEntry[];
+  /** The modes of the machines that have moved, with their titles. */
+  modes: ModeChart['modes'];
 }
 
 /** An event with more entries loses its first ones. */
@@ -50,6 +54,9 @@ export class Scout {
       throw error;
     }
     const entries = Array.from({ length: recorder.written - recorder.first }, (_, i) => entryAt(recorder, i));
-    return { event: sim.world.events, trigger, steps, entries };
+    const modes = entries.flatMap(({ kind, node }) =>
+      kind === 'mode' ? machinesOf(sim, sim.world.nodes[node]).flatMap(({ chart }) => chart.modes) : [],
+    );
+    return { event: sim.world.events, trigger, steps, entries, modes };
   }
 }

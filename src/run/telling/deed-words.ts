@@ -167,7 +167,7 @@ function stillWords({ action, target }: Input): ToldPart[] {
   }
 }
 
-function undone(input: Input): ToldPart[] {
+export function undone(input: Input): ToldPart[] {
   const { action, target } = input;
   switch (action) {
     case 'crash':

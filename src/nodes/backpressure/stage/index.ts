@@ -224,4 +224,11 @@ export const kind = defineNodeKind({
     harm: [{ metric: 'buffered', one: 'item waits', many: 'items wait' }],
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    messages: { ready: 'notice that more items are ready', demand: 'request for items' },
+    events: {
+      item: '{me} finishes an item',
+      ready: '{me} checks whether the next stage waits for its items',
+    },
+  },
 });

@@ -8,6 +8,7 @@ import type { Probe } from '../../../kernel/probe';
 import { US_PER_MS } from '../../../kernel/time';
 import { createBalancer, observe, pick, type BalancerState } from '../../../patterns/balancing/index';
 import { getsRequests, requestEnded } from '../../../patterns/health/index';
+import { LOOKING_UP } from '../../serving/step-words';
 import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/index';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyUse } from '../../serving/policies/flatten';
@@ -18,7 +19,6 @@ import {
   followRegistry,
   LOOKUP,
   LOOKUP_ANSWERS,
-  lookupMetrics,
   onLookupOutcome,
   onLookupTimer,
   staleCopy,
@@ -42,6 +42,7 @@ import {
   type Fleet,
 } from './fleet';
 import { LOST, noteEnded, noteSent } from './in-flight';
+import { balancerMetrics } from './metrics';
 import { balancerParams } from './params';
 import {
   endLoadProbe,
@@ -312,54 +313,7 @@ export const kind = defineNodeKind({
   title: 'Load balancer',
   glyph: 'balancer',
   params: balancerParams,
-  metrics: {
-    ...lookupMetrics,
-    healthyServers: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'servers',
-      help: 'servers that the balancer considers healthy',
-      better: 'more',
-    },
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests waiting for a server',
-      better: 'less',
-    },
-    sentInPanic: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests sent to any server because too few servers were healthy',
-      better: 'less',
-    },
-    queueLength: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests waiting at the balancer',
-      better: 'less',
-    },
-    responseTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from the arrival of a request at the balancer to its answer',
-      better: 'less',
-    },
-    stayedClients: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests that a sticky strategy sent to the last server of their client',
-      better: 'more',
-    },
-    movedClients: {
-      type: 'counter',
-      unit: 'moves',
-      help: 'times a client changed its server although its last server was healthy and the new one had not just returned',
-      better: 'less',
-    },
-  },
+  metrics: balancerMetrics,
   expects: { answers: { lookup: 'instances' } },
   boot,
   onMessage,
@@ -388,4 +342,13 @@ export const kind = defineNodeKind({
     until: { mode: 'healthy', says: '{me} does not count {it} as healthy yet' },
   },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
+  steps: {
+    events: {
+      ...LOOKING_UP,
+      probe: 'it is time for {me} to probe its servers',
+      turn: 'it is time for {me} to probe one of its servers',
+      health: '{me} checks which of its servers may get requests',
+      lost: '{me} gives up a trial request',
+    },
+  },
 });

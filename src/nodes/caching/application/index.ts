@@ -131,4 +131,5 @@ export const kind = defineNodeKind({
     skew: 'compares no clocks',
     ...(loading === 'lock' ? {} : { drift: 'uses its clock only for timeouts' }),
   }),
+  steps: { events: { askAgain: '{me} has waited for another load, and asks the cache again' } },
 });

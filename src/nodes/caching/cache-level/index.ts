@@ -12,6 +12,7 @@ import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { probeForwarder } from '../../serving/routing';
 import { isClosing } from '../../serving/subscribing';
 import { CACHE_LEVEL } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { LevelMessages, LevelRequest } from '../messages';
 import { BROKER, hasBroker, onBrokerOutcome, stayInTouch } from './broker';
 import { hear } from './news';
@@ -162,4 +163,8 @@ export const kind = defineNodeKind({
       isGone && it === params.next ? 'caches answer only the keys that they hold, until those expire' : null,
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: { lookup: '{me} has looked a key up', broker: '{me} checks its subscription at the broker' },
+  },
 });

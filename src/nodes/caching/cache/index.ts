@@ -21,6 +21,7 @@ import {
   type Job,
 } from '../../serving/station';
 import { CACHE } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { CacheMessages, CacheRequest } from '../messages';
 import { face, inspect } from './face';
 import { changeInterval, endFlush, flush, isFlush, onFlushTimer, startFlushing } from './flush';
@@ -154,4 +155,11 @@ export const kind = defineNodeKind({
       isGone && it === params.database ? '{me} can answer only the keys that it still holds' : null,
   },
   unaffectedBy: { skew: 'measures the age of entries, not the time of day' },
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      lookup: '{me} has looked a key up',
+      flush: 'it is time for {me} to write changed entries to the database',
+    },
+  },
 });

@@ -21,6 +21,7 @@ import {
 } from '../../../patterns/cache/index';
 import { counted } from '../../serving/phrases';
 import { SHADOW_CACHES } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { CacheMessages } from '../messages';
 import type { Race as RaceShown } from '../shown';
 import { readWrongly } from './mistakes';
@@ -165,4 +166,5 @@ export const kind = defineNodeKind({
   noteMeaning: () => 'news',
   tells: { neededOnly: 'to compare ways to evict' },
   unaffectedBy: { slow: 'delays no request', skew: 'measures the age of entries, not the time of day' },
+  steps: { messages: MESSAGE_NAMES },
 });

@@ -222,4 +222,10 @@ export const kind = defineNodeKind({
     whileGone: () => 'its clients are gone, and will all connect at once when it is back',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
+  steps: {
+    events: {
+      due: 'some clients of {me} try to connect',
+      check: '{me} checks whether its gateways are still there',
+    },
+  },
 });

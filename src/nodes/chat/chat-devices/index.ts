@@ -174,4 +174,11 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { slow: 'does no processing of its own' },
   roots: ['message'],
+  steps: {
+    events: {
+      connect: 'a device of {me} tries to connect',
+      message: 'a user of {me} writes a message',
+      heartbeat: 'a device of {me} asks for what it has missed',
+    },
+  },
 });

@@ -7,6 +7,7 @@ import { createRing, hashOf, walkRing } from '../../../patterns/consistent-hashi
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { grouped } from '../../serving/phrases';
 import { CHAT_GATEWAY } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { ChatMessages } from '../messages';
 import { declareTimeouts } from '../timeouts';
 import {
@@ -231,4 +232,12 @@ export const kind = defineNodeKind({
   },
   tells,
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      probe: '{me} probes the room servers',
+      check: '{me} has checked a chat message',
+      handshake: '{me} finishes the handshakes of new connections',
+    },
+  },
 });

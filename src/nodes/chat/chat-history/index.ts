@@ -96,4 +96,5 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'keeps no clock' },
+  steps: { events: { write: '{me} finishes a write' } },
 });

@@ -128,4 +128,5 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
+  steps: { events: { ask: '{me} asks the queue for messages' } },
 });

@@ -8,6 +8,7 @@ import { advance, eventOf, isRepeat, type Line, type Tenure } from '../../../pat
 import { listed } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { ROOM_SERVER } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { ChatMessages } from '../messages';
 import { roomsAt } from '../routes';
 import { declareTimeouts } from '../timeouts';
@@ -170,4 +171,5 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'only counts; the history does the work' },
+  steps: { messages: MESSAGE_NAMES },
 });

@@ -245,4 +245,8 @@ export const kind = defineNodeKind({
         : null,
   },
   unaffectedBy: { slow: 'answers from memory, which takes no time here' },
+  steps: {
+    messages: { pull: 'request for missing writes' },
+    events: { pull: '{me} asks the other replicas for their writes' },
+  },
 });

@@ -36,6 +36,7 @@ import {
   thoseWhoAnswer,
   type Sessions,
 } from '../../serving/client-sessions';
+import { ASKING } from '../../serving/step-words';
 import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
 import type { Anomalies } from '../shown';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -300,4 +301,5 @@ export const kind = defineNodeKind({
   pictures: [picture],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],
+  steps: { events: ASKING },
 });

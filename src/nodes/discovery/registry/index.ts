@@ -179,4 +179,12 @@ export const kind = defineNodeKind({
   pictures: [beliefs],
   tells,
   unaffectedBy: { slow: 'answers from memory and does no processing' },
+  steps: {
+    events: {
+      sweep: '{me} looks for servers whose heartbeats are missing',
+      cache: '{me} refreshes the list that it gives to callers',
+      warm: '{me} has waited long enough for servers to register',
+      'late update': 'a late update of the list reaches {me}',
+    },
+  },
 });

@@ -150,4 +150,17 @@ export const kind = defineNodeKind({
     ...(!addressLimit && !userLimit && tokens !== 'verifies' && { skew: 'compares no clocks' }),
   }),
   roots: ['fetch'],
+  steps: {
+    messages: {
+      introspect: 'token check',
+      keys: 'request for keys',
+      authorise: 'access check',
+      audit: 'batch of audit records',
+    },
+    events: {
+      retry: '{me} calls the service again',
+      audit: '{me} tries the audit log again',
+      fetch: '{me} fetches the keys with which it verifies tokens',
+    },
+  },
 });

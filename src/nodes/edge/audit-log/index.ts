@@ -3,6 +3,7 @@ import { defineNodeKind, type Context, type Face, type Picture } from '../../../
 import type { Asked, Received } from '../../../kernel/exchange';
 import type { Work } from '../../../kernel/message';
 import { onOff } from '../../../kernel/params';
+import { SERVING } from '../../serving/step-words';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import type { Matrix } from '../../serving/shown';
 import { busyMeter, createStation, probeStation, stationMetrics, type Station } from '../../serving/station';
@@ -103,4 +104,5 @@ export const kind = defineNodeKind({
     goesOn: { says: 'requests go on', counters: ['requests.completed'] },
   },
   unaffectedBy: { skew: 'keeps no clock' },
+  steps: { events: SERVING },
 });

@@ -10,6 +10,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '../../../patterns/edge/index';
 import { ALL_CHECKS, encodeBytes, signToken, verifyToken } from '../../../patterns/tokens/index';
 import { timeUs } from '../../serving/distribution-params';
+import { SERVING } from '../../serving/step-words';
 import { endOf } from '../../serving/http';
 import { listed } from '../../serving/phrases';
 import { endService } from '../../serving/serving';
@@ -209,4 +210,5 @@ export const kind = defineNodeKind({
         ? 'nobody can log in, so users are served only until their tokens expire'
         : null,
   },
+  steps: { events: SERVING },
 });

@@ -3,6 +3,7 @@ import { defineNodeKind, type Context, type Face, type NodeAction } from '../../
 import type { Asked, Received } from '../../../kernel/exchange';
 import type { Work } from '../../../kernel/message';
 import { decide } from '../../../patterns/access/index';
+import { SERVING } from '../../serving/step-words';
 import { listed } from '../../serving/phrases';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import {
@@ -111,4 +112,5 @@ export const kind = defineNodeKind({
   }),
   tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'keeps no clock' },
+  steps: { events: SERVING },
 });

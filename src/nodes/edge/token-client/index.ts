@@ -7,6 +7,7 @@ import type { Timer } from '../../../kernel/message';
 import { NO_EVENT } from '../../../kernel/queue';
 import { US_PER_S } from '../../../kernel/time';
 import { signToken } from '../../../patterns/tokens/index';
+import { ASKING } from '../../serving/step-words';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -235,4 +236,5 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival', 'flood'],
+  steps: { events: { ...ASKING, flood: 'it is time for the next request of the flood from {me}' } },
 });

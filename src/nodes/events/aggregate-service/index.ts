@@ -20,6 +20,7 @@ import {
   type DomainEvent,
   type StreamPart,
 } from '../../../patterns/event-sourcing/index';
+import { MESSAGE_NAMES } from '../message-names';
 import type { CommandAnswer, CommandBody, EventMessages, PastAnswer, SnapshotNote } from '../messages';
 import type { EventStream } from '../shown';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -372,18 +373,11 @@ export const kind = defineNodeKind({
     underWay: lanes.size,
     waiting,
     questionsAboutThePast: questions.size,
-    accounts: [...live].slice(0, ACCOUNTS_SHOWN).map(
-      ([
-        account,
-        {
-          account: { version, balanceCents },
-        },
-      ]) => ({
-        account,
-        version,
-        balanceCents,
-      }),
-    ),
+    accounts: [...live].slice(0, ACCOUNTS_SHOWN).map(([name, { account }]) => ({
+      account: name,
+      version: account.version,
+      balanceCents: account.balanceCents,
+    })),
   }),
   pictures: [picture],
   noteMeaning: () => 'news',
@@ -394,4 +388,11 @@ export const kind = defineNodeKind({
     whenBack: serviceIsBack,
   },
   unaffectedBy: { skew: 'uses the clock of the store' },
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      deciding: '{me} has checked a command against its state',
+      'looking back': '{me} has replayed past events',
+    },
+  },
 });

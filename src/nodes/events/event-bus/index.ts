@@ -18,6 +18,7 @@ import {
   type Subscription,
 } from '../../../patterns/cqrs/index';
 import type { StoredEvent } from '../../../patterns/event-sourcing/index';
+import { MESSAGE_NAMES } from '../message-names';
 import type { Ack, Delivery, EventMessages, ReadAll, Subscribe } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { EVENT_BUS } from '../kinds';
@@ -273,4 +274,11 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'uses positions, not time', slow: 'does no processing of its own' },
   roots: ['poll'],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      poll: 'it is time for {me} to ask the store for new events',
+      resend: '{me} has waited too long for an acknowledgement',
+    },
+  },
 });

@@ -26,6 +26,7 @@ import {
   type Job,
 } from '../../serving/station';
 import { EVENT_STORE } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { AllPart, StoreMessages } from '../messages';
 import { eventStoreParams } from './params';
 import { face, inspect, picture, type EventStoreState } from './show';
@@ -180,4 +181,12 @@ export const kind = defineNodeKind({
   face,
   inspect,
   pictures: [picture],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      read: '{me} has read a stream',
+      readAll: '{me} has read the newest events',
+      append: '{me} finishes an append',
+    },
+  },
 });

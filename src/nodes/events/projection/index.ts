@@ -20,6 +20,7 @@ import type { BalanceAnswer, EventMessages } from '../messages';
 import type { EventStream } from '../shown';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { PROJECTION } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import { projectionParams } from './params';
 import { behindFace, sampleLag, storedIn } from '../behind';
 
@@ -252,4 +253,11 @@ export const kind = defineNodeKind({
   tells: { harm: [{ metric: 'lag', one: 'event is missing', many: 'events are missing' }] },
   unaffectedBy: { skew: 'uses positions, not time' },
   roots: ['poll'],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      poll: 'it is time for {me} to ask the store for new events',
+      applying: '{me} has applied a batch of events',
+    },
+  },
 });

@@ -249,4 +249,10 @@ export const kind = defineNodeKind({
     skew: 'uses versions, not time',
     drift: 'receives its events from the bus and measures no time',
   },
+  steps: {
+    events: {
+      subscribe: 'it is time for {me} to subscribe again',
+      saving: '{me} has saved a batch of events',
+    },
+  },
 });

@@ -161,4 +161,25 @@ export const kind = defineNodeKind({
     ...(workMs === 0 && { slow: 'needs no time for a message' }),
   }),
   roots: ['period'],
+  steps: {
+    messages: {
+      serve: 'request of a client',
+      ack: 'answer to a ping',
+      pingFor: 'request to ping another member',
+      nack: 'notice of a missing answer',
+      news: 'list of news',
+      exchange: 'list of members',
+      exchangeReply: 'list of members in return',
+      rumourReply: 'answer to a rumour',
+    },
+    events: {
+      period: '{me} begins its next round of probing',
+      message: '{me} has read a message',
+      probe: 'the time that {me} waits for the answer to a probe is over',
+      suspicion: 'the time that {me} gives a suspected member is over',
+      nack: 'the time that {me} waits for a member on behalf of another is over',
+      news: 'it is time for {me} to pass its news on',
+      forget: 'it is time for {me} to forget a dead member',
+    },
+  },
 });

@@ -196,4 +196,11 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks' },
   roots: [HANDOVER],
+  steps: {
+    events: {
+      execute: '{me} has resolved a level of the query',
+      timeout: 'the time that {me} gives a query is over',
+      'free connection': 'a database connection of {me} is free again',
+    },
+  },
 });

@@ -7,6 +7,7 @@ import { defineNodeKind } from '../../../kernel/contract';
 import { isGood, type CallEnd, type Message, type Work } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import { timeUs } from '../../serving/distribution-params';
+import { SERVING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { forward } from '../../serving/routing';
 import {
@@ -208,4 +209,5 @@ export const kind = defineNodeKind({
       isGone && it === params.uses ? 'servers wait for {it}, and then answer without it' : null,
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: { events: { ...SERVING, start: '{me} is through with its start' } },
 });

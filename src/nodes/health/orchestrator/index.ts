@@ -282,4 +282,11 @@ export const kind = defineNodeKind({
     neededOnly: 'when a server fails',
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'compares no clocks' },
+  steps: {
+    messages: { live: 'liveness probe', ready: 'readiness probe' },
+    events: {
+      probe: '{me} probes its servers',
+      'back-off': '{me} has waited long enough to restart a server',
+    },
+  },
 });

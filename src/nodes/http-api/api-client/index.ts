@@ -2,6 +2,7 @@
 import { defineNodeKind, type Face, type MetricSpec, type Picture } from '../../../kernel/contract';
 import type { Timer } from '../../../kernel/message';
 import { createCache } from '../../../patterns/cache/index';
+import { ASKING } from '../../serving/step-words';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
 import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/index';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
@@ -171,4 +172,5 @@ export const kind = defineNodeKind({
     ...(job !== 'reads' && { slow: 'does no processing of its own' }),
   }),
   roots: ['think'],
+  steps: { events: { ...ASKING, cache: '{me} has read an answer from its own cache' } },
 });

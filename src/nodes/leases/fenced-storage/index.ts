@@ -8,6 +8,7 @@ import type { Work } from '../../../kernel/message';
 import { onOff } from '../../../kernel/params';
 import type { Plain } from '../../../kernel/plain';
 import { admitRead, createObject, takeWrite, type FencedObject } from '../../../patterns/lease/index';
+import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import { stationParams } from '../../serving/station-params';
@@ -210,4 +211,5 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
+  steps: { events: SERVING },
 });

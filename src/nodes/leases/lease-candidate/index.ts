@@ -23,6 +23,7 @@ import {
   seekLease,
   type Leasing,
   type LeaseTerms,
+  LEASE_EVENTS,
 } from '../leasing';
 import type { LeaseMessages } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -233,4 +234,11 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { slow: 'does no processing of its own' },
   roots: ['job'],
+  steps: {
+    events: {
+      ...LEASE_EVENTS,
+      start: '{me} begins to compete for the lease',
+      job: 'it is time for {me} to run its job',
+    },
+  },
 });

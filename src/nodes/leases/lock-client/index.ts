@@ -24,6 +24,7 @@ import {
   seekLease,
   type Leasing,
   type LeaseTerms,
+  LEASE_EVENTS,
 } from '../leasing';
 import type { LeaseMessages, StorageRequest } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -272,4 +273,13 @@ export const kind = defineNodeKind({
     lock: inspectLease(leasing, clockUs),
   }),
   roots: ['next'],
+  steps: {
+    events: {
+      ...LEASE_EVENTS,
+      next: '{me} is ready for its next update',
+      update: '{me} has computed its update',
+      wakes: '{me} wakes up from its stall',
+      'gives up': '{me} has waited too long for the lock',
+    },
+  },
 });

@@ -17,6 +17,7 @@ import {
   type Grant,
   type LockTable,
 } from '../../../patterns/lease/index';
+import { SERVING } from '../../serving/step-words';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import { stationParams } from '../../serving/station-params';
 import { busyMeter, createStation, stationMetrics, waitingCount, type Station } from '../../serving/station';
@@ -227,4 +228,8 @@ export const kind = defineNodeKind({
       ]),
     ),
   }),
+  steps: {
+    messages: { acquire: 'request for the lock', renew: 'renewal', unlock: 'release of the lock' },
+    events: { ...SERVING, 'runs out': '{me} checks whether a lock has expired' },
+  },
 });

@@ -296,4 +296,5 @@ export const kind = defineNodeKind({
       ? {}
       : { skew: 'uses the clock of the store' }),
   }),
+  steps: { events: { release: '{me} lets a delayed request pass' } },
 });

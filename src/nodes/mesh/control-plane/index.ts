@@ -207,4 +207,10 @@ export const kind = defineNodeKind({
   noteMeaning: () => 'news',
   tells,
   unaffectedBy: { slow: 'answers from memory and does no processing' },
+  steps: {
+    events: {
+      sweep: '{me} looks for sidecars that no longer report',
+      check: '{me} checks how its rollout goes',
+    },
+  },
 });

@@ -177,4 +177,8 @@ export const kind = defineNodeKind({
     },
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    messages: { status: 'question about an order' },
+    events: { checking: '{me} has checked an order', again: '{me} sends the orders of its outbox again' },
+  },
 });

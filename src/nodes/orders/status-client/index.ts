@@ -7,6 +7,7 @@ import type { Ended } from '../../../kernel/exchange';
 import { isGood, type Timer } from '../../../kernel/message';
 import { NO_EVENT } from '../../../kernel/queue';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { ASKING } from '../../serving/step-words';
 import type { RequestBody } from '../../serving/messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { STATUS_CLIENT } from '../kinds';
@@ -166,4 +167,5 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival'],
+  steps: { events: { ...ASKING, check: '{me} asks for the status of an order' } },
 });

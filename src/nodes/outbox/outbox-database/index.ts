@@ -264,4 +264,19 @@ export const kind = defineNodeKind({
     harm: [{ metric: 'outbox', one: 'event waits', many: 'events wait' }],
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    messages: {
+      commit: 'transaction',
+      readTable: 'read of the outbox',
+      tickOff: 'list of sent events',
+      followLog: 'read of the log',
+      confirmLog: 'list of sent events',
+    },
+    events: {
+      'nothing new': '{me} has waited long enough for a new event',
+      readTable: '{me} has read the outbox',
+      commit: '{me} finishes a transaction',
+      tickOff: '{me} has marked events as sent',
+    },
+  },
 });

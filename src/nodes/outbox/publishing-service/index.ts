@@ -172,4 +172,7 @@ export const kind = defineNodeKind({
     })),
   }),
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    events: { store: '{me} is ready to store the order', publish: '{me} is ready to publish the event' },
+  },
 });

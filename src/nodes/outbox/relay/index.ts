@@ -163,4 +163,5 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['read'],
+  steps: { events: { read: 'it is time for {me} to read the outbox' } },
 });

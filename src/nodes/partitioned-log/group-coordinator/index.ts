@@ -19,6 +19,7 @@ import {
 } from '../../../patterns/partitioned-log/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { GROUP_COORDINATOR } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import { face, inspect, metrics, picture } from './face';
 import type { BeatAnswer, JoinAnswer, LogMessages } from '../messages';
 import { coordinatorParams } from './params';
@@ -322,4 +323,12 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['look'],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      look: '{me} asks where the partitions end',
+      round: 'the time for consumers to join at {me} is over',
+      session: '{me} has waited too long for the heartbeat of a consumer',
+    },
+  },
 });

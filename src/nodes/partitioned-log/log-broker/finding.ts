@@ -76,3 +76,6 @@ function takeMap(finder: Finder, map: ClusterMap | null): void {
 export function leaderOf({ map }: Finder, partition: number): string {
   return map?.partitions[partition]?.leader ?? '';
 }
+
+/** The timer in words, for `steps.events` of a kind. */
+export const FIND_EVENT = { [FIND]: 'it is time for {me} to ask which broker leads each partition' };

@@ -9,6 +9,7 @@ import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import { compact, expire } from '../../../patterns/partitioned-log/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LOG_BROKER } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import { adopt } from './adopting';
 import { face, inspect, metrics, picture } from './face';
 import { follow, noteFetched, writeCopied, type Copied } from './following';
@@ -179,4 +180,13 @@ export const kind = defineNodeKind({
   pictures: [picture],
   noteMeaning: ({ type }) => (type === 'produce' ? 'news' : 'beat'),
   roots: ['alive', 'tick'],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      alive: '{me} sends its heartbeat',
+      tick: '{me} looks after its copies of the partitions',
+      storing: '{me} has stored a batch of records',
+      copying: '{me} has stored records from the leader',
+    },
+  },
 });

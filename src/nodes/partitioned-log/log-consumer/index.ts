@@ -7,7 +7,7 @@ import type { Ended } from '../../../kernel/exchange';
 import { isGood, type Timer, type Work } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import { counted } from '../../serving/phrases';
-import { askForMap, FIND, noteFound, useTimeouts } from '../log-broker/finding';
+import { askForMap, FIND, noteFound, useTimeouts, FIND_EVENT } from '../log-broker/finding';
 import type { TopicPartitions } from '../shown';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LOG_CONSUMER } from '../kinds';
@@ -206,4 +206,16 @@ export const kind = defineNodeKind({
   tells: { whileGone: withoutConsumer, spare: 'the others read its partitions' },
   unaffectedBy: { skew: 'compares no clocks' },
   roots: ['beat', 'commit', 'tick'],
+  steps: {
+    events: {
+      ...FIND_EVENT,
+      beat: 'it is time for {me} to send a heartbeat',
+      commit: 'it is time for {me} to commit its offsets',
+      tick: 'it is time for {me} to fetch more records',
+      limit: '{me} has worked on one batch for too long',
+      join: 'it is time for {me} to join its group again',
+      effect: 'it is time for {me} to send its results again',
+      handling: '{me} has handled a batch of records',
+    },
+  },
 });

@@ -18,6 +18,7 @@ import {
   type ClusterMap,
 } from '../../../patterns/partitioned-log/index';
 import { LOG_CONTROLLER } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { LogMessages } from '../messages';
 import type { TopicPartitions } from '../shown';
 
@@ -327,4 +328,11 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: [PREFER],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      prefer: '{me} checks whether the preferred brokers can lead again',
+      session: '{me} has waited too long for the heartbeat of a broker',
+    },
+  },
 });

@@ -10,7 +10,8 @@ import type { Timer } from '../../../kernel/message';
 import { NO_EVENT } from '../../../kernel/queue';
 import { US_PER_S } from '../../../kernel/time';
 import { nextArrivalUs } from '../../../kernel/workload';
-import { askForMap, createFinder, noteFound, useTimeouts } from '../log-broker/finding';
+import { ASKING } from '../../serving/step-words';
+import { askForMap, createFinder, noteFound, useTimeouts, FIND_EVENT } from '../log-broker/finding';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LOG_PRODUCER } from '../kinds';
 import type { LogMessages } from '../messages';
@@ -219,4 +220,12 @@ export const kind = defineNodeKind({
   noteMeaning: () => 'news',
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival'],
+  steps: {
+    events: {
+      ...ASKING,
+      ...FIND_EVENT,
+      linger: '{me} has gathered records long enough for one batch',
+      again: 'it is time for {me} to send a batch again',
+    },
+  },
 });

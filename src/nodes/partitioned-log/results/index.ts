@@ -16,6 +16,7 @@ import {
   type StoredBatch,
 } from '../../../patterns/partitioned-log/index';
 import { RESULTS } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { EffectBody, LogMessages } from '../messages';
 import type { TopicPartitions } from '../shown';
 
@@ -236,4 +237,5 @@ export const kind = defineNodeKind({
   pictures: [picture],
   tells: { harm: [{ metric: 'repeats', one: 'record was read twice', many: 'records were read twice' }] },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: { messages: MESSAGE_NAMES, events: { writing: '{me} finishes a write' } },
 });

@@ -233,4 +233,5 @@ export const kind = defineNodeKind({
     latest: latest === null ? null : { order: latest.order, charged: latest.cents.map(sayEuros).join(', ') },
   }),
   machines: ({ followed }: AccountLedgerState) => [keyMachine(followed)],
+  steps: { events: { transaction: '{me} finishes a transaction' } },
 });

@@ -11,6 +11,7 @@ import { collisionChance, drawKey } from '../../../patterns/idempotency/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import { timeUs } from '../../serving/distribution-params';
+import { ASKING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import type { Payment, PaymentMessages } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -249,4 +250,11 @@ export const kind = defineNodeKind({
   }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no work of its own' },
   roots: ['think'],
+  steps: {
+    events: {
+      ...ASKING,
+      again: 'it is time for {me} to try a payment again',
+      'second click': 'a user of {me} clicks a second time',
+    },
+  },
 });

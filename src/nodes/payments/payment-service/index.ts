@@ -318,4 +318,11 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: ({ keys }) => WITHOUT_CLOCK[keys],
+  steps: {
+    events: {
+      'looking the key up': '{me} has looked the idempotency key up',
+      checking: '{me} has checked a payment',
+      'writing the key': '{me} has stored the idempotency key',
+    },
+  },
 });

@@ -143,4 +143,5 @@ export const kind = defineNodeKind({
         : null,
   },
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
+  steps: { events: { retry: 'it is time for {me} to try a removed node again' } },
 });

@@ -275,4 +275,5 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'compares no clocks' },
+  steps: { events: { look: '{me} looks for subscribers that have gone silent' } },
 });

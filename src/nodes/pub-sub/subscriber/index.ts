@@ -265,4 +265,7 @@ export const kind = defineNodeKind({
     explains: ({ me, it, isGone, params }) => (isGone && it === me ? WHILE_AWAY[params.subscription] : null),
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    events: { handling: '{me} has handled a message', alive: '{me} tells the broker that it is there' },
+  },
 });

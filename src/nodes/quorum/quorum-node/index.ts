@@ -272,4 +272,22 @@ export const kind = defineNodeKind({
   unaffectedBy: ({ writeTimeMs }) => ({
     ...(writeTimeMs > 0 ? {} : { slow: 'has no processing that takes time while disk writes take none' }),
   }),
+  steps: {
+    messages: {
+      get: 'read of a copy',
+      put: 'write of a copy',
+      handOff: 'batch of kept writes',
+      compare: 'Merkle tree',
+      exchange: 'batch of differing keys',
+      beat: 'heartbeat',
+    },
+    events: {
+      disk: '{me} has saved a write on disk',
+      handOff: 'it is time for {me} to hand over the writes that it keeps for others',
+      compare: 'it is time for {me} to compare its keys with another node',
+      beat: 'it is time for {me} to send its heartbeats',
+      settle: 'it is time for {me} to settle a conflict',
+      forget: 'it is time for {me} to forget old deletes',
+    },
+  },
 });

@@ -30,6 +30,7 @@ import {
   thoseWhoAnswer,
   type Sessions,
 } from '../../serving/client-sessions';
+import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
 import { askable } from '../../serving/routing';
@@ -302,4 +303,5 @@ export const kind = defineNodeKind({
   inspect,
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],
+  steps: { events: ASKING },
 });

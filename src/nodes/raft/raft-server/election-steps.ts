@@ -51,7 +51,7 @@ function refusalWords(
   { candidate, term, refusal, ownTerm, votedFor, own, theirs }: Verdict,
   me: string,
 ): string {
-  if (refusal === 'hasLeader') return 'it has heard from a leader a moment ago';
+  if (refusal === 'hasLeader') return 'it still trusts the last leader';
   if (refusal === 'oldTerm')
     return `it is in term ${String(ownTerm)} already, and the request is for term ${String(term)}`;
   if (refusal === 'hasVoted')

@@ -114,10 +114,10 @@ function sayAboutLog(fact: Fact, me: string): Step | null {
 
 function confirmed(fact: Extract<Fact, { type: 'confirmed' }>, me: string): Step {
   const { follower, index, has, needs } = fact;
-  const confirms = `{${follower}} confirms entry ${String(index)}.`;
-  if (fact.isCommitted) return { says: `${confirms} It is committed already.`, isMinor: true };
+  const confirms = `{${follower}} confirms entry ${String(index)}`;
+  if (fact.isCommitted) return { says: `${confirms}, which is committed already.`, isMinor: true };
   if (fact.isOfOldTerm)
-    return { says: `${confirms} A majority has it, but ${me} may commit only an entry of its own term.` };
+    return { says: `${confirms}. A majority has it, but ${me} may commit only an entry of its own term.` };
   const of = needs === null ? 'copies' : `of the ${String(needs)} copies it needs`;
-  return { says: `${confirms} ${me} counts ${String(has)} ${of}.` };
+  return { says: `${confirms}. ${me} counts ${String(has)} ${of}.` };
 }

@@ -346,4 +346,10 @@ export const kind = defineNodeKind({
     },
   ],
   unaffectedBy: { skew: 'measures leases with timers', slow: 'does no processing of its own' },
+  steps: {
+    events: {
+      lease: 'the lease that {me} has given runs out',
+      again: 'it is time for {me} to ask the replicas again',
+    },
+  },
 });

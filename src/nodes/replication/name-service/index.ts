@@ -12,6 +12,7 @@ import { addressFor } from '../../../patterns/regions/index';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { NAME_SERVICE } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { RegionStatus, ReplicationMessages } from '../messages';
 import { failedChecks, isHealthy, percentAt, standbysOf, type NameServiceState } from './record';
 
@@ -213,4 +214,5 @@ export const kind = defineNodeKind({
   tells: { neededOnly: 'when users must move to another region. Until then they keep their last address' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: [CHECK],
+  steps: { messages: MESSAGE_NAMES, events: { check: '{me} checks the health of the regions' } },
 });

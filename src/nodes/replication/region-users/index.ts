@@ -5,6 +5,7 @@ import { isAnswered, isGood, type Timer } from '../../../kernel/message';
 import { int, real, ref } from '../../../kernel/params';
 import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { sourceParams } from '../../serving/traffic-source/params';
 import { REGION_USERS } from '../kinds';
@@ -178,4 +179,5 @@ export const kind = defineNodeKind({
   inspect: (state) => ({ usersAt: Object.fromEntries(byRegion(state)) }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival', 'lookup'],
+  steps: { events: { ...ASKING, lookup: 'a user of {me} looks the name of the service up' } },
 });

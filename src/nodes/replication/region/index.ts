@@ -12,10 +12,12 @@ import { backUp } from '../../../patterns/regions/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { createStation } from '../../serving/station';
 import { REGION } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import { stampOf, type ClientRequest, type RegionStatus, type ReplicationMessages } from '../messages';
 import { shipAll, shipEveryUs } from '../replica/copying';
 import { inspect, log, machines, member, replicaRunMetrics } from '../replica/face';
 import * as database from '../replica/handlers';
+import { REPLICA_EVENTS } from '../replica/handlers';
 import { extendLease, hearOf, noteRenewal, renew, takeOver, WITNESS } from '../replica/leading';
 import { refuse } from '../replica/serving';
 import {
@@ -214,4 +216,15 @@ export const kind = defineNodeKind({
   pictures: [log, member],
   noteMeaning,
   roots: ['renew', 'ship', 'backup', EXCHANGING],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      ...REPLICA_EVENTS,
+      [SERVING]: '{me} finishes its work on a request',
+      grow: '{me} has changed the number of its servers',
+      commitWait: '{me} has waited out the uncertainty of its clock',
+      exchange: 'it is time for {me} to send its writes to the other regions',
+      backup: 'it is time for {me} to make a backup',
+    },
+  },
 });

@@ -6,6 +6,7 @@ import type { Plain } from '../../../kernel/plain';
 import { US_PER_MS } from '../../../kernel/time';
 import { createProgress } from '../../../patterns/replication/index';
 import { timeUs } from '../../serving/distribution-params';
+import { STORING } from '../../serving/step-words';
 import { admit, release, resizeStation, takeWaiting, type Job } from '../../serving/station';
 import { APPLYING, hearOfCopy, noteApplied, shipAll, shipEveryUs, takeRecords } from './copying';
 import {
@@ -149,3 +150,13 @@ export function onParams(ctx: ReplicaContext, state: ReplicaState): void {
   goOn(ctx, state);
   settle(ctx, state);
 }
+
+/** The timers and the work of a replica in words, for `steps.events` of a kind. */
+export const REPLICA_EVENTS = {
+  ...STORING,
+  lease: 'the lease of {me} runs out',
+  renew: 'it is time for {me} to renew its lease, if it leads',
+  ship: 'it is time for {me} to send new writes on, if it leads',
+  apply: '{me} has applied a write of the primary',
+  warmUp: '{me} has warmed up',
+};

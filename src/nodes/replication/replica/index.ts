@@ -6,8 +6,19 @@ import { defineNodeKind } from '../../../kernel/contract';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { probeStation } from '../../serving/station';
 import { REPLICA } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import { face, inspect, log, machines, member, replicaMetrics, replicaRunMetrics } from './face';
-import { boot, noteMeaning, onMembers, onMessage, onParams, onTimer, onWork, restart } from './handlers';
+import {
+  boot,
+  noteMeaning,
+  onMembers,
+  onMessage,
+  onParams,
+  onTimer,
+  onWork,
+  restart,
+  REPLICA_EVENTS,
+} from './handlers';
 import { noteRenewal } from './leading';
 import { replicaParams } from './params';
 
@@ -62,4 +73,5 @@ export const kind = defineNodeKind({
   pictures: [log, member],
   noteMeaning,
   roots: ['renew', 'ship'],
+  steps: { messages: MESSAGE_NAMES, events: REPLICA_EVENTS },
 });

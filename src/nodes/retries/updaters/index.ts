@@ -212,4 +212,10 @@ export const kind = defineNodeKind({
   }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: [ROUND],
+  steps: {
+    events: {
+      again: 'a writer of {me} tries again',
+      round: 'it is time for the next round of the writers of {me}',
+    },
+  },
 });

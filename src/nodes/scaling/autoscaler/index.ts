@@ -327,4 +327,14 @@ export const kind = defineNodeKind({
   }),
   tells: { neededOnly: 'when the load changes' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
+  steps: {
+    events: {
+      look: '{me} asks for the load',
+      boot: 'a server that {me} has started is ready',
+      drained: 'a server that {me} removes has had its time to finish',
+      cool: 'a cool-down of {me} ends',
+      add: 'the wait of {me} before it adds servers ends',
+      remove: 'the wait of {me} before it removes servers ends',
+    },
+  },
 });

@@ -240,4 +240,7 @@ export const kind = defineNodeKind({
   }),
   tells: { neededOnly: 'for its own job' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
+  steps: {
+    events: { look: '{me} asks the systems for their load', again: '{me} sends a part of its job again' },
+  },
 });

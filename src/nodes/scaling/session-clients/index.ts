@@ -9,6 +9,7 @@ import { isGood, type Timer } from '../../../kernel/message';
 import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import { nextArrivalUs } from '../../../kernel/workload';
+import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { SessionMessages } from '../messages';
 import { sessionClientsParams } from './params';
@@ -185,4 +186,5 @@ export const kind = defineNodeKind({
   }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival'],
+  steps: { events: ASKING },
 });

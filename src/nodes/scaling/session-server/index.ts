@@ -8,6 +8,7 @@ import { isAnswered, isGood, type Work } from '../../../kernel/message';
 import type { Probe } from '../../../kernel/probe';
 import { US_PER_MS } from '../../../kernel/time';
 import { timeUs } from '../../serving/distribution-params';
+import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
@@ -248,4 +249,5 @@ export const kind = defineNodeKind({
   }),
   tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: { events: SERVING },
 });

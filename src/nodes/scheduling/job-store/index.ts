@@ -19,6 +19,7 @@ import {
   type JobNotes,
   type Step,
 } from '../../../patterns/scheduling/index';
+import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import { busyMeter, createStation, stationMetrics, type Station } from '../../serving/station';
@@ -217,4 +218,5 @@ export const kind = defineNodeKind({
     missed: 'the leader cannot note a launch, so it launches nothing new',
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
+  steps: { events: SERVING },
 });

@@ -6,6 +6,7 @@ import { onOff } from '../../../kernel/params';
 import { US_PER_S } from '../../../kernel/time';
 import { admitRead, takeWrite } from '../../../patterns/lease/index';
 import { runName, type Job } from '../../../patterns/scheduling/index';
+import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import { busyMeter, createStation, probeStation, stationMetrics, type Station } from '../../serving/station';
@@ -242,4 +243,5 @@ export const kind = defineNodeKind({
       isGone && it === me ? 'runs cannot take effect, and the queue keeps them for another attempt' : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
+  steps: { events: SERVING },
 });

@@ -19,6 +19,7 @@ import {
   onLeaseTimer,
   seekLease,
   type LeaseTerms,
+  LEASE_EVENTS,
 } from '../../leases/leasing';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { SCHEDULER } from '../kinds';
@@ -184,4 +185,19 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { slow: 'only waits for timers and answers' },
   roots: ['minute'],
+  steps: {
+    messages: {
+      jobs: 'request for the jobs',
+      aboutTo: 'notice of a coming run',
+      launched: 'notice of a launched run',
+      findRun: 'question about a run',
+      lastRun: 'question about the last run',
+    },
+    events: {
+      ...LEASE_EVENTS,
+      start: '{me} begins to compete for the lease',
+      minute: 'a new minute begins on the clock of {me}',
+      prepared: '{me} has prepared a run',
+    },
+  },
 });

@@ -10,6 +10,7 @@ import { appendToLog, createLog, logItem, type AppendLog, type Plain } from '../
 import { US_PER_MS } from '../../../kernel/time';
 import { clientFields } from '../client-fields';
 import { timeUs } from '../distribution-params';
+import { SERVING } from '../step-words';
 import type { Row as Answer, StoreMessages, Write } from '../messages';
 import { counted } from '../phrases';
 import {
@@ -252,4 +253,5 @@ export const kind = defineNodeKind({
   },
   tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
+  steps: { events: SERVING },
 });

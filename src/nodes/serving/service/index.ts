@@ -11,6 +11,7 @@ import { US_PER_MS } from '../../../kernel/time';
 import { leaveLine } from '../../../patterns/bulkhead/index';
 import { changeLimits, createLimit } from '../../../patterns/concurrency-limit/index';
 import { callingPolicies } from '../calling';
+import { LOOKING_UP, SERVING } from '../step-words';
 import {
   followRegistry,
   inspectLookup,
@@ -185,4 +186,17 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: ({ controlPlane, exportsTo }): Unaffected =>
     controlPlane === '' && exportsTo === '' ? { skew: 'compares no clocks' } : {},
+  steps: {
+    events: {
+      ...SERVING,
+      ...LOOKING_UP,
+      connection: 'a worker of {me} has waited too long for a connection',
+      feed: '{me} checks its subscription at the broker',
+      heartbeat: '{me} sends its heartbeat to the registry',
+      stop: '{me} has had its time to finish, and shuts down',
+      report: 'the sidecar of {me} reports to the control plane',
+      held: 'the sidecar of {me} looks at a request that it has held back',
+      patience: '{me} checks whether a request has waited too long',
+    },
+  },
 });

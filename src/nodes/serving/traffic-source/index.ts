@@ -14,6 +14,7 @@ import { tokensIn } from '../../../patterns/retrying/index';
 import { noteAcknowledged, storeBehind, versionsOf } from '../acknowledged';
 import { callingPolicies, callingUses } from '../calling';
 import { timeUs } from '../distribution-params';
+import { ASKING } from '../step-words';
 import type { ClientMessages, RequestBody } from '../messages';
 import { counted } from '../phrases';
 import type { RetryPolicyState } from '../policies/retry/index';
@@ -324,4 +325,5 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival', 'think'],
+  steps: { events: ASKING },
 });

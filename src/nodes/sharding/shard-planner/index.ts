@@ -10,6 +10,7 @@ import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import { keepsOrder, type MoveAsk } from '../../../patterns/sharding/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { SHARD_PLANNER } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { MoveMessages, ShardLoad, ShardMessages } from '../messages';
 import { plannerMetrics, face, inspect, machines, picture } from './face';
 import { goOn, noteStep, STEP } from './moving';
@@ -186,4 +187,12 @@ export const kind = defineNodeKind({
   tells: { neededOnly: 'when keys move' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['poll'],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      poll: '{me} asks the shards for their load',
+      again: 'it is time for {me} to go on with its move',
+      letGo: 'it is time for {me} to remove the shards that are empty',
+    },
+  },
 });

@@ -127,4 +127,10 @@ export const kind = defineNodeKind({
   face,
   inspect,
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
+  steps: {
+    events: {
+      again: 'it is time for {me} to send a request again',
+      begin: 'it is time for {me} to ask for the map of the shards',
+    },
+  },
 });

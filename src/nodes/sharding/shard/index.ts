@@ -8,6 +8,7 @@ import type { Message, Work } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import { createStore, keepsOrder, type ShardStore } from '../../../patterns/sharding/index';
 import { timeUs } from '../../serving/distribution-params';
+import { STORING } from '../../serving/step-words';
 import {
   admit,
   release,
@@ -17,6 +18,7 @@ import {
   probeStation,
 } from '../../serving/station';
 import { SHARD } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { KeyRequest, MoveRequest, ShardMessages } from '../messages';
 import { face, inspect, picture } from './face';
 import { doAsAsked, loadOf, rowsOfWork } from './handover';
@@ -149,4 +151,8 @@ export const kind = defineNodeKind({
       isGone && me === it ? 'their keys are on {it}, and no other shard has a copy' : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'has no timers' },
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: { ...STORING, scan: '{me} finishes a scan', copying: '{me} has copied rows that move' },
+  },
 });

@@ -5,6 +5,7 @@ import { isAnswered, type Work } from '../../../kernel/message';
 import { int, ref } from '../../../kernel/params';
 import { US_PER_S } from '../../../kernel/time';
 import { append, feedOf, type Feeds } from '../../../patterns/feed/feeds';
+import { SERVING } from '../../serving/step-words';
 import { policy as timeout } from '../../serving/policies/timeout/index';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import {
@@ -137,4 +138,5 @@ export const kind = defineNodeKind({
   }),
   tells: { harm: [QUEUED], whileGone: withoutCopy, servesOld: ({ isOld }) => isOld },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: { events: SERVING },
 });

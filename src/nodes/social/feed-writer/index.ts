@@ -24,6 +24,7 @@ import { policy as timeout } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
 import { FEED_WRITER } from '../kinds';
 import { secondsBehind } from '../lateness';
+import { MESSAGE_NAMES } from '../message-names';
 import type { SocialMessages } from '../messages';
 import { PATIENT, usePatience } from '../patience';
 import { withoutWriter } from '../tells';
@@ -209,4 +210,12 @@ export const kind = defineNodeKind({
   tells: { whileGone: withoutWriter },
   unaffectedBy: { skew: 'compares no clocks' },
   roots: ['poll'],
+  steps: {
+    messages: MESSAGE_NAMES,
+    events: {
+      poll: 'it is time for {me} to ask for new posts',
+      batch: '{me} has made a batch of feed entries',
+      again: '{me} sends a batch again',
+    },
+  },
 });

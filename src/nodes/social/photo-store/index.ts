@@ -83,4 +83,5 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: { events: { upload: '{me} has received a photo' } },
 });

@@ -2,10 +2,12 @@
 import { defineNodeKind } from '../../../kernel/contract';
 import type { Received } from '../../../kernel/exchange';
 import type { Work } from '../../../kernel/message';
+import { SERVING } from '../../serving/step-words';
 import { policy as timeout } from '../../serving/policies/timeout/index';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import { busyMeter, createStation, probeStation, QUEUED } from '../../serving/station';
 import { POST_STORE } from '../kinds';
+import { MESSAGE_NAMES } from '../message-names';
 import type { SocialMessages } from '../messages';
 import { usePatience } from '../patience';
 import { afterAction } from '../tells';
@@ -103,4 +105,5 @@ export const kind = defineNodeKind({
     afterAction,
   },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: { messages: MESSAGE_NAMES, events: SERVING },
 });

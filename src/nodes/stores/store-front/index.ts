@@ -129,4 +129,8 @@ export const kind = defineNodeKind({
     untilBack,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
+  steps: {
+    messages: { hello: 'greeting', fetch: 'read', settle: 'step of two-phase commit' },
+    events: { silence: 'the time that {me} waits for its shards is over' },
+  },
 });

@@ -6,6 +6,7 @@ import { real } from '../../../kernel/params';
 import { perform, type Change } from '../../../patterns/access-paths/index';
 import type { CommitMessage } from '../../../patterns/two-phase-commit/index';
 import { timeUs } from '../../serving/distribution-params';
+import { SERVING } from '../../serving/step-words';
 import { endService } from '../../serving/serving';
 import {
   admit,
@@ -176,4 +177,5 @@ export const kind = defineNodeKind({
     untilBack,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'has no timers' },
+  steps: { events: SERVING },
 });

@@ -10,6 +10,7 @@ import { US_PER_MS } from '../../../kernel/time';
 import { beginPath, FAMILIES, PEOPLE, sameRules, takeAnswer } from '../../../patterns/access-paths/index';
 import type { Rules, Task } from '../../../patterns/access-paths/index';
 import { advise } from '../../../patterns/choice/index';
+import { ASKING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { beginAsking, callUsers, goOn, think, userParams } from '../../serving/thinking-users';
@@ -223,4 +224,5 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],
+  steps: { events: ASKING },
 });

@@ -9,6 +9,7 @@ import type { EventHandle } from '../../../kernel/queue';
 import { US_PER_MS } from '../../../kernel/time';
 import { forgetsCopy, noteBegun, type Begun, type Copy } from '../../../patterns/tail-tolerance/index';
 import { timeUs } from '../../serving/distribution-params';
+import { SERVING } from '../../serving/step-words';
 import {
   QUEUED,
   admit,
@@ -206,4 +207,5 @@ export const kind = defineNodeKind({
   noteMeaning: () => 'news',
   tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: { messages: { begun: 'notice of a started request' }, events: SERVING },
 });

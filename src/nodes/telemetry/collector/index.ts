@@ -180,4 +180,5 @@ export const kind = defineNodeKind({
     missed: 'no trace is kept any more',
   },
   unaffectedBy: { skew: 'takes the times of spans as they come', slow: 'does no processing of its own' },
+  steps: { events: { decision: '{me} decides whether to keep a trace' } },
 });

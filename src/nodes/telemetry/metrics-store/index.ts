@@ -7,6 +7,7 @@ import type { Ended } from '../../../kernel/exchange';
 import { isAnswered, type Timer } from '../../../kernel/message';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
 import { addSample, bucketQuantile, burnOf, isBurning } from '../../../patterns/telemetry/index';
+import { LOOKING_UP } from '../../serving/step-words';
 import {
   followRegistry,
   inspectLookup,
@@ -214,4 +215,5 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: [SCRAPE, LOOKUP],
+  steps: { events: { ...LOOKING_UP, scrape: '{me} scrapes the metrics of its servers' } },
 });

@@ -101,4 +101,12 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'answers from memory' },
   roots: ['measure'],
+  steps: {
+    messages: {
+      tallied: 'report of counts',
+      standings: 'request for the standings',
+      ends: 'question about the ends of partitions',
+    },
+    events: { measure: '{me} asks where the partitions end' },
+  },
 });

@@ -97,4 +97,5 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['look'],
+  steps: { events: { look: '{me} asks for the standings' } },
 });

@@ -14,6 +14,7 @@ import {
   noteFound,
   useTimeouts,
   type Finder,
+  FIND_EVENT,
 } from '../../partitioned-log/log-broker/finding';
 import {
   addRecord,
@@ -246,4 +247,12 @@ export const kind = defineNodeKind({
     }),
   },
   unaffectedBy: { slow: 'does no processing of its own', skew: 'goes by the stamps of the gateway' },
+  steps: {
+    events: {
+      ...FIND_EVENT,
+      linger: '{me} has gathered records long enough for one batch',
+      again: 'it is time for {me} to send a batch again',
+      seal: 'it is time for {me} to seal the vote',
+    },
+  },
 });

@@ -3,7 +3,13 @@ import { defineNodeKind, type Face, type Picture, type Unaffected } from '../../
 import type { Timer } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import { save } from '../../../patterns/tally/index';
-import { askForMap, createFinder, noteFound, useTimeouts } from '../../partitioned-log/log-broker/finding';
+import {
+  askForMap,
+  createFinder,
+  noteFound,
+  useTimeouts,
+  FIND_EVENT,
+} from '../../partitioned-log/log-broker/finding';
 import type { TopicPartitions } from '../../partitioned-log/shown';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -153,4 +159,12 @@ export const kind = defineNodeKind({
   },
   unaffectedBy: ({ closesAtSec }): Unaffected => (closesAtSec > 0 ? {} : { skew: 'compares no clocks' }),
   roots: ['report', 'snapshot'],
+  steps: {
+    events: {
+      ...FIND_EVENT,
+      report: 'it is time for {me} to report its counts',
+      snapshot: '{me} saves a snapshot of its counts',
+      counting: '{me} has counted a batch of votes',
+    },
+  },
 });

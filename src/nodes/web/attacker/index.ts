@@ -123,4 +123,5 @@ export const kind = defineNodeKind({
   tells: { afterAction: afterAttack, neededOnly: 'for attacks' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['look'],
+  steps: { events: { look: '{me} looks at the shop', try: '{me} tries an attack' } },
 });

@@ -8,6 +8,7 @@ import type { Timer } from '../../../kernel/message';
 import { ref } from '../../../kernel/params';
 import { headerOf, jsonObjectOf, type HttpResponse } from '../../../patterns/edge/index';
 import { fateOf, FORGED_TARGET, FORGERIES } from '../../../patterns/web-defences/index';
+import { ASKING } from '../../serving/step-words';
 import { httpResponseIn } from '../../serving/http';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
@@ -169,4 +170,5 @@ export const kind = defineNodeKind({
   }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],
+  steps: { events: ASKING },
 });

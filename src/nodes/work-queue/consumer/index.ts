@@ -257,4 +257,11 @@ export const kind = defineNodeKind({
   }),
   tells: { spare: 'the others do its work' },
   unaffectedBy: { skew: 'compares no clocks' },
+  steps: {
+    events: {
+      handling: '{me} finishes its work on a message',
+      ask: 'it is time for {me} to ask the queue for messages',
+      start: '{me} has started again',
+    },
+  },
 });

@@ -183,4 +183,5 @@ export const kind = defineNodeKind({
         : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
+  steps: { events: { booking: '{me} finishes a booking' } },
 });

@@ -366,4 +366,7 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: ({ memoryOnly }): Unaffected => (memoryOnly ? { slow: 'does no processing of its own' } : {}),
+  steps: {
+    events: { storing: '{me} has stored a message', due: '{me} looks for messages whose time is over' },
+  },
 });

@@ -1,0 +1,113 @@
+/** Laws of stepping, for every lab: its words, and that a step is a place in the run. */
+import { describe, expect, it } from 'vitest';
+import type { NextEvent } from '../kernel/events';
+import type { Message, Named } from '../kernel/message';
+import { findInFlight } from '../kernel/network';
+import { isLong } from '../kernel/testing/effort';
+import { US_PER_S } from '../kernel/time';
+import type { Session } from '../run/session';
+import { eventWords, triggerWords } from '../run/stepping/event-words';
+import { stepBack, stepThrough, tellStep } from '../run/stepping/index';
+import { letterOf } from '../run/stepping/letters';
+import { Scout } from '../run/stepping/scout';
+import { textOf } from '../run/telling/parts';
+import { breaksOf } from '../scenario/first-break';
+import type { Lab } from '../scenario/types';
+import { openLab, testedLabs } from './testing/open-lab';
+import { runFor } from './testing/runs';
+import { pressNext, saysOf } from './testing/steps';
+
+const labs = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
+const PROTOCOLS = ['circuit-breaker', 'paxos', 'pbft', 'raft', 'saga', 'two-phase-commit', 'zab'];
+const BREAK_US = 2 * US_PER_S + 1;
+const EVENTS = isLong ? 50_000 : 2_500;
+
+/** Names from the code, and the ways in which the engine speaks. */
+const OF_THE_ENGINE =
+  /\b[a-z]+[A-Z]\w*|\w+ done\b(?! with)|is done with its|: \w+ timer|undefined|NaN|\[object|\{me\}|→/;
+
+/** The run of a lab just before its first break, which is healed after four seconds. */
+function broken(lab: Lab): Session {
+  const session = runFor(lab, 2, { inputs: ['6s heal'], lookMs: 1 });
+  session.act(breaksOf(lab)[0]);
+  return session;
+}
+
+/** The timer or the work that has no words in its kind, if it is one. */
+function wordless({ model }: Session, next: NonNullable<NextEvent>): string[] {
+  if (next.kind !== 'timer' && next.kind !== 'work') return [];
+  const { kind, steps } = model.nodes[next.node].kind;
+  const { name } = next.subject as Named;
+  return steps?.events?.[name] === undefined ? [`${kind} has no words for ${name}`] : [];
+}
+
+it.each(labs)('every event of $id is told without words of the engine', ({ lab }) => {
+  const session = broken(lab);
+  const { model } = session;
+  const scout = new Scout(session, session.sim.world.events);
+  const faults = new Set<string>();
+  let heard;
+  for (let i = 0; i < EVENTS && (heard = scout.next()); i++) {
+    const { trigger } = heard;
+    for (const fault of wordless(session, trigger)) faults.add(fault);
+    for (const words of [triggerWords(model, trigger), ...eventWords(model, heard)]) {
+      const ids = [...words.matchAll(/\{([^}]*)\}/g)].map(([, id]) => id);
+      const isBad = OF_THE_ENGINE.test(words.replace(/\{(?!me\})[^}]*\}/g, 'x'));
+      if (isBad || ids.some((id) => !model.nodeIndex.has(id))) faults.add(words.replace(/\d+/g, '1'));
+    }
+    if (trigger.kind !== 'deliver') continue;
+    const { title, fields } = letterOf(model, trigger.subject as Message);
+    if (fields.length > 4 || title.length > 20) faults.add(`${title} is too large for a letter`);
+  }
+  expect([...faults]).toEqual([]);
+});
+
+describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id', ({ lab }) => {
+  it('are those of a protocol', () => {
+    const { model } = broken(lab);
+    expect(lab.hasProtocol ?? model.nodes.some(({ kind }) => kind.steps?.isProtocol)).toBe(true);
+  });
+
+  it('leave the run as it is without them', () => {
+    const [stepped, played] = [broken(lab), broken(lab)];
+    expect(pressNext(stepped, 25)).toHaveLength(25);
+    stepped.advance(stepped.playheadUs + US_PER_S);
+    played.advance(stepped.playheadUs);
+    expect(stepped.sim.hashHex()).toBe(played.sim.hashHex());
+  });
+
+  it('happen where and when they were announced, and their letter is on its wire', () => {
+    const session = broken(lab);
+    let [step] = pressNext(session, 1);
+    for (let i = 0; i < 25; i++) {
+      const { next } = step;
+      if (next?.letter) {
+        const link = session.sim.world.links[next.letter.link];
+        expect(findInFlight(session.sim, link, next.letter.number)?.arrivesAtUs).toBe(next.atUs);
+      }
+      [step] = pressNext(session, 1, undefined, step);
+      const trigger = new Scout(session, step.event - 1).peek();
+      expect(trigger?.atUs).toBe(next?.atUs);
+      if (trigger?.kind !== 'input') expect(session.model.nodes[trigger?.node ?? -1].id).toBe(next?.node);
+      expect(saysOf(step).length, saysOf(step)).toBeLessThanOrEqual(190);
+    }
+  });
+
+  it('are told alike to somebody who comes by a link, and lead back', () => {
+    const session = broken(lab);
+    const last = pressNext(session, 8).at(-1);
+    const { events } = session.sim.world;
+    expect(textOf(tellStep(session, 'protocol', last?.follows ?? null).parts)).toBe(last && saysOf(last));
+    expect(stepBack(session, last?.follows ?? null)?.event).toBeLessThan(last?.event ?? 0);
+    expect(session.sim.world.events).toBeLessThan(events);
+  });
+
+  it('can be gone through from the first break on, however far the run has played', () => {
+    const [soon, late] = [broken(lab), broken(lab)];
+    soon.advance(BREAK_US);
+    late.advance(9 * US_PER_S);
+    const first = stepThrough(soon, BREAK_US);
+    expect(first).not.toBeNull();
+    expect(stepThrough(late, BREAK_US)).toEqual(first);
+  });
+});

@@ -1,0 +1,38 @@
+/** Words for the timers, the work and the messages that many kinds have, for their `steps`. */
+
+/** Of a source of traffic. */
+export const ASKING = {
+  arrival: '{me} starts a new request',
+  think: 'a user of {me} is ready for the next request',
+};
+
+/** Of a node with workers. */
+export const SERVING = { serve: '{me} finishes its work on a request' };
+
+/** Of a store that names its work after the request. */
+export const STORING = { read: '{me} finishes a read', write: '{me} finishes a write' };
+
+/** Of a caller that gets its servers from a registry. */
+export const LOOKING_UP = { lookup: 'it is time for {me} to ask the registry for its servers' };
+
+/** The messages that nodes of all systems may send, where their type is no noun. */
+export const MESSAGE_NAMES: Readonly<Record<string, string>> = {
+  probe: 'health probe',
+  get: 'cache lookup',
+  set: 'value for the cache',
+  version: 'version check',
+  demand: 'request for messages',
+  subscribe: 'subscription',
+  alive: 'sign of life',
+  news: 'published message',
+  load: 'question about the load',
+  depth: 'question about the length of the queue',
+  endpoints: 'list of ready servers',
+  retirement: 'notice that a server goes',
+  register: 'registration',
+  deregister: 'deregistration',
+  lookup: 'lookup of servers',
+  config: 'configuration',
+  http: 'HTTP request',
+  closed: 'notice of a closed connection',
+};
