@@ -47,7 +47,7 @@ export interface Letter {
 export interface StepWords<M> {
   /** Its nodes tell the steps of a protocol with `ctx.step`. The step buttons then go from one of them to the next. */
   isProtocol?: true;
-  /** What happens when a timer fires or work ends, by its name, without a full stop: `{me} starts a request`. */
+  /** What happens when a timer fires or work ends, by its name, without a full stop: `{me} begins a request`. */
   events?: Readonly<Record<string, string>>;
   /** The names of messages in a sentence, by type, where the type is no noun: `{ acquire: 'request for the lock' }`. */
   messages?: Readonly<Record<string, string>>;

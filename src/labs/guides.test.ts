@@ -4,6 +4,7 @@ import type { Scoreboard } from '../nodes/quorum/shown';
 import { holds } from '../run/facts';
 import { createLog } from '../run/log';
 import { Session } from '../run/session';
+import { tellStep } from '../run/stepping/index';
 import { viewOf } from '../run/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
 import type { Lab } from '../scenario/types';
@@ -133,6 +134,17 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
           caption,
         )
         .toEqual([]);
+    });
+  });
+
+  it('has a letter on its wire at each stop that shows a step', () => {
+    stops.forEach((stop, index) => {
+      if (stop.step === undefined) return;
+      const { inputs, ...setup } = stopSetup(lab, guide, index);
+      const session = new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
+      session.advance(stopUs(stop));
+      const { next } = tellStep(session, 'protocol', stop.step === true ? null : stop.step);
+      expect(next?.letter ?? null, stop.caption).not.toBeNull();
     });
   });
 

@@ -39,7 +39,7 @@ describe('why', () => {
     expect(chainOf.steps[0].text).toMatch(/^front: closed → open/);
     const reason = chainOf.steps.find(({ part }) => part === 'reason');
     expect(reason?.text).toMatch(/is lost: nobody is there$/);
-    expect(rootsOf(chainOf)).toEqual(['input: you: back crash', 'arrival: clients starts a new request']);
+    expect(rootsOf(chainOf)).toEqual(['input: you: back crash', 'arrival: clients begins a new request']);
   });
 
   it('of a request is how it ended for its source', () => {

@@ -1,5 +1,6 @@
 /** Revisions, which distinguish moments of this version from those of other versions. */
 import { murmur3 } from '../kernel/hash';
+import type { Guide } from './guide';
 import type { Lab } from './types';
 
 /**
@@ -14,7 +15,23 @@ export const ENGINE_REVISION = 3;
 export function labRevision({ scenario, invariants }: Pick<Lab, 'scenario' | 'invariants'>): string {
   const { nodes, links, warmUpSec } = scenario;
   const parts = nodes.map(({ at: _, ...node }) => node);
-  return murmur3(JSON.stringify([parts, links, warmUpSec, invariants]))
-    .toString(16)
-    .padStart(8, '0');
+  return digitsOf([parts, links, warmUpSec, invariants]);
+}
+
+/**
+ * Revision of a guide: eight hexadecimal digits that change with its runs, tasks and answers, on which the verdict on
+ * a result depends. Its words are not included.
+ */
+export function guideRevision({ stops }: Guide): string {
+  const parts = stops.map(({ run, atSec, task, question }) => [
+    run,
+    atSec,
+    task?.does,
+    question?.answers.map(({ when }) => when),
+  ]);
+  return digitsOf(parts);
+}
+
+function digitsOf(data: unknown): string {
+  return murmur3(JSON.stringify(data)).toString(16).padStart(8, '0');
 }

@@ -5,10 +5,11 @@ import { labEntries } from '../../labs/index';
 import { labMadeWith, OTHER_VERSION } from '../../run/made-with';
 import type { Guide } from '../../scenario/guide';
 import type { OwnGuide } from '../../scenario/guide-file';
-import { ENGINE_REVISION } from '../../scenario/revision';
+import { ENGINE_REVISION, guideRevision } from '../../scenario/revision';
 import { loadOrSay } from '../loading/on-demand';
 import { notify } from '../run/store';
 import { useShare } from '../share/state';
+import { FIRST_REVISIONS } from './first-revisions';
 import { ownPath, readGuideLink } from './link';
 import { goToStop, startGuide } from './player';
 import { readWork } from './result';
@@ -70,6 +71,9 @@ function openElsewhere(own: OwnGuide, name: string): void {
   navigate(`/${own.lab}`);
 }
 
+/** The work, and the revision of the guide. */
+const RESULT = /^([\dyn]*)(?:\.([\da-f]{8}))?/;
+
 /** Opens `/raft/guide/tour` or `/raft/g/1.…`. With `/r/…` behind it, it shows what somebody has answered. */
 export async function openGuidePath(path: string): Promise<void> {
   const [, lab = '', kind, code = '', mark, work = ''] = path.split('/');
@@ -81,7 +85,14 @@ export async function openGuidePath(path: string): Promise<void> {
     else notify(read.problem, 'bad');
   }
   const { guide } = useGuide.getState();
-  if (guide && guide !== before && mark === 'r') await showResult(guide, /^[\dyn]*/.exec(work)?.[0] ?? '');
+  if (!guide || guide === before || mark !== 'r') return;
+  const [, answers = '', revision = FIRST_REVISIONS[`${lab}/${guide.id}`]] = RESULT.exec(work) ?? [];
+  if (kind !== 'guide' || revision === guideRevision(guide)) await showResult(guide, answers);
+  else
+    notify(
+      `The answers in the link are for an older ${guide.id}, so they were not judged. This is the present one.`,
+      'warn',
+    );
 }
 
 async function showResult(guide: Guide, code: string): Promise<void> {

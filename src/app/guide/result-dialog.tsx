@@ -7,7 +7,7 @@ import styles from './dialogs.module.css';
 import card from './guide-card.module.css';
 import { linkTo } from './link';
 import { pathTo } from './open';
-import { resultText, scoreOf, verdictsOf, workCode, type Verdict } from './result';
+import { resultText, revisionCode, scoreOf, verdictsOf, workCode, type Verdict } from './result';
 import { useGuide } from './store';
 
 const ICONS = { good: Check, bad: X, skipped: Minus };
@@ -51,7 +51,9 @@ export function ResultDialog({ guide }: { guide: Guide }) {
             Copy as text
           </CopyButton>
           {path !== null && (
-            <CopyButton text={linkTo(`${path}/r/${workCode(guide, state)}`)}>Copy as link</CopyButton>
+            <CopyButton text={linkTo(`${path}/r/${workCode(guide, state)}${revisionCode(guide)}`)}>
+              Copy as link
+            </CopyButton>
           )}
         </div>
       </div>

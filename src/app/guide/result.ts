@@ -1,5 +1,6 @@
 /** What a visitor has predicted and done in a guide: in words, and as a part of an address. Pure. */
 import type { Guide } from '../../scenario/guide';
+import { guideRevision } from '../../scenario/revision';
 import type { GuideState } from './store';
 
 type Work = Pick<GuideState, 'guesses' | 'done'>;
@@ -58,6 +59,11 @@ export function resultText(guide: Guide, work: Judged): string {
 /** For each stop the number of the guess, or 0, and `y` or `n` for the task. It holds no verdict: the run gives that. */
 export function workCode({ stops }: Guide, { guesses, done }: Work): string {
   return stops.map((_, i) => `${String((guesses[i] ?? -1) + 1)}${done.includes(i) ? 'y' : 'n'}`).join('');
+}
+
+/** What follows the work in a link. A lab's guide may be rewritten; an own one is in the link itself. */
+export function revisionCode(guide: Guide): string {
+  return guide.id === 'own' ? '' : `.${guideRevision(guide)}`;
 }
 
 /** @returns null when the code does not fit the guide */

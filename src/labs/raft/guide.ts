@@ -37,7 +37,7 @@ export const guide: Guide = {
     {
       atSec: 2.5,
       caption: 's3 timed out first and won the vote. It leads term 2.',
-      text: 'A term is the number of an election. Each server votes once per term; the small dots were the votes.',
+      text: 'A term is the number of an election. Each server votes once per term.',
       look: { nodes: ['s3'] },
       shows: [
         { node: 's3', mode: 'leader' },
@@ -45,15 +45,19 @@ export const guide: Guide = {
       ],
     },
     {
-      run: {},
-      atSec: 2,
-      caption: 'We start again. This time the network splits.',
-      task: { says: 'Cut s4, s5 and client c1 off from the rest.', does: 'partition s4,s5,c1 | s1,s2,s3,c2' },
-      shows: [{ node: 's5', mode: 'leader' }],
+      run: { inputs: ['2s crash s5'] },
+      atSec: 2.34,
+      step: true,
+      caption: 'The same election, step by step. Deliver each message, and see who votes for whom.',
+      shows: [
+        { node: 's2', mode: 'candidate' },
+        { node: 's3', mode: 'candidate' },
+      ],
     },
     {
+      run: { inputs: ['2s partition s4,s5,c1 | s1,s2,s3,c2'] },
       atSec: 3,
-      caption: 's5 and s1 both believe that they lead.',
+      caption: 'A new run, with a split network. s5 and s1 both believe that they lead.',
       text: 'Client c1 can reach s5. Client c2 can reach s1, who needed two elections to win.',
       look: { nodes: ['s5', 's1'] },
       question: {

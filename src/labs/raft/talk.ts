@@ -21,10 +21,33 @@ export const guide: Guide = {
     {
       atSec: 0.4,
       caption: 'The timers of s3 and s5 ran out. Both ask for votes.',
-      look: { nodes: ['s3', 's5'] },
-      pace: 0.05,
+      step: true,
+      pace: 0.005,
       notes:
-        'A server that asks for votes is a candidate. Elections are numbered, and the number is called the term. Each server has one vote per term, and a candidate votes for itself. To win it needs a majority: three of five.',
+        'A server that asks for votes is a candidate. Elections are numbered, and the number is called the term. Each server has one vote per term, and a candidate votes for itself. To win it needs a majority: three of five. The letter is the next message: press N to deliver it.',
+      shows: [
+        { node: 's3', mode: 'candidate' },
+        { node: 's5', mode: 'candidate' },
+      ],
+    },
+    {
+      atSec: 0.4212,
+      caption: 's1 has given its vote to s5. So it will refuse this request from s3.',
+      step: true,
+      pace: 0.01,
+      notes:
+        'Read the column of votes. Each server voted for the candidate whose request came first. A server saves its vote on disk before it answers, so not even a restart gives it a second one.',
+      shows: [
+        { node: 's1', mode: 'follower' },
+        { node: 's3', mode: 'candidate' },
+      ],
+    },
+    {
+      atSec: 0.456,
+      caption: 'Each candidate needs one more vote. The last one is on its way to s5.',
+      step: true,
+      pace: 0.05,
+      notes: 'A candidate counts only the answers that have arrived. Press N to deliver the deciding vote.',
       shows: [
         { node: 's3', mode: 'candidate' },
         { node: 's5', mode: 'candidate' },
@@ -235,7 +258,7 @@ export const guide: Guide = {
       run: { inputs: ['1s crash s3', '4s crash s5', '4.05s restart s3', '4.1s do s3 forceTimeout'] },
       atSec: 4.11,
       caption: 'A new run: s3 missed many writes. The leader dies, and s3 asks for votes first.',
-      look: { views: ['log-grid'] },
+      step: true,
       question: {
         asks: 'Does s3 become leader?',
         answers: [
@@ -255,7 +278,6 @@ export const guide: Guide = {
     {
       atSec: 5,
       caption: 's4 won. Nobody votes for a log that is behind their own.',
-      look: { views: ['log-grid'] },
       notes:
         'This is the heart of Raft. A committed write is on a majority. A winner needs votes from a majority. Any two majorities share a server, and that server refuses a candidate that lacks the write.',
       shows: [

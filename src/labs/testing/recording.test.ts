@@ -43,12 +43,12 @@ it('runs a script, and tells the first line that differs', () => {
   const head =
     '# An order.\nset app.ratePerSec 0\ninput 350ms spike web 0x 9s\nhide starts\nuntil 500ms\n----';
   const text = runScript(lab, head);
-  expect(text).toMatch(/^# An order\.\n[^]+\n----\n0\.308 s {2}web starts a new request\n[^]+\n$/);
+  expect(text).toMatch(/^# An order\.\n[^]+\n----\n0\.308 s {2}web begins a new request\n[^]+\n$/);
   expect(text).not.toMatch(/web starts/);
   expect(runScript(lab, text)).toBe(text);
-  const other = text.replace('web starts a new request', 'web starts another request');
+  const other = text.replace('web begins a new request', 'web begins another request');
   expect(differentLines(other, text)).toContain(
-    'line 7 (- before, + now):\n    hide starts\n    until 500ms\n    ----\n  - 0.308 s  web starts another request\n',
+    'line 7 (- before, + now):\n    hide starts\n    until 500ms\n    ----\n  - 0.308 s  web begins another request\n',
   );
   expect(() => runScript(lab, 'until 1s\nperhaps')).toThrow('perhaps');
   expect(() => runScript(lab, 'set app.ratePerSec 0')).toThrow('until 3s');

@@ -2,7 +2,7 @@
 
 /** Of a source of traffic. */
 export const ASKING = {
-  arrival: '{me} starts a new request',
+  arrival: '{me} begins a new request',
   think: 'a user of {me} is ready for the next request',
 };
 

@@ -35,7 +35,8 @@ export function happen(
   const { length } = durable.log;
   const facts = ctx.isHeard ? [] : null;
   const effects = handle(state, event, ctx.clockUs(), () => ctx.uniform('elections'), facts);
-  if (facts) ctx.step(sayFacts, facts);
+  // An election that a user starts has had no timeout.
+  if (facts) ctx.step(sayFacts, fired ? facts : facts.filter(({ type }) => type !== 'timedOut'));
   if (ctx.params.diskMs > 0 && (state.disk.writing || effects.some(isPersist))) {
     for (const effect of effects) if (!isOutward(effect)) carryOut(ctx, state, effect, fired);
     holdBack(ctx, state.disk, effects.filter(isOutward), effects.some(isPersist));

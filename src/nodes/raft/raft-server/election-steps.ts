@@ -66,7 +66,8 @@ function grantWords({ votedFor, own, theirs }: Verdict): string {
   if (votedFor !== '') return `, although it has voted for {${votedFor}}`;
   const lead = own.term - theirs.term || own.index - theirs.index;
   if (lead > 0) return ', although its own log is ahead';
-  return `: it has not voted yet, and ${lead === 0 ? 'both logs end with the same entry' : 'its own log is behind'}`;
+  const same = own.index === 0 ? 'both logs are empty' : 'both logs end with the same entry';
+  return `: it has not voted yet, and ${lead === 0 ? same : 'its own log is behind'}`;
 }
 
 export function counted(fact: Of<'counted'>, me: string): Step {

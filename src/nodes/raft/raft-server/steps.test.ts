@@ -81,10 +81,11 @@ const CLAIMS: readonly [string, (scene: Scene, ...said: string[]) => boolean][] 
     ({ all, before, was, is, needs }) => isSplit(all, is.term, needs) || isSplit(before, was.term, needs),
   ],
   [
-    String.raw`It votes for (\w+) in term (\d+): it has not voted yet, and (both logs end with the same entry|its own log is behind)`,
+    String.raw`It votes for (\w+) in term (\d+): it has not voted yet, and (both logs end with the same entry|both logs are empty|its own log is behind)`,
     (scene, whom, term, why) =>
       same([whom, scene.is.votedFor], [whom, scene.from], [term, scene.is.term]) &&
       (scene.was.term < scene.is.term || scene.was.votedFor === '') &&
+      why.endsWith('empty') === (Number(scene.body.lastIndex) === 0) &&
       (why.startsWith('both') ? lead(scene) === 0 : lead(scene) < 0),
   ],
   [
