@@ -81,6 +81,8 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   // Views may import the types of node data from the `shown.ts` of a room, and nothing else of that room.
   'app/views': ['types:nodes/*/shown'],
+  // Instruments know no system: only the data that all rooms share.
+  'app/instruments': ['types:nodes/serving/shown'],
 };
 
 /** The rooms of `nodes/` that each room may import, in addition to `serving`, which is the base of all. */

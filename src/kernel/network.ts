@@ -174,7 +174,7 @@ export interface InFlight {
  * arrived.
  */
 export function forEachInFlight(
-  sim: Simulation,
+  sim: { world: Pick<Simulation['world'], 'queue'> },
   visit: (message: Message, arrivesAtUs: number, slot: number) => void,
 ): void {
   const { queue } = sim.world;

@@ -71,14 +71,14 @@ export function Playing({ labId }: { labId: string }) {
 
 /** The larger part of the lab's first picture. A view needs a wide window; in its place the canvas has all cards. */
 function Picture({
-  opening: { view, cards } = {},
+  opening: { view, cards, beside } = {},
   onHeight,
 }: {
   opening?: Opening;
   onHeight: (height: number) => void;
 }) {
   const isWide = useMedia(WIDE);
-  const View = view && view.share >= 0.5 ? VIEWS[view.id] : undefined;
+  const View = view && (view.share >= 0.5 || beside) ? VIEWS[view.id] : undefined;
   return View && isWide ? <View /> : <Canvas cards={View ? null : cards} onHeight={onHeight} />;
 }
 

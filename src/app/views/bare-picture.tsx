@@ -15,6 +15,8 @@ const FEW = 3;
 
 /** The least room in which a picture loses nothing that matters. */
 function leastRoom(open: readonly string[], cards: number): Size {
+  // These two show less in a small room, so that a stage can enlarge their words.
+  if (open.includes('ring') && open.includes('log-grid')) return { width: 780, height: 340 };
   if (open.length > 1) return { width: 1020, height: 400 };
   if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
   return cards <= FEW ? { width: 290 * Math.max(2, cards), height: 262 } : { width: 780, height: 330 };

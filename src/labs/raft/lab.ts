@@ -272,7 +272,7 @@ export const lab: Lab = {
     },
   ],
   figure: 'terms',
-  opening: { view: { id: 'ring', share: 1 } },
+  opening: { view: { id: 'ring', share: 0.445, isLeft: true }, beside: 'log-grid' },
   views: ['ring', 'log-grid', 'role-timeline', 'statechart', 'space-time', 'side-by-side'],
   sideBySide,
   opensAtSec: 0,

@@ -6,7 +6,8 @@ import { Simulation } from '../../kernel/simulation';
 import { at, during, MS } from '../../kernel/testing/tiny';
 import { chanceOf, scheduleOf } from '../../nodes/raft/raft-server/testing/schedules';
 import { ZAB_SERVER } from '../../nodes/zab/kinds';
-import { isServing } from '../../patterns/zab/index';
+import { electionOf } from '../../nodes/zab/zab-server/votes';
+import { isServing, lastZxid } from '../../patterns/zab/index';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { SCHEDULES } from '../testing/random-faults';
 import { lab } from './lab';
@@ -94,4 +95,34 @@ it('kills in the place of short crashes, and two pings a tick, break nothing', {
     trouble(i + 1, { 'servers.pingsPerTick': 2 }, 'kill'),
   );
   expect(found.filter((words) => words !== '')).toEqual([]);
+});
+
+it('the picture of the election agrees with the servers after every event', () => {
+  const reasons = new Set<string>();
+  for (let seed = 1; seed <= 15; seed++) {
+    const sim = simulationOf(seed, {});
+    const ids = sim.world.nodes.flatMap(({ id, kind, present }) =>
+      kind === ZAB_SERVER && present ? [id] : [],
+    );
+    while (sim.world.nowUs < FAULTS_END_MS * MS && sim.step()) {
+      for (const { id, answers } of electionOf(sim.world, ids).voters) {
+        const server = stateOf(sim.node(id), ZAB_SERVER);
+        if (!server || answers.length === 0) continue;
+        const [{ to, why }] = answers;
+        const { vote, memory, role } = server;
+        const isSameEpoch = memory.currentEpoch === vote.currentEpoch;
+        // Only during the election is a server's log still the one that it has compared.
+        const claims: Record<string, boolean> = {
+          'votes for itself': vote.leader === id,
+          'its epoch is older': memory.currentEpoch < vote.currentEpoch,
+          'its zxid is lower': isSameEpoch && lastZxid(memory) < vote.zxid,
+          'same log, higher id': isSameEpoch && lastZxid(memory) === vote.zxid && vote.leader > id,
+        };
+        reasons.add(why);
+        if (to.join() !== vote.leader || (role === 'looking' && !claims[why]))
+          expect.fail(`seed ${String(seed)}: ${id} does not vote for ${to.join()}, or not since ${why}`);
+      }
+    }
+  }
+  expect(reasons.size).toBe(5);
 });

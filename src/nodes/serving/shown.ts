@@ -1,5 +1,19 @@
 /** The data of nodes of several systems that views may read. This file has only types. */
 
+/** The data of the instrument *log*: numbered entries. Logs that stand under each other share their columns by `at`. */
+export type ShownLog = { form: 'row'; entries: readonly ShownEntry[]; headline?: string };
+
+export type ShownEntry = {
+  at: number;
+  text?: string;
+  /** It gives the entry its colour. */
+  term?: number;
+  /** `due`: another log has it, and this one is to get it. `gap`: it stands where the logs do not agree. */
+  state: 'settled' | 'tentative' | 'due' | 'gap';
+  /** The entry in full, for the pointer and for screen readers. */
+  says: string;
+};
+
 /** A node's copy of a replicated log. */
 export type ReplicatedLog = { name: 'replicated-log'; ask: LogAsk; picture: LogPicture };
 
@@ -18,6 +32,8 @@ export type LogPicture = {
   entries: readonly LogEntry[];
   /** A leader's knowledge about the logs of others; empty for other roles. */
   followers: readonly { id: string; next: number; match: number }[];
+  /** The node whose log is about to replace this one. */
+  takesFrom?: string;
 };
 
 export type LogEntry = {
@@ -40,6 +56,46 @@ export type MemberPicture = {
 
 /** The vote of another node, as this one knows it: granted, refused, or requested without an answer. */
 export type MemberVote = { voter: string; vote: 'granted' | 'refused' | 'asked' };
+
+/** The newest election among the servers that are asked for, as an observer sees it. Any of them gives all of it. */
+export type Election = { name: 'election'; ask: readonly string[]; picture: ElectionPicture };
+
+export type ElectionPicture = {
+  /** `Vote in term 3`. */
+  title: string;
+  /** It gives the votes their colour. */
+  epoch: number;
+  /** All that a vote or a refusal names. */
+  candidates: readonly string[];
+  voters: readonly ShownVoter[];
+  /** Of the winner, or else of those that still stand. */
+  counts: readonly VoteCount[];
+  /** A few words beside the counts, or a sentence in their place. */
+  note: { says: string; isAlarm: boolean };
+};
+
+export type ShownVoter = {
+  id: string;
+  /** The vote first, then the refusals. */
+  answers: readonly VoteAnswer[];
+  /** Words for a server without answers. One that is down has only `why`. */
+  instead: { says: string; why: string; isAsked?: boolean } | null;
+};
+
+/** The same answer to some candidates, with its reason in at most 20 letters. */
+export type VoteAnswer = { isYes: boolean; to: readonly string[]; why: string };
+
+/** The data of the instrument *votes*. */
+export type VoteSeats = {
+  /** `awaited`: the vote is asked for, or on its way. `late`: it was not needed any more. */
+  seats: readonly { id: string; state: 'counted' | 'awaited' | 'late' }[];
+  voters: number;
+  /** Null when no single number decides. */
+  needs: number | null;
+};
+
+/** `says` are two short lines behind the name: `has 2 votes`, `and needs 3`. */
+export type VoteCount = VoteSeats & { candidate: string; says: readonly [string, string] };
 
 /** The server of a client that does not follow the leader. The ring draws a line to it. */
 export type OwnServer = { name: 'own-server'; ask: null; picture: string };

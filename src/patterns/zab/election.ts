@@ -37,7 +37,8 @@ export function look(server: ZabServer, why: RoleEvent, effects: Effect[]): void
   server.round++;
   server.votes.clear();
   server.decided.clear();
-  voteFor(server, ownVote(server), effects);
+  server.firstVote = ownVote(server);
+  voteFor(server, server.firstVote, effects);
   startTick(server, effects);
   settle(server, effects);
 }
@@ -78,6 +79,7 @@ export function onNotification(
   server.decided.set(from, vote.leader);
   if (server.decided.get(vote.leader) === vote.leader && isChosen(server, server.decided, vote.leader)) {
     server.round = round;
+    if (vote.leader !== server.vote.leader) server.firstVote = null;
     server.vote = vote;
     return true;
   }

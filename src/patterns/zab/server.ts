@@ -81,6 +81,8 @@ export type ZabServer = {
   round: number;
   /** The server's vote; after the election, its leader. */
   vote: Vote;
+  /** Its vote for itself in this election; null when it has joined a leader that was there. It is for views. */
+  firstVote: Vote | null;
   /** Whom the others vote for in this round, and whom those follow that have decided. */
   votes: Map<string, string>;
   decided: Map<string, string>;
@@ -122,6 +124,7 @@ export function createServer(id: string, settings: ZabSettings, durable: Durable
     writing: 0,
     round: 0,
     vote: { $shared: true, leader: '', currentEpoch: 0, zxid: 0 },
+    firstVote: null,
     votes: new Map(),
     decided: new Map(),
     isSettling: false,

@@ -1,122 +1,148 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
-import type { ReplicatedLog } from '../../../nodes/serving/shown';
-import { useSize } from '../../charts/use-size';
-import { useLab } from '../../run/store';
+import { useRef, useState, type CSSProperties, type KeyboardEvent, type WheelEvent } from 'react';
+import type { Election, ElectionPicture } from '../../../nodes/serving/shown';
+import { useSize, type Size } from '../../charts/use-size';
+import { cellWidthFor, columnsFor, isFold } from '../../instruments/log/columns';
+import { Logs, type LogRow } from '../../instruments/log/index';
+import { NONE, useLab } from '../../run/store';
+import { epochColour } from '../cluster/epochs';
+import { groupOf } from '../cluster/members';
 import { usePictures } from '../cluster/use-pictures';
-import {
-  columnsOf,
-  conflictsIn,
-  countFor,
-  leaderOf,
-  leftOf,
-  windowAt,
-  CELL_W,
-  logsOf,
-  type Columns,
-  type NodeLog,
-} from './columns';
-import { Key } from './key';
+import { useWords } from '../cluster/use-words';
 import { Empty } from '../frame';
+import { Head } from './head';
+import { Key } from './key';
 import styles from './log-grid.module.css';
-import { Row } from './row';
+import { leaderOf, shownLog, type NodeLog } from './logs';
+import { measure } from './measure';
+import { Tail } from './tail';
+import { useLogs, type ShownLogs } from './use-logs';
+import { Counts } from './votes';
 
-/** The width of the column with the names. */
-const HEAD_W = 116;
-/** When the grid is scrolled this close to the end of the logs, it follows the end. */
-const END_PX = CELL_W;
+/** From this width on, the leader's match and next are always shown. Below it, while one of its servers is selected. */
+const WIDE_PX = 760;
+/** The wheel moves the columns by one for so many pixels. */
+const WHEEL_PX = 40;
 
-/** The logs of all servers in rows. Each index is a column, and colours show the terms. */
+/** The logs of all servers in rows, and beside them the votes of the newest election. */
 export function View() {
-  const opened = useLab((state) => state.opened);
-  const scroller = useRef<HTMLDivElement>(null);
-  const width = useSize(scroller)?.width ?? 0;
-  // With null, the grid follows the end of the logs.
-  const [from, setFrom] = useState<number | null>(null);
-  const count = countFor(width);
-  const glances = usePictures<ReplicatedLog>('replicated-log', { from, count });
-  const logs = useMemo(() => glances && logsOf(glances, { from, count }), [glances, from, count]);
-  const columns = useMemo(() => columnsOf(logs ?? []), [logs]);
-  useEffect(() => {
-    const box = scroller.current;
-    if (from === null && box) box.scrollLeft = box.scrollWidth;
-  }, [from, columns, width]);
-  const onScroll = (): void => {
-    const box = scroller.current;
-    if (!box) return;
-    const atEnd = box.scrollLeft + box.clientWidth >= box.scrollWidth - END_PX;
-    setFrom(atEnd ? null : windowAt(columns, box.scrollLeft, box.clientWidth).from);
-  };
-  if (opened && logs?.length === 0) return <Nothing />;
+  const room = useRef<HTMLDivElement>(null);
+  const size = useSize(room);
+  const [scrolledTo, setScrolledTo] = useState<number | null>(null);
+  const shown = useLogs(scrolledTo);
+  const election = useElection(shown?.logs ?? NONE);
+  const style: CSSProperties & Record<'--rows', number> = { '--rows': shown?.logs.length ?? 0 };
   return (
-    <section className={styles.view} aria-label="Logs">
-      <div
-        ref={scroller}
-        className={styles.scroller}
-        role="region"
-        tabIndex={0}
-        aria-label="Logs, index by index. Arrow keys scroll."
-        onScroll={onScroll}
-      >
-        {logs ? <Grid logs={logs} columns={columns} /> : <p className={styles.note}>Loading…</p>}
-      </div>
-      {logs && <Key logs={logs} />}
-    </section>
-  );
-}
-
-function Nothing() {
-  return (
-    <Empty label="Logs">
-      <p>No node of this lab keeps a replicated log.</p>
-      <p>The servers of a Raft cluster do.</p>
-    </Empty>
-  );
-}
-
-function Grid({ logs, columns }: { logs: readonly NodeLog[]; columns: Columns }) {
-  const leader = useMemo(() => leaderOf(logs), [logs]);
-  const conflicts = useMemo(() => conflictsIn(logs), [logs]);
-  const shown = logs.flatMap(({ entries }) => entries.map(({ index }) => index));
-  const [first, last] = [Math.min(...shown), Math.max(...shown)];
-  const width = HEAD_W + leftOf(columns, columns.last + 2);
-  return (
-    <div
-      role="table"
-      aria-label="Logs"
-      aria-colcount={columns.last}
-      style={{ width }}
-      className={styles.grid}
-    >
-      <div role="row" className={styles.indices}>
-        <div role="columnheader" className={styles.corner}>
-          {columns.base > 0 ? `≤ ${String(columns.base)} in snapshots` : 'index'}
-        </div>
-        <div className={styles.cells} role="none">
-          {shown.length > 0 &&
-            Array.from({ length: last - first + 1 }, (_, i) => first + i).map((index) => (
-              <div
-                key={index}
-                role="columnheader"
-                className={styles.index}
-                style={{ left: leftOf(columns, index), width: CELL_W - 4 }}
-              >
-                {index}
-              </div>
-            ))}
-        </div>
-      </div>
-      {logs.map((log) => (
-        <Row
-          key={log.id}
-          log={log}
-          columns={columns}
-          conflicts={conflicts.get(log.id) ?? NO_CONFLICTS}
-          leader={leader}
-        />
-      ))}
-      {columns.last === 0 && <p className={styles.note}>All logs are empty so far.</p>}
+    <div ref={room} className={styles.view} style={style}>
+      {shown?.logs.length === 0 && (
+        <Empty label="Logs">
+          <p>No node of this lab keeps a replicated log.</p>
+          <p>The servers of a Raft cluster do.</p>
+        </Empty>
+      )}
+      {shown && size && shown.logs.length > 0 && (
+        <Card {...shown} election={election} size={size} onScroll={setScrolledTo} />
+      )}
     </div>
   );
 }
 
-const NO_CONFLICTS: ReadonlySet<number> = new Set();
+/** The election among the servers of the first log's group; null where nobody is elected. */
+function useElection(logs: readonly NodeLog[]): ElectionPicture | null {
+  const nodes = useLab(({ opened }) => opened?.nodes) ?? NONE;
+  const own = nodes.filter(({ id }) => logs.some((log) => log.id === id));
+  const [group] = own.map(groupOf);
+  const ids = own.filter((node) => groupOf(node) === group).map(({ id }) => id);
+  return usePictures<Election>('election', ids, ids.slice(0, 1))?.at(0)?.picture ?? null;
+}
+
+interface CardProps extends ShownLogs {
+  election: ElectionPicture | null;
+  size: Size;
+  /** Ends the columns at an index; null follows the newest entries again. */
+  onScroll: (end: number | null) => void;
+}
+
+function Card({ logs, window, named, election, size, onScroll }: CardProps) {
+  const word = useWords(logs.at(0)?.id).epoch;
+  const next = useLab(({ step }) => step?.next?.node);
+  const selected = useLab(({ selection }) => (selection?.kind === 'node' ? selection.id : null));
+  const wheeled = useRef(0);
+  const sizes = measure(size.width, size.height, {
+    rows: logs.length,
+    letters: Math.max(...logs.map(({ id }) => id.length)),
+    cellW: cellWidthFor(logs.flatMap(({ entries }) => entries.map(({ short }) => short))),
+    answers: election && Math.max(0, ...election.voters.map(({ answers }) => answers.length)),
+  });
+  const columns = columnsFor(window, sizes.slots);
+  const indices = columns.flatMap((column) => (isFold(column) ? [] : [column.from]));
+  const showsPins = size.width >= WIDE_PX || logs.some(({ id }) => id === selected);
+  const known = (showsPins ? leaderOf(logs)?.followers : null) ?? NONE;
+  const outline = epochColour(Math.max(election?.epoch ?? 0, ...logs.map(({ epoch }) => epoch)));
+  const rows = logs.map((log): LogRow => {
+    const { id } = log;
+    const shown = shownLog(log, indices, logs, word);
+    const progress = known.find((follower) => follower.id === id);
+    return {
+      name: id,
+      log: shown,
+      last: log.lastIndex,
+      head: <Head id={id} says={shown.headline} />,
+      tail: <Tail log={log} election={election} sizes={sizes} />,
+      outline: id === next ? outline : undefined,
+      isDown: !log.isUp,
+      mark: named?.id === id ? named : undefined,
+      pins: progress && [progress.match, progress.next].map((at, i) => ({ at, isHollow: i > 0 })),
+    };
+  });
+  const scrollTo = (end: number): void => {
+    onScroll(end >= window.last ? null : Math.max(end, sizes.slots - 1, 1));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const end = { ArrowLeft: window.end - 1, ArrowRight: window.end + 1, Home: 1, End: Infinity }[event.key];
+    if (end === undefined || event.target !== event.currentTarget) return;
+    event.preventDefault();
+    event.stopPropagation();
+    scrollTo(end);
+  };
+  const onWheel = ({ deltaX }: WheelEvent): void => {
+    const by = Math.trunc((wheeled.current += deltaX) / WHEEL_PX);
+    wheeled.current -= by * WHEEL_PX;
+    if (by !== 0) scrollTo(window.end + by);
+  };
+  const { padding, topH, footH, headW, tailW, pitch } = sizes;
+  const style = Object.fromEntries(
+    Object.entries({ padding, topH, footH, headW, tailW, pitch }).map(([name, px]) => [
+      `--${name}`,
+      `${String(px)}px`,
+    ]),
+  );
+  return (
+    <section
+      className={styles.card}
+      style={style}
+      aria-label="Logs"
+      aria-description="The arrow keys go to older and newer entries."
+      tabIndex={0}
+      data-narrow={sizes.isNarrow || undefined}
+      data-inline={sizes.isInline || undefined}
+      onKeyDown={onKeyDown}
+      onWheel={onWheel}
+    >
+      <header>
+        <h2>Logs</h2>
+        <Key entries={rows.flatMap(({ log }) => log.entries)} word={word} hasPins={known.length > 0} />
+        <h3>{election?.title ?? 'Committed'}</h3>
+      </header>
+      <Logs
+        label="Logs"
+        rows={rows}
+        columns={columns}
+        sizes={sizes}
+        onUnfold={({ from, to }) => {
+          scrollTo(from > window.end ? Infinity : to);
+        }}
+      />
+      {election && <Counts election={election} sizes={sizes} width={size.width} />}
+    </section>
+  );
+}

@@ -1,46 +1,58 @@
-import { epochColour } from '../cluster/epochs';
-import { useWords } from '../cluster/use-words';
-import { epochsIn, leaderOf, type NodeLog } from './columns';
-import { KeyList } from '../frame';
+import type { ShownEntry } from '../../../nodes/serving/shown';
+import { Pin, Swatch } from '../../instruments/log/index';
 import styles from './log-grid.module.css';
+import { STATE_WORDS } from './logs';
 
-/** The meaning of colours, outlines and marks. */
-export function Key({ logs }: { logs: readonly NodeLog[] }) {
-  const leader = leaderOf(logs);
-  const word = useWords(logs.at(0)?.id).epoch;
+interface KeyProps {
+  entries: readonly ShownEntry[];
+  /** The name of a term in the protocol. */
+  word: string;
+  hasPins: boolean;
+}
+
+/** Of more terms only the first has the word. */
+const TERMS_IN_FULL = 2;
+
+/** The meaning of the colours, outlines and marks that are in sight. */
+export function Key({ entries, word, hasPins }: KeyProps) {
+  const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
+  const states = (['tentative', 'gap', 'due'] as const).filter(
+    (state) => state === 'tentative' || entries.some((entry) => entry.state === state),
+  );
   return (
-    <KeyList>
-      {epochsIn(logs).map((epoch) => (
-        <li key={epoch}>
-          <span className={styles.swatch} style={{ background: epochColour(epoch) }} />
-          {word} {epoch}
-        </li>
-      ))}
-      <li>
-        <span className={styles.solid} />
-        committed
-      </li>
-      <li>
-        <span className={styles.dashed} />
-        tentative
-      </li>
-      <li>
-        <span className={styles.struck} />
-        conflicts with the others
-      </li>
-      <li>
-        <span className={styles.line} />
-        commit index
-      </li>
-      {leader && (
-        <li>
-          <svg width="24" height="9" aria-hidden="true">
-            <path d="M5 1l5 6h-10z" fill="var(--ink)" stroke="var(--ink)" strokeWidth="1.2" />
-            <path d="M18 1l5 6h-10z" fill="none" stroke="var(--ink)" strokeWidth="1.2" />
-          </svg>
-          match and next index, as {leader.id} has them
+    <ul className={styles.key} aria-label="Key">
+      {terms.length > 0 && (
+        <li className={styles.terms} data-many={terms.length > TERMS_IN_FULL || undefined}>
+          {terms.map((term, i) => (
+            <span key={term}>
+              <Swatch state="settled" term={term} />
+              {(i === 0 || terms.length <= TERMS_IN_FULL) && word} {term}
+            </span>
+          ))}
         </li>
       )}
-    </KeyList>
+      {states.map((state) => (
+        <li key={state}>
+          <Swatch state={state} />
+          {STATE_WORDS[state]}
+        </li>
+      ))}
+      {entries.some(({ text }) => text?.endsWith('?')) && (
+        <li>
+          <b>?</b> compare-and-set
+        </li>
+      )}
+      {entries.some(({ term }) => term === undefined) && (
+        <li>
+          <Swatch state="settled" />
+          snapshot
+        </li>
+      )}
+      {hasPins && (
+        <li title="What the leader knows of each log: how far it matches, and the entry to send next">
+          <Pin isHollow={false} /> match <Pin isHollow /> next
+        </li>
+      )}
+    </ul>
   );
 }

@@ -9,18 +9,20 @@ import { useSize } from '../../charts/use-size';
 import { isThere } from '../../commands/actions';
 import { NONE, select, useLab } from '../../run/store';
 import { epochToken } from '../cluster/epochs';
-import { groupOf, largestGroup, memberOf, type Member } from '../cluster/members';
+import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';
 import { usePictures } from '../cluster/use-pictures';
 import { useWords } from '../cluster/use-words';
-import { Client } from './client';
-import { Notes } from './notes';
+import { useShownViews } from '../use-shown-views';
+import { placeAnswers } from './answers';
+import { Clients } from './clients';
+import { Answers, ArcNote } from './marks';
 import { layoutStage } from './stage';
 import { Tools } from './tools';
 import { Moving } from './moving';
 import type { RingPicture, Spot } from './painter';
 import { Empty, Loading } from '../frame';
 import styles from './ring.module.css';
-import { linkAt, ringScene } from './scene';
+import { linkAt, ringScene, withUse } from './scene';
 import { Server } from './server';
 
 /**
@@ -68,18 +70,24 @@ function useGroup(nodes: readonly OpenedNode[], glances: readonly Glance[] | nul
 function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
-  const { roles } = useWords(glances.at(0)?.id);
+  const { roles, epoch, leader } = useWords(glances.at(0)?.id);
   const members = useMemo(() => glances.map((glance) => memberOf(glance, roles)), [glances, roles]);
   const paused = useLab((state) => state.life !== 'running');
   const us = useLab((state) => (state.life === 'running' ? 0 : state.position.us));
   const { layout, picture } = usePicture(members, size);
   const hands = useHands(stage, picture);
+  const hasLogs = useShownViews().open.includes('log-grid');
+  const answers = useMemo(() => (layout ? placeAnswers(members, layout) : []), [members, layout]);
+  const clients = useMemo(() => [...(layout?.sockets.keys() ?? [])], [layout]);
+  const hasLeader = members.some(({ mode }) => mode?.id === 'leader');
   return (
     <section className={styles.view} aria-label="Ring">
       <div ref={stage} className={styles.stage} {...hands}>
         {layout && (
           <>
             <Moving picture={picture} />
+            <ArcNote id={members.at(0)?.id} box={layout.note} />
+            <Answers answers={answers} />
             {members.map((member, i) => {
               const centre = layout.centres.get(member.id);
               const dial = glances[i]?.dial ?? null;
@@ -92,18 +100,17 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
                     centre={centre}
                     nodeR={layout.nodeR}
                     firesInUs={firesInUs}
+                    hasLogs={hasLogs}
                   />
                 )
               );
             })}
-            {[...layout.boxes].map(
-              ([id, box]) => layout.sockets.has(id) && <Client key={id} id={id} box={box} />,
-            )}
-            <NextLetter scene={picture.scene} boxes={layout.boxes} />
+            {clients.length > 0 && <Clients ids={clients} box={layout.card} hasLeader={hasLeader} />}
+            <NextLetter scene={picture.scene} boxes={layout.boxes} avoid={answers.map(({ box }) => box)} />
           </>
         )}
       </div>
-      {layout && <Notes members={members} stage={layout} />}
+      <p className="visually-hidden">{sayLeaders(members, epoch, leader)}</p>
       {layout && <Tools stage={layout} />}
     </section>
   );
@@ -137,22 +144,10 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
       return [[at, { centre, token: epochToken(Number(epoch)), leads: mode === 'leader' }]];
     });
     const inMode = (mode: string) => new Set(ids.split(' ').filter((_, i) => tokens[i]?.[1] === mode));
-    const leaders = inMode('leader');
-    // Clients talk to the leader, or to a server of their own. Their rare messages to other servers travel without
-    // a line. Links between followers are idle, and so faint.
     const servers = new Map(own.split('\n').map((pair) => pair.split(' ') as [string, string]));
-    const isUsed = ({ a, b }: { a: string; b: string }): boolean =>
-      servers.has(a) || servers.has(b)
-        ? servers.get(a) === b || servers.get(b) === a
-        : leaders.has(a) || leaders.has(b);
-    const cables = scene.cables
-      .filter((cable) => isUsed(cable) || [cable.a, cable.b].every((id) => layout?.centres.has(id)))
-      .map((cable) => ({
-        ...cable,
-        isInMesh: !isUsed(cable) && leaders.size > 0,
-      }));
+    const roles = { leaders: inMode('leader'), candidates: inMode('candidate'), servers };
     return {
-      scene: { ...scene, cables },
+      ...withUse(scene, new Set(ids.split(' ')), roles),
       nodeR: layout?.nodeR ?? 0,
       spots: new Map(spots),
       down: inMode(''),

@@ -43,9 +43,9 @@ describe('a chord', () => {
       { x: 300, y: 400 },
     ];
     const curve = chord(a, b, 40);
-    expect(apart(a, curve.from)).toBeCloseTo(52);
-    expect(apart(b, curve.to)).toBeCloseTo(52);
-    expect(trackOf(curve, 0).length).toBeCloseTo(500 - 104);
+    expect(apart(a, curve.from)).toBeCloseTo(50);
+    expect(apart(b, curve.to)).toBeCloseTo(50);
+    expect(trackOf(curve, 0).length).toBeCloseTo(500 - 100);
     const middle = curvePoint(curve, 0.5);
     expect(middle.x).toBeCloseTo(150);
     expect(middle.y).toBeCloseTo(200);
@@ -63,15 +63,10 @@ describe('a dial', () => {
   });
 });
 
-describe('vote dots', () => {
-  it('stand above the node, around its middle, without touching', () => {
-    for (const count of [1, 3, 5, 9]) {
-      const { places, r } = voteDots(count, 40);
-      expect(places.reduce((sum, { x }) => sum + x, 0)).toBeCloseTo(0);
-      for (const [i, place] of places.entries()) {
-        expect(place.y).toBeLessThan(-40);
-        if (i > 0) expect(place.x - places[i - 1].x).toBeGreaterThan(2 * r);
-      }
-    }
-  });
+it('the dots for votes fit into their node', () => {
+  for (const count of [1, 3, 5, 9]) {
+    const { size, gap } = voteDots(count, 30);
+    expect(gap).toBeGreaterThan(0);
+    expect(count * (size + gap)).toBeLessThan(1.6 * 30);
+  }
 });

@@ -13,41 +13,43 @@ export interface RingLayout {
   centres: readonly Point[];
 }
 
-const LARGEST_NODE = 54;
-const SMALLEST_NODE = 26;
-/** The space around a node for its timer and the votes above it. */
-const AROUND_NODE = 24;
-/** The minimum space between two neighbours, as a share of a node's diameter. */
-const BETWEEN = 0.55;
+const LARGEST_NODE = 46;
+const SMALLEST_NODE = 22;
+/** The distance from a node to the start of its links, outside the timer. */
+export const SOCKET = 10;
 /** In a wide room the ring is up to so many times as wide as high. */
 const STRETCH = 1.3;
 /** In a low room it is wider still, so that its links can be seen. */
-const LEAST_ACROSS = 190;
+const LEAST_ACROSS = 220;
+/** More nodes than these give up the length of the links between neighbours, and keep their size. */
+const FEW = 5;
 
-/** The layout for a number of nodes in the available space. */
+/** The layout for a number of nodes in the available space. They are as large as their neighbours allow. */
 export function layoutRing(count: number, width: number, height: number): RingLayout {
-  const room = Math.max(0, Math.min(width, height) / 2 - AROUND_NODE);
-  // With a node radius r and a ring radius R, the distance between neighbours is 2 R sin(π/n), and R + r must fit
-  // into the available space.
-  const sin = count > 1 ? Math.sin(Math.PI / count) : 1;
-  const wanted = count > 1 ? (room * sin) / (1 + BETWEEN + sin) : room;
-  const nodeR = Math.round(Math.min(LARGEST_NODE, Math.max(SMALLEST_NODE, wanted)));
-  const edge = AROUND_NODE + nodeR;
-  // With an odd number no node stands at the very bottom, so the ring can be larger.
-  const lowest = count % 2 === 1 && count > 1 ? Math.cos(Math.PI / count) : 1;
-  const widest = count > 1 ? Math.max(0, width / 2 - edge) : 0;
-  const down = Math.min(widest, Math.max(0, height - 2 * edge) / (1 + lowest));
-  const across = Math.min(widest, Math.max(LEAST_ACROSS, STRETCH * down));
-  const middleY = (height + down * (1 - lowest)) / 2;
-  const centres = Array.from({ length: count }, (_, i): Point => {
-    const angle = (2 * Math.PI * i) / count - Math.PI / 2;
-    return { x: width / 2 + across * Math.cos(angle), y: middleY + down * Math.sin(angle) };
-  });
-  return { width, height, nodeR, centres };
+  for (let nodeR = LARGEST_NODE; ; nodeR--) {
+    const centres = centresOf(count, width, height, nodeR + SOCKET);
+    const least = 2 * (nodeR + SOCKET) + (count > FEW ? 2 : 0.7 * nodeR);
+    const isRoomy = centres.every((a, i) =>
+      centres.slice(i + 1).every((b) => Math.hypot(a.x - b.x, a.y - b.y) >= least),
+    );
+    if (isRoomy || nodeR === SMALLEST_NODE) return { width, height, nodeR, centres };
+  }
 }
 
-/** The distance from a node to the start of its links, outside the timer. */
-export const SOCKET = 12;
+function centresOf(count: number, width: number, height: number, edge: number): Point[] {
+  if (count === 1) return [{ x: width / 2, y: height / 2 }];
+  const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count - Math.PI / 2);
+  // Often no node stands at the very bottom or at the very side, so the ring can be larger.
+  const lowest = Math.max(...angles.map(Math.sin));
+  const widest = Math.max(0, width / 2 - edge) / Math.max(0.5, ...angles.map(Math.cos));
+  const down = Math.min(STRETCH * widest, Math.max(0, height - 2 * edge) / (1 + lowest));
+  const across = Math.min(widest, Math.max(LEAST_ACROSS, STRETCH * down));
+  const middleY = (height + down * (1 - lowest)) / 2;
+  return angles.map((angle) => ({
+    x: width / 2 + across * Math.cos(angle),
+    y: middleY + down * Math.sin(angle),
+  }));
+}
 
 /** The straight path of a link between two nodes, in the format of the canvas. */
 export function chord(a: Point, b: Point, nodeR: number): Curve {
@@ -71,13 +73,8 @@ export function leftOfDial(dueUs: number, spanUs: number, nowUs: number): number
   return spanUs > 0 ? Math.min(1, Math.max(0, (dueUs - nowUs) / spanUs)) : 0;
 }
 
-/** The positions of the dots for votes, in a row above a node and relative to its centre. */
-export function voteDots(count: number, nodeR: number): { places: readonly Point[]; r: number } {
-  const r = count > 7 ? 3.5 : 4;
-  const apart = Math.min(2 * r + 3, (2 * nodeR + 20) / Math.max(1, count));
-  const y = -nodeR - 17;
-  return {
-    r,
-    places: Array.from({ length: count }, (_, i) => ({ x: (i - (count - 1) / 2) * apart, y })),
-  };
+/** The diameter of the dots for votes inside a node, and the gap between them. */
+export function voteDots(count: number, nodeR: number): { size: number; gap: number } {
+  const step = Math.min(13, (1.5 * nodeR) / Math.max(1, count));
+  return { size: 0.8 * step, gap: 0.2 * step };
 }

@@ -26,7 +26,8 @@ export function Moving({ picture }: { picture: RingPicture }) {
         own.take(frame);
       }),
       useLab.subscribe((state, before) => {
-        if (state.selection !== before.selection || state.life !== before.life) own.repaint();
+        if (state.selection !== before.selection || state.life !== before.life || state.step !== before.step)
+          own.repaint();
       }),
       useWhy.subscribe(() => {
         own.repaint();

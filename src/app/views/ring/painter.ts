@@ -1,10 +1,10 @@
 /** Draws the moving parts of a ring with every frame and without React state: links, messages, losses and timers. */
-import { DIAL_STRIDE, type Flash, type Frame } from '../../../protocol/messages';
+import { DIAL_STRIDE, MESSAGE_STRIDE, type Flash, type Frame } from '../../../protocol/messages';
 import { drawFlash, drawLinks, drawMessages, type View } from '../../canvas/draw';
 import { fitCanvas } from '../../canvas/fit-canvas';
 import { placeOnTrack, type Point } from '../../canvas/geometry';
 import { readPalette, type Palette } from '../../canvas/palette';
-import type { Scene } from '../../canvas/scene';
+import type { Bundle, Cable, Scene } from '../../canvas/scene';
 import { formatSpan } from '../../format';
 import { shownAge } from '../../canvas/stillness';
 import { useLab } from '../../run/store';
@@ -21,6 +21,8 @@ export interface Spot {
 
 export interface RingPicture {
   scene: Scene;
+  /** Links that are drawn only while a message is on them. */
+  spare: readonly Cable[];
   nodeR: number;
   spots: ReadonlyMap<number, Spot>;
   /** Ids of the servers that are not running. */
@@ -36,6 +38,7 @@ const NO_RATES = new Float64Array(0);
 export class RingPainter {
   picture: RingPicture = {
     scene: { cables: [], bundles: [], tracks: [] },
+    spare: [],
     nodeR: 0,
     spots: new Map(),
     down: new Set(),
@@ -85,10 +88,18 @@ export class RingPainter {
     if (!fitted || !frame || frame.links.length === 0) return;
     const { context } = fitted;
     const view = this.view();
-    drawLinks(context, scene, frame, view);
-    this.paintDials(context, frame, view.paused);
+    drawLinks(context, { ...scene, bundles: [...this.busySpares(frame), ...scene.bundles] }, frame, view);
+    // The sentence of a step tells the timers that matter.
+    this.paintDials(context, frame, view.paused && useLab.getState().step === null);
     drawMessages(context, scene, frame, view);
     this.paintFlashes(context, scene);
+  }
+
+  private busySpares({ messages }: Frame): Bundle[] {
+    const busy = new Set(messages.filter((_, at) => at % MESSAGE_STRIDE === 0));
+    return this.picture.spare.flatMap((cable) =>
+      busy.has(cable.there) || busy.has(cable.back) ? [[cable]] : [],
+    );
   }
 
   private view(): View {
@@ -104,8 +115,8 @@ export class RingPainter {
     };
   }
 
-  /** Draws an arc for each timer, which empties clockwise. The arc for a leader's next heartbeat is thinner. */
-  private paintDials(context: CanvasRenderingContext2D, frame: Frame, paused: boolean): void {
+  /** Draws an arc for each timer, which runs back to the top. The arc for a leader's next heartbeat is thinner. */
+  private paintDials(context: CanvasRenderingContext2D, frame: Frame, hasTimes: boolean): void {
     const { spots, nodeR } = this.picture;
     for (let at = 0; at < frame.dials.length; at += DIAL_STRIDE) {
       const spot = spots.get(frame.dials[at] ?? -1);
@@ -117,19 +128,22 @@ export class RingPainter {
       const left = flows ? 1 : leftOfDial(dueUs, frame.dials[at + 2] ?? 0, frame.position.us);
       const { x, y } = spot.centre;
       const radius = nodeR + 7;
-      context.lineWidth = spot.leads ? 2 : 6;
-      context.strokeStyle = this.palette.line;
+      context.lineWidth = spot.leads ? 2 : 5;
+      context.strokeStyle = this.colourOf('--line');
       context.beginPath();
       context.arc(x, y, radius, 0, TAU);
       context.stroke();
       context.strokeStyle = this.colourOf(spot.token);
       context.lineCap = 'round';
       context.beginPath();
-      context.arc(x, y, radius, -TAU / 4 - TAU * left, -TAU / 4);
+      context.arc(x, y, radius, -TAU / 4, -TAU / 4 + TAU * left);
       if (left > 0.002) context.stroke();
       context.lineCap = 'butt';
-      if (paused && nodeR >= ROOMY_PX)
-        this.write(context, formatSpan(Math.max(0, dueUs - frame.position.us)), x, y + nodeR + 18);
+      if (!hasTimes || nodeR < ROOMY_PX) continue;
+      const isLowest = y + nodeR + 26 > this.canvas.clientHeight;
+      const aside = Math.sign(x - this.canvas.clientWidth / 2 + 1) * (nodeR + 22);
+      const text = formatSpan(Math.max(0, dueUs - frame.position.us));
+      this.write(context, text, isLowest ? x + aside : x, y + nodeR + (isLowest ? 0 : 19));
     }
   }
 

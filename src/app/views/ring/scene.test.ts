@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { placeOnTrack } from '../../canvas/geometry';
-import { linkAt, ringScene } from './scene';
+import { linkAt, ringScene, withUse } from './scene';
 
 const centres = new Map([
   ['s1', { x: 0, y: 0 }],
@@ -25,9 +25,9 @@ describe('the links of a ring', () => {
       const found = tracks[track];
       return found && placeOnTrack(found, share, { x: 0, y: 0 });
     };
-    expect(at(0, 0)?.x).toBeCloseTo(52);
-    expect(at(0, 1)?.x).toBeCloseTo(348);
-    expect(at(2, 0)?.x).toBeCloseTo(348);
+    expect(at(0, 0)?.x).toBeCloseTo(50);
+    expect(at(0, 1)?.x).toBeCloseTo(350);
+    expect(at(2, 0)?.x).toBeCloseTo(350);
     expect((at(0, 0.5)?.y ?? 0) * (at(2, 0.5)?.y ?? 0)).toBeLessThan(0);
   });
 });
@@ -43,4 +43,18 @@ describe('the link of a client', () => {
     expect(linkAt(scene, { x: 2, y: 2 }, 14)).toEqual({ kind: 'link', from: 'c', to: 'far' });
     expect(linkAt(scene, { x: 200, y: 0 }, 50)).toBeNull();
   });
+});
+
+it('a client has a line to the leader, and its other links are spare', () => {
+  const all = [...links, { from: 'c1', to: 's2' }];
+  const scene = ringScene(all, centres, 40, new Map([['c1', { x: 200, y: 300 }]]));
+  const roles = {
+    leaders: new Set(['s2']),
+    candidates: new Set<string>(),
+    servers: new Map<string, string>(),
+  };
+  const used = withUse(scene, new Set(centres.keys()), roles);
+  expect(used.scene.bundles.map(([{ a, b }]) => `${a} ${b}`)).toEqual(['s1 s2', 'c1 s2']);
+  expect(used.spare.map(({ a, b }) => `${a} ${b}`)).toEqual(['c1 s1']);
+  expect(used.scene.tracks).not.toContain(null);
 });

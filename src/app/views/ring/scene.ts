@@ -1,7 +1,7 @@
 /** The links between the nodes of a ring, as the canvas draws links. Pure. */
 
 import { curvePoint, type Curve, type Point } from '../../canvas/geometry';
-import { makeScene, type Scene } from '../../canvas/scene';
+import { makeScene, type Cable, type Scene } from '../../canvas/scene';
 import { chord, SOCKET } from './layout';
 
 /** How far the link of a client may bend to pass other servers, the straightest first. */
@@ -58,6 +58,30 @@ export function ringScene(
     return [b ? way : { from: way.to, controlA: way.controlB, controlB: way.controlA, to: way.from }];
   });
   return makeScene([...links], ways);
+}
+
+export interface Roles {
+  leaders: ReadonlySet<string>;
+  candidates: ReadonlySet<string>;
+  /** The server of each client that does not follow the leader. */
+  servers: ReadonlyMap<string, string>;
+}
+
+/**
+ * Links of leaders and candidates are strong, and those between other servers faint. Clients have a line to the
+ * leader, or to a server of their own. Their other links are `spare`: they show only while a message is on them.
+ */
+export function withUse(scene: Scene, ring: ReadonlySet<string>, { leaders, candidates, servers }: Roles) {
+  const isInRing = ({ a, b }: Cable): boolean => ring.has(a) && ring.has(b);
+  const isUsed = (cable: Cable): boolean => {
+    const { a, b } = cable;
+    if (servers.has(a) || servers.has(b)) return servers.get(a) === b || servers.get(b) === a;
+    return [a, b].some((id) => leaders.has(id) || (isInRing(cable) && candidates.has(id)));
+  };
+  const all = scene.cables.map((cable) => ({ ...cable, isInMesh: !isUsed(cable) || !isInRing(cable) }));
+  const cables = all.filter((cable) => isInRing(cable) || isUsed(cable));
+  const shown: Scene = { ...scene, cables, bundles: cables.map((cable) => [cable]) };
+  return { scene: shown, spare: all.filter((cable) => !cables.includes(cable)) };
 }
 
 /** The drawn link that is nearest to a point; null when none is within reach. */

@@ -1,5 +1,5 @@
-import { Crown, Megaphone, Vote as Ballot } from 'lucide-react';
-import { memo, type CSSProperties, type ReactNode } from 'react';
+import { Crown } from 'lucide-react';
+import { memo, type CSSProperties } from 'react';
 import type { Point } from '../../canvas/geometry';
 import { formatSpan } from '../../format';
 import { useLab } from '../../run/store';
@@ -12,16 +12,12 @@ import { voteDots } from './layout';
 import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';
 
-/** From this radius on, a node has space for its term. */
-const ROOMY = 36;
-/** From this radius on, its words are larger. */
-const LARGE = 48;
+/** From this radius on, a node has space for a third line. */
+const ROOMY = 34;
+/** From this radius on, its words are larger, and it has space for a fourth line. */
+const LARGE = 42;
 
-const MARKS: Readonly<Record<string, ReactNode>> = {
-  leader: <Crown size="0.85em" />,
-  candidate: <Megaphone size="0.85em" />,
-  preCandidate: <Ballot size="0.85em" />,
-};
+const DOTS = ['granted', 'asked', 'refused'] as const;
 
 /** One node of the ring: its name, role and term, and the votes of the election in which it is a candidate. */
 export const Server = memo(function Server({
@@ -29,12 +25,15 @@ export const Server = memo(function Server({
   centre,
   nodeR,
   firesInUs,
+  hasLogs,
 }: {
   member: Member;
   centre: Point;
   nodeR: number;
   /** The time until its timer fires; null when there is no timer or the run is playing. */
   firesInUs: number | null;
+  /** The logs stand beside the ring. They name the term of an election. */
+  hasLogs: boolean;
 }) {
   const { id, mode, epoch } = member;
   const face = useLab((state) => state.faces[id]);
@@ -51,12 +50,15 @@ export const Server = memo(function Server({
     '--term': epochColour(epoch ?? 0),
   };
   const role = down ? downWord(face) : (mode?.title.toLowerCase() ?? 'not running');
+  const hasDots = member.votes.length > 0 && !down;
+  const hasTerm = epoch !== null && !down && (hasDots ? nodeR >= LARGE && !hasLogs : nodeR >= ROOMY);
   return (
     <button
       type="button"
       className={styles.server}
       style={style}
       {...button}
+      data-small={nodeR < ROOMY || undefined}
       data-large={nodeR >= LARGE || undefined}
       data-mode={down || mode === null ? 'down' : mode.id}
       data-next={next || undefined}
@@ -65,11 +67,11 @@ export const Server = memo(function Server({
     >
       <span className={styles.name}>
         {id}
-        {!down && mode !== null && MARKS[mode.id]}
+        {!down && mode?.id === 'leader' && <Crown size="0.7em" />}
       </span>
       <span className={styles.role}>{fault === '' ? role : fault}</span>
-      {epoch !== null && !down && nodeR >= ROOMY && <span className={styles.term}>{counted}</span>}
-      {member.votes.length > 0 && !down && <Votes member={member} nodeR={nodeR} />}
+      {hasTerm && <span className={styles.term}>{counted}</span>}
+      {hasDots && <Votes member={member} nodeR={nodeR} />}
     </button>
   );
 });
@@ -93,35 +95,14 @@ function inWords(
     .join(', ');
 }
 
-/**
- * A dot for each vote. It is filled when the vote was granted, crossed when it was refused, and hollow before the
- * answer.
- */
+/** A dot for each voter: filled for a vote, hollow before the answer, and struck out for a refusal. */
 function Votes({ member, nodeR }: { member: Member; nodeR: number }) {
-  const { places, r } = voteDots(member.votes.length, nodeR);
-  const size = 2 * nodeR + 60;
+  const { size, gap } = voteDots(member.votes.length, nodeR);
   return (
-    <svg
-      className={styles.votes}
-      width={size}
-      height={size}
-      viewBox={`${String(-size / 2)} ${String(-size / 2)} ${String(size)} ${String(size)}`}
-      aria-hidden="true"
-    >
-      {member.votes.map(({ voter, vote }, i) => {
-        const { x, y } = places[i] ?? { x: 0, y: 0 };
-        const arm = r - 0.5;
-        return (
-          <g key={voter} transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`} data-vote={vote}>
-            <circle r={r} />
-            {vote === 'refused' && (
-              <path
-                d={`M${String(-arm)} ${String(-arm)}L${String(arm)} ${String(arm)}M${String(arm)} ${String(-arm)}L${String(-arm)} ${String(arm)}`}
-              />
-            )}
-          </g>
-        );
-      })}
-    </svg>
+    <span className={styles.votes} style={{ gap }}>
+      {DOTS.flatMap((kind) => member.votes.filter(({ vote }) => vote === kind)).map(({ voter, vote }) => (
+        <i key={voter} style={{ width: size, height: size }} data-vote={vote} />
+      ))}
+    </span>
   );
 }

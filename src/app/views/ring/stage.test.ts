@@ -1,32 +1,65 @@
 import { describe, expect, it } from 'vitest';
-import { barAt, layoutStage, overlap } from './stage';
+import type { Member } from '../cluster/members';
+import { placeAnswers } from './answers';
+import { SOCKET } from './layout';
+import { barAt, layoutStage, overlap, touches } from './stage';
 
 const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${String(i + 1)}`);
 const CLIENTS = ['c1', 'c2'];
+const COUNTS = [3, 4, 5, 6, 7, 8, 9];
+/** Beside the logs at 1440×900 and at 1280×720, on a phone, on the stage, and alone. */
+const ROOMS = [
+  [525, 460],
+  [496, 336],
+  [343, 340],
+  [1216, 460],
+  [780, 340],
+];
 
-describe('the stage of a ring', () => {
-  it.each([
-    [1216, 460],
-    [1152, 336],
-    [600, 400],
-    [343, 380],
-  ])('keeps servers off clients and notes at %i × %i', (width, height) => {
-    for (const count of [3, 5, 9]) {
-      const { boxes, notesX } = layoutStage(named(count), CLIENTS, width, height);
-      const [c1, c2, ...servers] = boxes.values();
-      expect(servers).toHaveLength(count);
-      expect(overlap(c1, c2)).toBe(false);
-      for (const box of servers) {
-        expect(overlap(box, c1) || overlap(box, c2)).toBe(false);
-        expect(box.x + box.width).toBeLessThanOrEqual(notesX ?? width);
-        expect(box.y + box.height).toBeLessThanOrEqual(height);
-      }
+/** The first servers stand, and each has an answer from everybody. */
+function election(count: number, candidates: number): Member[] {
+  const ids = named(count);
+  return ids.map((id, i) => ({
+    id,
+    mode: null,
+    epoch: 1,
+    elects: true,
+    votes:
+      i < candidates
+        ? ids.map((voter, j) => ({ voter, vote: j % candidates === i ? 'granted' : 'refused' }))
+        : [],
+  }));
+}
+
+describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
+  it.each(COUNTS)('keeps %i servers in sight, apart, and off the clients and the note', (count) => {
+    const { centres, nodeR, card, note } = layoutStage(named(count), CLIENTS, width, height);
+    const [places, r] = [[...centres.values()], nodeR + SOCKET];
+    expect(nodeR).toBeGreaterThanOrEqual(count <= 5 ? 36 : 24);
+    expect(overlap(card, note)).toBe(false);
+    for (const [i, place] of places.entries()) {
+      const { x, y } = place;
+      expect(touches(card, place, r) || touches(note, place, r)).toBe(false);
+      expect(Math.min(x, y, width - x, height - y)).toBeGreaterThanOrEqual(r);
+      for (const other of places.slice(i + 1))
+        expect(Math.hypot(x - other.x, y - other.y)).toBeGreaterThan(2 * r);
     }
   });
 
-  it('has a place for the action bar at every node on a laptop, and none on a phone', () => {
-    const stage = layoutStage(named(5), CLIENTS, 1216, 460);
-    for (const id of stage.boxes.keys()) expect(barAt(stage, id), id).not.toBeNull();
-    expect(barAt(layoutStage(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
+  it('has no answer on another, however many stand', () => {
+    for (const count of COUNTS) {
+      const stage = layoutStage(named(count), CLIENTS, width, height);
+      for (let candidates = 1; candidates <= count; candidates++) {
+        const boxes = placeAnswers(election(count, candidates), stage).map(({ box }) => box);
+        expect(boxes.filter((box, i) => boxes.slice(i + 1).some((other) => overlap(box, other)))).toEqual([]);
+        if (count <= 5 && candidates === 1) expect(boxes).toHaveLength(count - 1);
+      }
+    }
   });
+});
+
+it('the action bar has a place at every node on a laptop, and none on a phone', () => {
+  const stage = layoutStage(named(5), CLIENTS, 1216, 460);
+  for (const id of stage.boxes.keys()) expect(barAt(stage, id), id).not.toBeNull();
+  expect(barAt(layoutStage(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
 });

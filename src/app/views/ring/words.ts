@@ -1,8 +1,6 @@
 /** The words on and beside a ring. Pure. */
-import type { ClusterWords, ShownFace } from '../../../protocol/messages';
-import { counted } from '../../../scenario/wording';
+import type { ShownFace } from '../../../protocol/messages';
 import { formatNumber } from '../../format';
-import { sayVotes, type Member } from '../cluster/members';
 
 /** The effect of a fault on a node that is up. */
 export function faultOn(face: ShownFace | undefined): string {
@@ -12,14 +10,21 @@ export function faultOn(face: ShownFace | undefined): string {
   return face.slow > 1 ? `slow ×${formatNumber(face.slow)}` : '';
 }
 
-/** The state of the election, or what a term is when there is none. */
-export function sayElection(members: readonly Member[], { notes }: ClusterWords): string {
-  const leaders = members.filter(({ mode }) => mode?.id === 'leader').length;
-  if (leaders > 1) return notes.several;
-  if (leaders === 1) return notes.one;
-  const [first, ...others] = members.filter(({ votes }) => votes.length > 0);
-  if (!first) return notes.none;
-  if (others.length > 0)
-    return `${counted(others.length + 1, 'server asks', 'servers ask')} for votes. A leader needs a majority.`;
-  return `${first.id} wants to lead: ${sayVotes(first)}. It needs a majority.`;
+/**
+ * The clients in two words: those that wait while nobody leads or for too long, else their failures, else their answers.
+ * @param isOver the system is well again, so failures of the last seconds are no news
+ */
+export function sayClients(
+  faces: readonly ShownFace[],
+  { hasLeader, isOver }: Record<'hasLeader' | 'isOver', boolean>,
+): { says: string; tone: 'calm' | 'warn' | 'bad' } {
+  const sum = (of: (face: ShownFace) => number | undefined): number =>
+    faces.reduce((all, face) => all + (of(face) ?? 0), 0);
+  const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
+  const waiting = hasLeader ? sum(({ tally }) => tally?.overdue) : open;
+  const failed = sum(({ tally }) => tally?.givenUp);
+  if (waiting > 0)
+    return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };
+  if (failed > 0 && !isOver) return { says: `${formatNumber(failed)} failed`, tone: 'bad' };
+  return { says: `${formatNumber(sum(({ tally }) => tally?.answered))} answered`, tone: 'calm' };
 }

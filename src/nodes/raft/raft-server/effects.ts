@@ -16,6 +16,7 @@ import {
 } from '../../../patterns/raft/index';
 import { answerCommand, keepCommand } from '../../serving/commands';
 import { holdBack, onWritten } from '../../serving/disk';
+import { noteReign } from '../../serving/elections';
 import type { RaftMessages } from '../messages';
 import type { Command, RaftContext, RaftNodeState } from './state';
 import { sayFacts } from './steps';
@@ -103,6 +104,8 @@ function carryOut(ctx: RaftContext, state: RaftNodeState, effect: Effect, fired:
     case 'role':
       state.lastChange = ctx.changeMode(effect.change, '', state.durable.term);
       countChange(ctx, effect.change);
+      if (effect.change.to === 'leader' && effect.change.from !== 'leader')
+        noteReign(ctx.observer, state.id, { epoch: state.durable.term, voters: [...state.votes] });
       ctx.stateChanged();
       break;
     case 'snapshot':

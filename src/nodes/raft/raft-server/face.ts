@@ -10,6 +10,7 @@ import {
   type Entry,
   type Role,
 } from '../../../patterns/raft/index';
+import { keyName } from '../../serving/commands';
 import { counted } from '../../serving/phrases';
 import type { LogEntry, LogPicture, Membership, ReplicatedLog } from '../../serving/shown';
 import { stretchOf } from '../../serving/stretch';
@@ -146,7 +147,7 @@ type Content = Omit<Entry, 'index' | 'term'>;
 
 function contentText(content: Content): string {
   const entry = content as Entry;
-  if (entry.kind === 'noOp') return 'empty entry';
+  if (entry.kind === 'noOp') return 'no-op';
   if (entry.kind === 'config') {
     const { members, next } = entry.config;
     return next === null
@@ -154,7 +155,7 @@ function contentText(content: Content): string {
       : `members ${members.join(', ')} and ${next.join(', ')}`;
   }
   const { operation } = entry;
-  const key = String(operation.key);
+  const key = keyName(operation.key);
   if (operation.kind === 'read') return `read ${key}`;
   if (operation.kind === 'write') return `write ${key} = ${String(operation.value)}`;
   return `${key}: ${String(operation.expected)} → ${String(operation.value)}`;

@@ -19,6 +19,7 @@ import { dial, face, inspect, log, machinesOf, member } from './face';
 import { steps } from './letters';
 import { raftServerParams, raftSettings } from './params';
 import type { RaftContext, RaftNodeState } from './state';
+import { election } from './votes';
 
 export type { RaftNodeState } from './state';
 
@@ -165,7 +166,7 @@ export const kind = defineNodeKind({
   machines: machinesOf,
   noteMeaning: meaningOf,
   dial,
-  pictures: [log, member],
+  pictures: [log, member, election],
   steps,
   tells: { spare: 'a majority of the servers is enough', leads: { mode: 'leader', says: 'leads' } },
   unaffectedBy: ({ preVote, checkQuorum, reads, diskMs }) => {

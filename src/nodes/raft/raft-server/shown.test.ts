@@ -45,8 +45,8 @@ describe('the log', () => {
       commitIndex: 2,
       epoch: 1,
       entries: [
-        { index: 1, epoch: 1, text: 'empty entry' },
-        { index: 2, epoch: 1, text: 'write 0 = 1', short: '0 ← 1' },
+        { index: 1, epoch: 1, text: 'no-op' },
+        { index: 2, epoch: 1, text: 'write x = 1', short: 'x=1' },
       ],
     });
     expect(leader?.followers).toContainEqual({ id: 's2', next: 3, match: 2 });

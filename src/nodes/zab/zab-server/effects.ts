@@ -10,6 +10,7 @@ import {
   type ZabMessage,
 } from '../../../patterns/zab/index';
 import { counted } from '../../serving/phrases';
+import { noteReign } from '../../serving/elections';
 import type { ZabContext, ZabNodeState } from './state';
 
 /** Size of a change, or of a key in a snapshot. */
@@ -111,6 +112,7 @@ function changeRole(
   if (change.to === 'looking') ctx.count('elections');
   if (change.to !== 'leader') return;
   ctx.count('leaders');
+  noteReign(ctx.observer, state.id, { epoch, voters: [] });
   ctx.stateChanged();
 }
 

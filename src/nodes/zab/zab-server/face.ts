@@ -120,7 +120,8 @@ type Holder = Pick<ZabNodeState, 'durable'> & Partial<ZabNodeState>;
 
 export const log: Picture<ReplicatedLog, Holder> = {
   name: 'replicated-log',
-  draw({ durable, memory = durable, delivered = durable.snapshot.count, leading }, _params, ask) {
+  draw(state, _params, ask) {
+    const { durable, memory = durable, delivered = durable.snapshot.count, leading, role, upstream } = state;
     const { snapshot } = memory;
     const last = lengthOf(memory);
     const { first, end } = stretchOf(ask, last);
@@ -147,6 +148,7 @@ export const log: Picture<ReplicatedLog, Holder> = {
         next: last + 1,
         match: snapshot.count + countUpTo(memory.log, zxid),
       })),
+      ...(role === 'joining' && upstream && { takesFrom: upstream.to }),
     };
   },
 };

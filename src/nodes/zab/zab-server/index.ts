@@ -11,6 +11,7 @@ import { cluster, dial, face, inspect, log, machines, member } from './face';
 import { zabServerParams, zabSettings } from './params';
 import type { ZabContext, ZabNodeState } from './state';
 import { tells } from './tells';
+import { election } from './votes';
 
 function start(ctx: ZabContext, durable: Durable): ZabNodeState {
   const state: ZabNodeState = Object.assign(createServer(ctx.id, zabSettings(ctx.params), durable), {
@@ -123,7 +124,7 @@ export const kind = defineNodeKind({
   machines,
   noteMeaning,
   dial,
-  pictures: [log, member],
+  pictures: [log, member, election],
   cluster,
   tells,
   unaffectedBy: ({ diskMs }) => ({

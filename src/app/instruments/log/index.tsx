@@ -1,0 +1,231 @@
+import { useState, type CSSProperties, type ReactNode } from 'react';
+import type { ShownEntry, ShownLog } from '../../../nodes/serving/shown';
+import { epochColour } from '../../views/cluster/epochs';
+import { isFold, SHORT_TEXT, type Column } from './columns';
+import styles from './log.module.css';
+
+export interface LogRow {
+  name: string;
+  /** Its entries in the columns. */
+  log: ShownLog;
+  /** The position of its last entry. */
+  last: number;
+  /** What stands left and right of the entries. */
+  head: ReactNode;
+  tail: ReactNode;
+  /** The CSS colour of a line around the row. */
+  outline?: string;
+  isDown?: boolean;
+  /** The entry that is followed, with a few short lines beside it. */
+  mark?: { at: number; lines: readonly string[] };
+  /** Small triangles below positions. One may point just behind the last column. */
+  pins?: readonly { at: number; isHollow: boolean }[];
+}
+
+/** In pixels. `pitch` is the height of a row, and `slots` the number of columns that there is room for. */
+export type LogSizes = Record<'pitch' | 'cellW' | 'cellH' | 'gap' | 'headW' | 'tailW' | 'slots', number>;
+
+interface LogsProps {
+  label: string;
+  rows: readonly LogRow[];
+  columns: readonly Column[];
+  sizes: LogSizes;
+  onUnfold: (fold: Column) => void;
+}
+
+const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
+/** The lines of a mark need so many free columns beside it, or so many pixels below it. */
+const MARK = { columns: 2, below: 16 };
+
+/** Logs under each other that share their columns. Pointing at an entry lights its column. */
+export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
+  const [pointed, setPointed] = useState<number | null>(null);
+  const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${String(sizes[name])}px`]));
+  const marked = rows.find(({ mark }) => mark)?.mark?.at;
+  return (
+    <div className={styles.logs} style={style}>
+      <div className={styles.numbers} aria-hidden="true">
+        {columns.map((column) => (
+          <span key={column.from} data-lit={[pointed, marked].includes(column.from) || undefined}>
+            {!isFold(column) && column.from}
+          </span>
+        ))}
+      </div>
+      {rows.map((row) => (
+        <div
+          key={row.name}
+          className={styles.row}
+          style={{ borderColor: row.outline }}
+          data-log={row.name}
+          data-down={row.isDown || undefined}
+          data-outlined={row.outline !== undefined || undefined}
+        >
+          <div className={styles.head}>{row.head}</div>
+          <div
+            className={styles.cells}
+            aria-hidden="true"
+            onPointerLeave={() => {
+              setPointed(null);
+            }}
+          >
+            {columns.map((column) => (
+              <span
+                key={column.from}
+                className={styles.place}
+                data-lit={(!isFold(column) && column.from === pointed) || undefined}
+                onPointerEnter={() => {
+                  setPointed(column.from);
+                }}
+              >
+                {isFold(column) ? (
+                  <Fold column={column} last={row.last} isLow={sizes.cellH < 26} onUnfold={onUnfold} />
+                ) : (
+                  <Cell entry={entryAt(row, column.from)} isMarked={row.mark?.at === column.from} />
+                )}
+              </span>
+            ))}
+            <Marks row={row} columns={columns} sizes={sizes} />
+          </div>
+          <div className={styles.tail}>{row.tail}</div>
+        </div>
+      ))}
+      <Table label={label} rows={rows} columns={columns} />
+    </div>
+  );
+}
+
+function entryAt({ log }: LogRow, at: number): ShownEntry | undefined {
+  return log.entries.find((entry) => entry.at === at);
+}
+
+function foldedOf({ from, to }: Column, last: number): number {
+  return Math.max(0, Math.min(last, to) - from + 1);
+}
+
+function Cell({ entry, isMarked }: { entry: ShownEntry | undefined; isMarked: boolean }) {
+  if (!entry) return null;
+  const { state, term, text = '', says } = entry;
+  return (
+    <span
+      className={styles.entry}
+      style={colourOf(term)}
+      title={says}
+      data-state={state}
+      data-plain={term === undefined || undefined}
+      data-long={text.length > SHORT_TEXT || undefined}
+      data-marked={isMarked || undefined}
+    >
+      {text}
+    </span>
+  );
+}
+
+function colourOf(term: number | undefined): CSSProperties & Record<'--c', string> {
+  return { '--c': term === undefined ? 'var(--ink2)' : epochColour(term) };
+}
+
+/** A small entry, for a key. */
+export function Swatch({ state, term }: Pick<ShownEntry, 'state' | 'term'>) {
+  return (
+    <span
+      className={`${styles.entry} ${styles.swatch}`}
+      style={colourOf(term)}
+      data-state={state}
+      data-plain={term === undefined || undefined}
+    />
+  );
+}
+
+export function Pin({ isHollow, left }: { isHollow: boolean; left?: number }) {
+  return (
+    <svg className={left === undefined ? undefined : styles.pin} style={{ left }} width="10" height="7">
+      <path d="M5 1l4 5h-8z" fill={isHollow ? 'var(--panel)' : 'var(--ink)'} stroke="var(--ink)" />
+    </svg>
+  );
+}
+
+type FoldProps = { column: Column; last: number; isLow: boolean } & Pick<LogsProps, 'onUnfold'>;
+
+function Fold({ column, last, isLow, onUnfold }: FoldProps) {
+  const count = foldedOf(column, last);
+  if (count === 0) return null;
+  return (
+    <button
+      type="button"
+      className={styles.fold}
+      tabIndex={-1}
+      title={`Show the entries from ${String(column.from)} to ${String(column.to)}`}
+      onClick={() => {
+        onUnfold(column);
+      }}
+    >
+      {isLow ? `+${String(count)}` : `${String(count)}\nmore`}
+    </button>
+  );
+}
+
+/** The lines beside a marked entry, or below it, and the pins. */
+function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'columns' | 'sizes'>) {
+  const { cellW, cellH, gap, pitch, slots } = sizes;
+  const { mark, pins = [], last } = row;
+  const placeOf = (at: number): number =>
+    columns.findIndex((column) => column.from === at && !isFold(column));
+  const place = mark ? placeOf(mark.at) : -1;
+  const right = (place + 1) * (cellW + gap);
+  const isBeside = mark?.at === last && place + MARK.columns < slots && cellH >= 26;
+  const isBelow = !isBeside && pitch - cellH >= MARK.below;
+  return (
+    <>
+      {mark && place >= 0 && isBeside && (
+        <span className={styles.lines} style={{ left: right + 6 }}>
+          {mark.lines.join('\n')}
+        </span>
+      )}
+      {mark && place >= 0 && isBelow && (
+        <span className={styles.below} style={{ width: right }}>
+          {mark.lines.join('  ')}
+        </span>
+      )}
+      {pins.map(({ at, isHollow }) => {
+        const own = placeOf(at);
+        const isBehind = at === (columns.at(-1)?.to ?? 0) + 1;
+        const left = isBehind ? columns.length * (cellW + gap) : own * (cellW + gap) + cellW / 2 - 5;
+        return (isBehind || own >= 0) && <Pin key={String(isHollow)} isHollow={isHollow} left={left} />;
+      })}
+    </>
+  );
+}
+
+/** The same for screen readers. */
+function Table({ label, rows, columns }: Pick<LogsProps, 'label' | 'rows' | 'columns'>) {
+  return (
+    <div className="visually-hidden">
+      <table aria-label={label}>
+        <thead>
+          <tr>
+            <th scope="col">Log</th>
+            {columns.map((column) => (
+              <th key={column.from} scope="col">
+                {isFold(column) ? `${String(column.from)} to ${String(column.to)}` : column.from}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr key={row.name}>
+              <th scope="row">{row.log.headline ?? row.name}</th>
+              {columns.map((column) => (
+                <td key={column.from}>
+                  {isFold(column)
+                    ? `${String(foldedOf(column, row.last))} more`
+                    : entryAt(row, column.from)?.says}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,40 @@
+/** A server's answers in an election, in the lines that its row has. Pure. */
+import type { VoteAnswer } from '../../../nodes/serving/shown';
+
+export interface AnswerLine {
+  marks: { isYes: boolean; text: string }[];
+  why: string;
+}
+
+/** More candidates are counted instead of named. */
+const MOST_NAMES = 2;
+
+/**
+ * Each answer has a line. Where lines are short, the first answers share one, which has the reason of the last of them.
+ * @param candidates their number; with one, a refusal needs no name
+ */
+export function linesOf(answers: readonly VoteAnswer[], lines: number, candidates: number): AnswerLine[] {
+  const sharing = Math.max(1, answers.length - lines + 1);
+  const groups = [answers.slice(0, sharing), ...answers.slice(sharing).map((answer) => [answer])];
+  const markOf = (isYes: boolean, to: readonly string[]): AnswerLine['marks'] => {
+    const names =
+      to.length > MOST_NAMES ? `${String(to.length)} ${isYes ? 'servers' : 'others'}` : to.join(' ');
+    return to.length === 0 ? [] : [{ isYes, text: !isYes && candidates === 1 ? 'no' : names }];
+  };
+  return groups.map((group) => {
+    const named = (isYes: boolean): string[] => group.flatMap((one) => (one.isYes === isYes ? one.to : []));
+    const last = group.at(-1);
+    // A reason that is not the same for all names says whom it is for.
+    const isShared = last !== undefined && named(last.isYes).length === last.to.length;
+    const why = isShared || !last ? (last?.why ?? '') : `${last.to[0]}: ${last.why}`;
+    return { marks: [...markOf(true, named(true)), ...markOf(false, named(false))], why };
+  });
+}
+
+/** All answers in a sentence. */
+export function sayAnswers(id: string, answers: readonly VoteAnswer[]): string {
+  const parts = answers.map(
+    ({ isYes, to, why }) => `${isYes ? 'votes for' : 'refuses'} ${to.join(', ')}${why && ` (${why})`}`,
+  );
+  return `${id} ${parts.join(', and ')}`;
+}

@@ -1,0 +1,31 @@
+import { placeOfMenu } from '../../canvas/hit';
+import { openActionMenu } from '../../canvas/open-menu';
+import { useIsPointed } from '../../line/pointed';
+import { select, useLab } from '../../run/store';
+import styles from './log-grid.module.css';
+
+/** The name before a log. It selects the server, and is lit with it. */
+export function Head({ id, says }: { id: string; says: string | undefined }) {
+  const isSelected = useLab(({ selection }) => selection?.kind === 'node' && selection.id === id);
+  const isLit = useIsPointed(id);
+  return (
+    <button
+      type="button"
+      className={styles.head}
+      aria-pressed={isSelected}
+      aria-label={says}
+      title={says}
+      data-lit={isLit || undefined}
+      onClick={() => {
+        select({ kind: 'node', id });
+      }}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        const { x, y } = placeOfMenu(event);
+        openActionMenu({ kind: 'node', id }, x, y);
+      }}
+    >
+      {id}
+    </button>
+  );
+}

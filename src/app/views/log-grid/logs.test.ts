@@ -1,0 +1,121 @@
+import { describe, expect, it } from 'vitest';
+import type { ShownLetter } from '../../../protocol/messages';
+import { linesOf } from './answers';
+import { leaderOf, namedBy, sayLog, shownLog, type NodeLog } from './logs';
+import { measure } from './measure';
+
+/** A log after a snapshot, with one entry for each of these terms. */
+function log(id: string, terms: readonly number[], more: Partial<NodeLog> = {}): NodeLog {
+  const snapshotIndex = more.snapshotIndex ?? 0;
+  return {
+    id,
+    isUp: true,
+    snapshotIndex,
+    lastIndex: snapshotIndex + terms.length,
+    commitIndex: snapshotIndex,
+    epoch: Math.max(0, ...terms),
+    entries: terms.map((epoch, i) => {
+      const index = snapshotIndex + i + 1;
+      return { index, epoch, text: 'write', short: `${String(epoch)}.${String(index)}` };
+    }),
+    followers: [],
+    ...more,
+  };
+}
+
+const followers = [{ id: 's2', next: 4, match: 3 }];
+
+/** The states of the entries of the last log. */
+function statesOf(...logs: NodeLog[]): string {
+  const { entries } = shownLog(logs[logs.length - 1], [1, 2, 3, 4], logs, 'term');
+  return entries.map(({ state }) => state).join(' ');
+}
+
+it('the leader shown is the one of the newest term, or none', () => {
+  const old = log('s1', [1], { followers, epoch: 1 });
+  const young = log('s4', [1, 2], { followers, epoch: 2 });
+  expect(leaderOf([old, young, log('s2', [3])])).toBe(young);
+  expect(leaderOf([log('s2', [3])])).toBeNull();
+});
+
+describe('an entry', () => {
+  it('conflicts where it contradicts the leader, or what is committed', () => {
+    expect(statesOf(log('s1', [1, 1, 3], { followers }), log('s2', [1, 2, 2]))).toBe('tentative gap gap');
+    expect(statesOf(log('s1', [1, 2], { commitIndex: 2 }), log('s2', [1, 3]))).toBe('tentative gap');
+  });
+
+  it('does not conflict while either may win, nor where a log only reaches further', () => {
+    expect(statesOf(log('s1', [1, 3]), log('s2', [1, 2]))).toBe('tentative tentative');
+    expect(statesOf(log('s1', [1], { followers }), log('s2', [1, 1]))).toBe('tentative tentative');
+  });
+
+  it('of a crashed server is committed when another server knows that', () => {
+    const knows = log('s1', [1, 1], { commitIndex: 1 });
+    expect(statesOf(knows, log('s2', [1, 1], { isUp: false }))).toBe('settled tentative');
+  });
+
+  it('is due, or must go, while a server takes the log of another', () => {
+    const joins = { takesFrom: 's1', commitIndex: 1 };
+    expect(statesOf(log('s1', [1, 2, 2]), log('s2', [1, 1], joins))).toBe('settled gap due');
+    expect(statesOf(log('s1', [1]), log('s2', [1, 1], joins))).toBe('settled gap');
+  });
+
+  it('has words, also in a snapshot', () => {
+    const own = log('s2', [3, 3], { snapshotIndex: 4, commitIndex: 5 });
+    expect(shownLog(own, [4, 5, 6, 7], [own], 'term').entries.map(({ says }) => says)).toEqual([
+      '4: in a snapshot',
+      '5: write, term 3, committed',
+      '6: write, term 3, not known to be committed',
+    ]);
+    expect(sayLog(own, log('s1', [], { followers }))).toBe(
+      'Log of s2: 6 entries, 5 known to be committed, 4 in a snapshot, s1 has match 3 and next 4 for it',
+    );
+  });
+});
+
+it('a letter names an entry of its sender by index and term, or by zxid', () => {
+  const logs = [log('s1', [1, 2]), log('s2', [1])];
+  const named = (...fields: ShownLetter['fields']) =>
+    namedBy({ title: '', from: 's1', to: 's2', link: 0, number: 0, fields }, logs);
+  expect(named(['term', 3], ['lastIndex', 2], ['lastTerm', 2])).toEqual({
+    id: 's1',
+    at: 2,
+    lines: ['lastIndex 2', 'lastTerm 2'],
+  });
+  expect(named(['zxid', '2.2'])).toMatchObject({ id: 's1', at: 2 });
+  expect([named(['prevIndex', 0]), named(['term', 1])]).toEqual([null, null]);
+});
+
+it('answers share a line where lines are short, and a reason stays with its candidate', () => {
+  const answers = [
+    { isYes: true, to: ['s5'], why: 'same last entry' },
+    { isYes: false, to: ['s1'], why: 'already voted' },
+    { isYes: false, to: ['s3'], why: 'its log is longer' },
+  ];
+  const texts = (lines: number): string[] =>
+    linesOf(answers, lines, 3).map(({ marks, why }) => [...marks.map(({ text }) => text), why].join('|'));
+  expect(texts(3)).toEqual(['s5|same last entry', 's1|already voted', 's3|its log is longer']);
+  expect(texts(2)).toEqual(['s5|s1|already voted', 's3|its log is longer']);
+  expect(texts(1)).toEqual(['s5|s1 s3|s3: its log is longer']);
+  expect(linesOf(answers.slice(2), 1, 1)[0].marks).toEqual([{ isYes: false, text: 'no' }]);
+});
+
+it.each([
+  ['1440×900', 652, 438],
+  ['1280×720', 617, 314],
+  ['the stage', 420, 336],
+  ['a phone', 341, 0],
+])('3 to 9 logs fit their card at %s', (_name, width, given) => {
+  for (let rows = 3; rows <= 9; rows++) {
+    const height = given || Math.min(480, 156 + 42 * rows) - 22;
+    for (const answers of [1, 3]) {
+      const sizes = measure(width, height, { rows, letters: 2, cellW: 46, answers });
+      const { padding, headW, tailW, slots, cellW, gap, pitch, cellH, topH, footH } = sizes;
+      expect(2 * padding + headW + slots * (cellW + gap) - gap + tailW).toBeLessThan(width);
+      expect(topH + rows * pitch + footH).toBeLessThan(height);
+      expect(slots).toBeGreaterThanOrEqual(3);
+      expect(cellH).toBeGreaterThanOrEqual(16);
+      expect(pitch).toBeGreaterThan(cellH);
+    }
+  }
+});

@@ -1,0 +1,122 @@
+/** The replicated logs of a cluster as the instrument *log* draws them. Pure. */
+import type { LogEntry, LogPicture, ReplicatedLog, ShownEntry, ShownLog } from '../../../nodes/serving/shown';
+import type { Glance, ShownLetter } from '../../../protocol/messages';
+import { counted } from '../../../scenario/wording';
+
+/** A node's copy of the log. */
+export type NodeLog = LogPicture & { id: string; isUp: boolean };
+
+type Glances = readonly Glance<ReplicatedLog>[];
+
+/** The logs that the nodes report, with the entries of further parts of them. */
+export function logsOf(glances: Glances, parts: readonly (Glances | null)[] = []): NodeLog[] {
+  return glances.flatMap(({ id, up, picture }) => {
+    if (picture === null) return [];
+    const more = parts.flatMap((part) => part?.find((one) => one.id === id)?.picture?.entries ?? []);
+    const entries = new Map([...more, ...picture.entries].map((entry) => [entry.index, entry]));
+    const own = [...entries.values()].filter(({ index }) => index <= picture.lastIndex);
+    return [{ ...picture, id, isUp: up, entries: own }];
+  });
+}
+
+/**
+ * The leader whose knowledge about the others is shown. If there are several leaders, it is the one with the newest
+ * term.
+ */
+export function leaderOf(logs: readonly NodeLog[]): NodeLog | null {
+  let leader: NodeLog | null = null;
+  for (const log of logs) if (log.followers.length > 0 && log.epoch > (leader?.epoch ?? -1)) leader = log;
+  return leader;
+}
+
+function entryOf(log: NodeLog | null | undefined, index: number): LogEntry | undefined {
+  return log?.entries.find((entry) => entry.index === index);
+}
+
+/** The entry that stays at an index: one that is known to be committed, or else the leader's. */
+function standardAt(logs: readonly NodeLog[], index: number): LogEntry | undefined {
+  const committed = logs.flatMap((log) => (index <= log.commitIndex ? (entryOf(log, index) ?? []) : []));
+  return entryOf(leaderOf(logs), index) ?? committed.at(0);
+}
+
+function stateOf(log: NodeLog, { index, epoch }: LogEntry, logs: readonly NodeLog[]): ShownEntry['state'] {
+  const source = logs.find(({ id }) => id === log.takesFrom);
+  const standard = source ? entryOf(source, index) : standardAt(logs, index);
+  if ((source && index > source.lastIndex) || (standard && standard.epoch !== epoch)) return 'gap';
+  if (index <= log.commitIndex) return 'settled';
+  // A crash has taken from a server what it knew to be committed. The others still know it.
+  const hasForgotten = !log.isUp && log.commitIndex === log.snapshotIndex;
+  const knows = (other: NodeLog): boolean =>
+    index <= other.commitIndex && entryOf(other, index)?.epoch === epoch;
+  return hasForgotten && logs.some(knows) ? 'settled' : 'tentative';
+}
+
+export const STATE_WORDS: Readonly<Record<ShownEntry['state'], string>> = {
+  settled: 'committed',
+  tentative: 'not known to be committed',
+  due: 'still to come',
+  gap: 'conflicts',
+};
+
+function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: string): ShownEntry | null {
+  if (at <= log.snapshotIndex) return { at, state: 'settled', says: `${String(at)}: in a snapshot` };
+  const source = logs.find(({ id }) => id === log.takesFrom);
+  const entry = entryOf(at <= log.lastIndex ? log : source, at);
+  if (!entry) return null;
+  const state = at <= log.lastIndex ? stateOf(log, entry, logs) : 'due';
+  const says = `${String(at)}: ${entry.text}, ${word} ${String(entry.epoch)}, ${STATE_WORDS[state]}`;
+  return { at, text: entry.short, term: entry.epoch, state, says };
+}
+
+/** A log at some indices. @param word the name of a term in its protocol */
+export function shownLog(
+  log: NodeLog,
+  indices: readonly number[],
+  logs: readonly NodeLog[],
+  word: string,
+): ShownLog {
+  const entries = indices.flatMap((at) => shownEntry(log, at, logs, word) ?? []);
+  return { form: 'row', entries, headline: sayLog(log, leaderOf(logs)) };
+}
+
+/** A whole log in words. */
+export function sayLog(
+  { id, lastIndex, commitIndex, snapshotIndex }: NodeLog,
+  leader: NodeLog | null,
+): string {
+  const known = leader?.followers.find((follower) => follower.id === id);
+  const parts = [
+    lastIndex === 0 ? 'empty' : counted(lastIndex, 'entry', 'entries'),
+    `${String(commitIndex)} known to be committed`,
+    snapshotIndex > 0 ? `${String(snapshotIndex)} in a snapshot` : '',
+    leader && known
+      ? `${leader.id} has match ${String(known.match)} and next ${String(known.next)} for it`
+      : '',
+  ];
+  return `Log of ${id}: ${parts.filter((part) => part !== '').join(', ')}`;
+}
+
+/** An entry that a message names, with the fields that do so. */
+export interface Named {
+  id: string;
+  at: number;
+  lines: readonly string[];
+}
+
+/** Fields name an entry of the sender by its index and term, as `prevIndex` and `prevTerm` do, or by its zxid. */
+export function namedBy({ from, to, fields }: ShownLetter, logs: readonly NodeLog[]): Named | null {
+  const ends = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
+  const lineOf = ([name, value]: ShownLetter['fields'][number]): string => `${name} ${String(value)}`;
+  const index = fields.find(([name]) => name.endsWith('Index'));
+  if (index && ends.at(0)?.id === from) {
+    const lines = fields.filter(([name]) => name === index[0] || name === index[0].replace('Index', 'Term'));
+    return Number(index[1]) > 0 ? { id: from, at: Number(index[1]), lines: lines.map(lineOf) } : null;
+  }
+  for (const field of fields.filter(([name]) => /zxid/i.test(name))) {
+    for (const { id, entries } of ends) {
+      const entry = entries.find(({ short }) => short === field[1]);
+      if (entry) return { id, at: entry.index, lines: [lineOf(field)] };
+    }
+  }
+  return null;
+}

@@ -1,0 +1,49 @@
+/** The sizes of the card of logs in its room, in pixels. Pure. */
+import { MOST_COLUMNS } from '../../instruments/log/columns';
+import type { LogSizes } from '../../instruments/log/index';
+
+export interface Content {
+  rows: number;
+  /** The letters of the longest name. */
+  letters: number;
+  cellW: number;
+  /** The most answers of one server in an election; null for a cluster without elections. */
+  answers: number | null;
+}
+
+export interface Measures extends LogSizes {
+  /** The key stands below the title, and the words are smaller. */
+  isNarrow: boolean;
+  padding: number;
+  /** The heights of what is above and below the logs. */
+  topH: number;
+  footH: number;
+  /** The lines of text that a row has room for. With `isInline` a vote and its reason share a line. */
+  lines: number;
+  isInline: boolean;
+}
+
+const NARROW = 540;
+/** The numbers above the columns. */
+const NUMBERS_H = 14;
+const LINE_H = 15;
+/** The room behind the last column. */
+const BEHIND = 14;
+
+export function measure(width: number, height: number, { rows, letters, cellW, answers }: Content): Measures {
+  const isNarrow = width < NARROW;
+  const padding = isNarrow ? 12 : 19;
+  const topH = isNarrow ? 60 : 43;
+  const isRoomy = height - topH - NUMBERS_H - 90 >= 50 * rows && !isNarrow;
+  const footH = answers === null ? 8 : isRoomy ? 89 : 54;
+  const pitch = Math.floor(Math.min(rows < 5 ? 72 : 58, (height - 2 - topH - NUMBERS_H - footH) / rows));
+  const lines = Math.max(1, Math.floor((pitch - 2) / LINE_H));
+  const isInline = lines < 2 || (!isNarrow && (answers ?? 0) > 1);
+  const headW = Math.max(isNarrow ? 32 : 56, 10 * letters + 12);
+  const tailW = isInline ? (isNarrow ? 150 : 176) : isNarrow ? 110 : 132;
+  const gap = isNarrow ? 3 : 5;
+  const room = width - 2 - 2 * padding - headW - tailW - (isNarrow ? 6 : BEHIND);
+  const slots = Math.max(2, Math.min(MOST_COLUMNS, Math.floor((room + gap) / (cellW + gap))));
+  const cellH = Math.min(38, Math.max(Math.round(0.66 * pitch), Math.min(28, pitch - 5)));
+  return { isNarrow, padding, topH, footH, lines, isInline, pitch, cellW, cellH, gap, headW, tailW, slots };
+}

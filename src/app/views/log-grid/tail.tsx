@@ -1,0 +1,34 @@
+import type { ElectionPicture } from '../../../nodes/serving/shown';
+import { downWord } from '../../down-words';
+import { useLab } from '../../run/store';
+import { useWords } from '../cluster/use-words';
+import styles from './log-grid.module.css';
+import type { NodeLog } from './logs';
+import type { Measures } from './measure';
+import { Vote } from './votes';
+
+interface TailProps {
+  log: NodeLog;
+  election: ElectionPicture | null;
+  sizes: Measures;
+}
+
+/** The words behind a log: the vote of its server, or else its role and how much it has committed. */
+export function Tail({ log, election, sizes }: TailProps) {
+  const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
+  const down = useLab(({ faces }) => downWord(faces[id]));
+  const word = useWords(id).epoch;
+  const voter = election?.voters.find((one) => one.id === id);
+  if (election && voter && !voter.instead) return <Vote voter={voter} election={election} sizes={sizes} />;
+  const { says, why, isAsked } = voter?.instead ?? {
+    says: `${followers.length > 0 ? 'leads ' : ''}${word} ${String(epoch)}`,
+    why: `${String(commitIndex)} of ${String(lastIndex)}`,
+    isAsked: followers.length > 0,
+  };
+  return (
+    <p className={styles.words}>
+      <b data-tone={isUp ? (isAsked ? 'strong' : 'quiet') : 'bad'}>{isUp ? says : down}</b>
+      <small>{why}</small>
+    </p>
+  );
+}

@@ -1,0 +1,42 @@
+import type { ReplicatedLog } from '../../../nodes/serving/shown';
+import { AROUND, MOST_COLUMNS, type Window } from '../../instruments/log/columns';
+import { NONE, useLab } from '../../run/store';
+import { usePictures } from '../cluster/use-pictures';
+import { logsOf, namedBy, type Named, type NodeLog } from './logs';
+
+export interface ShownLogs {
+  logs: NodeLog[];
+  window: Window;
+  /** The entry that the next message names. */
+  named: Named | null;
+}
+
+const COUNT = MOST_COLUMNS + AROUND;
+
+/**
+ * The logs with the entries that can be in sight: their ends, the end of the shortest, and what the next message names.
+ * @param scrolledTo the index at which the user has ended the columns; null to follow the newest entries
+ */
+export function useLogs(scrolledTo: number | null): ShownLogs | null {
+  const letter = useLab(({ step }) => step?.next?.letter ?? null);
+  const glances = usePictures<ReplicatedLog>('replicated-log', { from: null, count: COUNT });
+  const tails = logsOf(glances ?? NONE);
+  const ends = tails.map(({ lastIndex }) => lastIndex);
+  const last = Math.max(0, ...ends);
+  const end = Math.min(last, scrolledTo ?? last);
+  const named = letter && namedBy(letter, tails);
+  const shortest = Math.max(1, Math.min(last, ...ends));
+  const keep = end < last ? [] : [...(named ? [named.at] : []), shortest];
+  const far = keep.map((at) => (at - AROUND > last - COUNT || last <= COUNT ? null : at - AROUND));
+  const parts = [
+    usePart(end < last ? end - COUNT + AROUND : null, COUNT),
+    usePart(far.at(0) ?? null, 2 * AROUND + 1),
+    usePart(far.at(1) ?? null, 2 * AROUND + 1),
+  ];
+  return glances && { logs: logsOf(glances, parts), window: { last, end, keep }, named };
+}
+
+function usePart(from: number | null, count: number) {
+  const part = usePictures<ReplicatedLog>('replicated-log', { from, count }, from === null ? NONE : null);
+  return from === null ? null : part;
+}

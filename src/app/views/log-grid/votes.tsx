@@ -1,0 +1,83 @@
+import { Check, X } from 'lucide-react';
+import type { ElectionPicture, ShownVoter } from '../../../nodes/serving/shown';
+import { VoteRow } from '../../instruments/votes/index';
+import { epochColour } from '../cluster/epochs';
+import { linesOf, sayAnswers } from './answers';
+import styles from './log-grid.module.css';
+import type { Measures } from './measure';
+
+interface VoteProps {
+  voter: ShownVoter;
+  election: ElectionPicture;
+  sizes: Measures;
+}
+
+/** The answers of a server, with their reasons. */
+export function Vote({ voter: { id, answers }, election, sizes }: VoteProps) {
+  const lines = linesOf(answers, sizes.isInline ? sizes.lines : 1, election.candidates.length);
+  const says = sayAnswers(id, answers);
+  return (
+    <div role="img" aria-label={says} title={says}>
+      {lines.map(({ marks, why }) => (
+        <p key={why} className={styles.words}>
+          <b>
+            {marks.map(({ isYes, text }) => (
+              <span key={String(isYes)} style={{ color: isYes ? epochColour(election.epoch) : undefined }}>
+                {isYes ? <Check size="1em" /> : <X size="1em" />}
+                {text}
+              </span>
+            ))}
+          </b>
+          <small>{why}</small>
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** The words beside the circles need so many pixels, and so do those at the right. */
+const WORDS_W = 150;
+/** A circle with its gap, by its diameter. */
+const STEP = 1.26;
+
+/** The votes that the best candidates have and need. */
+export function Counts({ election, sizes, width }: Omit<VoteProps, 'voter'> & { width: number }) {
+  const { note, epoch } = election;
+  const { isNarrow, footH, padding, tailW } = sizes;
+  const hasOf = ({ seats }: (typeof election.counts)[number]): number =>
+    seats.filter(({ state }) => state === 'counted').length;
+  const counts = election.counts.toSorted((a, b) => hasOf(b) - hasOf(a));
+  const shown = counts.slice(0, footH > 70 ? 2 : 1);
+  const rest = counts.slice(shown.length);
+  const others =
+    rest.length > 2
+      ? `${String(rest.length)} more candidates`
+      : rest.map((count) => `${count.candidate} has ${String(hasOf(count))}`).join(', ');
+  const aside = note.isAlarm || others === '' ? note.says : others;
+  const voters = Math.max(1, ...shown.map((count) => count.voters));
+  const room = width - 2 * padding - (isNarrow ? WORDS_W - 10 : WORDS_W + tailW + 10);
+  const size = Math.floor(Math.min(shown.length > 1 ? 27 : footH > 70 ? 42 : 32, room / (STEP * voters)));
+  // A narrow card has the words of the right side only when they are news, in place of the second line.
+  const isNews = isNarrow && (note.isAlarm || others !== '');
+  if (shown.length === 0) return <footer className={styles.counts}>{note.says}</footer>;
+  return (
+    <footer className={styles.counts} data-several={shown.length > 1 || undefined}>
+      <div>
+        {shown.map((count) => (
+          <div key={count.candidate} className={styles.count}>
+            <p>
+              <b>{count.candidate}</b> {count.says[0]}{' '}
+              <span data-alarm={(isNews && note.isAlarm) || undefined}>{isNews ? aside : count.says[1]}</span>
+            </p>
+            {size >= 20 && <VoteRow {...count} colour={epochColour(epoch)} size={size} />}
+          </div>
+        ))}
+      </div>
+      {!isNarrow && (
+        <small style={{ width: tailW }} data-alarm={note.isAlarm || undefined}>
+          <span>{aside}</span>
+        </small>
+      )}
+    </footer>
+  );
+}

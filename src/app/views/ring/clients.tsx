@@ -1,0 +1,65 @@
+import { memo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { GlyphMark } from '../../../ui/glyph';
+import type { Box } from '../../canvas/geometry';
+import { downWord } from '../../down-words';
+import { select, useLab } from '../../run/store';
+import styles from './ring.module.css';
+import { useNodeButton } from './use-node-button';
+import { faultOn, sayClients } from './words';
+
+interface ClientsProps {
+  ids: readonly string[];
+  box: Box;
+  hasLeader: boolean;
+}
+
+/** All clients as one small card. It opens to a button for each when it is pointed at, or when one of them matters. */
+export const Clients = memo(function Clients({ ids, box, hasLeader }: ClientsProps) {
+  const [first = ''] = ids;
+  const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
+  const { says, tone } = useLab(
+    useShallow(({ faces, told }) =>
+      sayClients(
+        ids.flatMap((id) => faces[id] ?? []),
+        { hasLeader, isOver: told?.rule === 'well' },
+      ),
+    ),
+  );
+  return (
+    <div className={styles.clients} style={{ left: box.x, top: box.y, width: box.width, height: box.height }}>
+      <button
+        type="button"
+        data-id={first}
+        title="What became of their requests in the last 10 s"
+        onClick={(event) => {
+          event.stopPropagation();
+          select({ kind: 'node', id: first });
+        }}
+      >
+        <b>
+          {glyph && <GlyphMark glyph={glyph} />}
+          clients
+        </b>{' '}
+        <small data-tone={tone}>{says}</small>
+      </button>
+      <div className={styles.each}>
+        {ids.map((id) => (
+          <Client key={id} id={id} />
+        ))}
+      </div>
+    </div>
+  );
+});
+
+function Client({ id }: { id: string }) {
+  const fault = useLab(({ faces }) =>
+    faces[id]?.life === 'down' ? downWord(faces[id]) : faultOn(faces[id]),
+  );
+  return (
+    <button type="button" {...useNodeButton(id)} data-fault={fault !== '' || undefined}>
+      <span className="visually-hidden">client </span>
+      {id} {fault}
+    </button>
+  );
+}

@@ -1,0 +1,43 @@
+/** What an observer knows of the elections of a cluster, and the words that all protocols share for it. */
+import type { Context } from '../../kernel/contract';
+import type { SeenWorld } from '../../kernel/kinds';
+import { counted } from './phrases';
+import type { VoteSeats } from './shown';
+
+/** The last time that a server became the leader, with those whose votes it had then. */
+export type Reign = { epoch: number; voters: string[] };
+
+const REIGNS = 'reigns';
+
+/** A server forgets in a crash that it has led. The observer does not. */
+export function noteReign(observer: Context['observer'], id: string, reign: Reign): void {
+  observer.notes(REIGNS, () => new Map<string, Reign>()).set(id, reign);
+}
+
+export function reignOf({ notes }: SeenWorld, id: string): Reign | undefined {
+  return (notes.get(REIGNS) as Map<string, Reign> | undefined)?.get(id);
+}
+
+/** The votes that a candidate has counted, and behind them the others. */
+export function seatsOf(
+  has: readonly string[],
+  others: readonly string[],
+  hasWon: boolean,
+): VoteSeats['seats'] {
+  const state = hasWon ? 'late' : 'awaited';
+  return [
+    ...has.map((id) => ({ id, state: 'counted' as const })),
+    ...others.filter((id) => !has.includes(id)).map((id) => ({ id, state }) as const),
+  ];
+}
+
+export function votesText(count: number): string {
+  return counted(count, 'vote');
+}
+
+/** `3 of 5 are a majority`. A broken rule may ask for fewer. */
+export function majorityText({ needs, voters }: Pick<VoteSeats, 'needs' | 'voters'>): string {
+  if (needs === null) return 'Old and new members must agree';
+  const what = 2 * needs > voters ? 'a\u00a0majority' : 'enough';
+  return `${String(needs)} of ${String(voters)} ${needs === 1 ? 'is' : 'are'} ${what}`;
+}

@@ -1,0 +1,72 @@
+/** The newest round of Zab's election, as an observer sees it: each server's vote with its reason, and the counts. */
+import type { Picture } from '../../../kernel/contract';
+import { diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
+import { majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
+import type { Election, ElectionPicture, ShownVoter, VoteCount } from '../../serving/shown';
+import { ZAB_SERVER } from '../kinds';
+import type { ZabNodeState } from './state';
+
+type Server = Readonly<ZabNodeState>;
+
+export const election: Picture<Election, unknown> = {
+  name: 'election',
+  draw: (_state, _params, ids, world) => (world ? electionOf(world, ids) : null),
+};
+
+export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPicture {
+  const nodes = world.nodes.filter(({ id }) => ids.includes(id));
+  const running = nodes.flatMap((node) => stateOf(node, ZAB_SERVER) ?? []);
+  const round = Math.max(0, ...running.map((server) => server.round));
+  const voting = running.filter((server) => server.round === round && server.role !== 'outside');
+  const standing = voting.filter(({ id, vote }) => vote.leader === id);
+  const counts = standing.map((candidate) => countOf(candidate, voting));
+  const first = counts.at(0);
+  return {
+    title: round === 0 ? 'Vote' : `Vote in round ${String(round)}`,
+    epoch: Math.max(0, ...voting.map(({ memory }) => memory.currentEpoch)),
+    candidates: ids.filter((id) => voting.some(({ vote }) => vote.leader === id)),
+    voters: nodes.map((node): ShownVoter => {
+      const { id } = node;
+      const server = stateOf(node, ZAB_SERVER);
+      if (server) return voterOf(server, round);
+      const epoch = diskOf(node, ZAB_SERVER)?.currentEpoch;
+      const hasLed = epoch !== undefined && reignOf(world, id)?.epoch === epoch;
+      return { id, answers: [], instead: { says: '', why: hasLed ? `led epoch ${String(epoch)}` : '' } };
+    }),
+    counts,
+    note: { says: first ? majorityText(first) : 'No running server stands for leader.', isAlarm: false },
+  };
+}
+
+function voterOf(server: Server, round: number): ShownVoter {
+  const { id, role, vote } = server;
+  if (role === 'outside') return { id, answers: [], instead: { says: 'no member', why: '' } };
+  if (server.round === round)
+    return { id, answers: [{ isYes: true, to: [vote.leader], why: reasonOf(server) }], instead: null };
+  const follows = vote.leader === id ? 'still leads' : `still follows ${vote.leader}`;
+  const why = role === 'looking' ? `still in round ${String(server.round)}` : follows;
+  return { id, answers: [], instead: { says: 'no vote', why } };
+}
+
+/** Why a server has given up its own vote: the epoch decides, then the zxid, and then the number of the server. */
+function reasonOf({ id, vote, firstVote }: Server): string {
+  if (vote.leader === id) return 'votes for itself';
+  if (!firstVote) return 'joins the majority';
+  if (firstVote.currentEpoch !== vote.currentEpoch) return 'its epoch is older';
+  return firstVote.zxid === vote.zxid ? 'same log, higher id' : 'its zxid is lower';
+}
+
+function countOf(candidate: Server, voting: readonly Server[]): VoteCount {
+  const { id, role, votes, durable, memory } = candidate;
+  const has = [id, ...[...votes.keys()].filter((voter) => votes.get(voter) === id)];
+  const others = voting.filter(({ vote }) => vote.leader === id).map((server) => server.id);
+  const voters = durable.members.length;
+  const needs = (voters >> 1) + 1;
+  const count = votesText(has.length);
+  const office =
+    role === 'leader' ? `and leads epoch ${String(memory.currentEpoch)}` : 'and takes no writes yet';
+  const lacks = has.length < needs ? `and needs ${String(needs)}` : 'and waits a moment';
+  const says: VoteCount['says'] =
+    role === 'looking' ? [`has ${count}`, lacks] : [`won with ${count}`, office];
+  return { candidate: id, says, seats: seatsOf(has, others, role !== 'looking'), voters, needs };
+}
