@@ -7,7 +7,7 @@ const BY_HAND = { 'clients.sessions': 0, 'clients.giveUpAfterMs': 1 };
 /** s3 leads, and c2 is its client. */
 const THREE_BY_HAND = { ...BY_HAND, 'servers.present': 3, 'c2.firstServer': 's3' };
 
-/** Change 1:1 reaches only s1, and change 1:2 reaches nobody. Then the leader crashes. */
+/** Change 1.1 reaches only s1, and change 1.2 reaches nobody. Then the leader crashes. */
 export const IN_FLIGHT = {
   knobs: { ...BY_HAND, 'c1.firstServer': 's5' },
   inputs: [

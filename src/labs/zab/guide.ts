@@ -26,11 +26,11 @@ export const guide: Guide = {
       run: IN_FLIGHT,
       atSec: 1.2,
       caption: 'We start again, on bad links. s5 has two open changes, and only s1 got the first.',
-      text: 'Each row is the log of a server. 1:2 means epoch 1, change 2. Neither change is committed.',
+      text: 'Each row is the log of a server. 1.2 means epoch 1, change 2. Neither change is committed.',
       look: { views: ['log-grid'] },
       task: { says: 'Crash the leader, s5.', does: 'crash s5' },
       question: {
-        asks: 'What becomes of change 1:1?',
+        asks: 'What becomes of change 1.1?',
         answers: [
           { text: 'It is dropped', when: [{ metric: 's1.truncated', stat: 'count', atLeast: 1 }] },
           { text: 'It is committed', when: [{ metric: 's2.delivered', stat: 'now', atLeast: 1 }] },

@@ -98,14 +98,14 @@ describe.each([3, 5, 7])('%i servers', (servers) => {
 describe('a new leader', () => {
   it('GT P-7 [ZAB2] [ZAB6] takes the next epoch, and counts from the start', () => {
     const inputs = ['1s do c1 write', '1.3s do c1 write', '2s crash s5', '4s do c1 write'];
-    expect(logsOf(runFor(lab, 5, { knobs: QUIET, inputs })).s1).toBe('1:1 1:2 2:1');
+    expect(logsOf(runFor(lab, 5, { knobs: QUIET, inputs })).s1).toBe('1.1 1.2 2.1');
   });
 
   it('[ZAB3] [ZAB9] commits what only it has, and the old leader drops what only it had', () => {
-    expect(logsOf(runOf('in-flight', 1.5))).toEqual({ s1: '1:1', s2: '', s3: '', s4: '', s5: '1:1 1:2' });
+    expect(logsOf(runOf('in-flight', 1.5))).toEqual({ s1: '1.1', s2: '', s3: '', s4: '', s5: '1.1 1.2' });
     expect(serversOf(runOf('in-flight', 1.19)).map(({ delivered }) => delivered)).toEqual([0, 0, 0, 0, 0]);
     const session = runOf('in-flight');
-    expect(logsOf(session)).toEqual(Object.fromEntries(FIVE.map((id) => [id, '1:1'])));
+    expect(logsOf(session)).toEqual(Object.fromEntries(FIVE.map((id) => [id, '1.1'])));
     expect(serversOf(session).map(({ role, delivered }) => `${role} ${String(delivered)}`)).toEqual([
       'leader 1',
       ...Array<string>(4).fill('follower 1'),
@@ -172,14 +172,14 @@ describe('broken rules', () => {
       type: 'read',
       body: { value: 1 },
     });
-    expect(brokenIn(session)).toEqual(['The committed change 1:1 is lost: s2 leads epoch 3 without it.']);
+    expect(brokenIn(session)).toEqual(['The committed change 1.1 is lost: s2 leads epoch 3 without it.']);
   });
 
   it('[ZAB10] an epoch without its history wins the election', () => {
     expect(brokenIn(runOf('epoch-first'))).toContain(
-      'The committed change 1:1 is lost: s1 leads epoch 3 without it.',
+      'The committed change 1.1 is lost: s1 leads epoch 3 without it.',
     );
-    expect(logsOf(runOf('epoch-first', undefined, { 'servers.writesEpochFirst': false })).s1).toBe('1:1 3:1');
+    expect(logsOf(runOf('epoch-first', undefined, { 'servers.writesEpochFirst': false })).s1).toBe('1.1 3.1');
   });
 
   it('[ZAB16] a hole stays for ever, also over a restart; by the rule the follower synchronises anew', () => {

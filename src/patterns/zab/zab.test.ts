@@ -158,11 +158,11 @@ describe('discovery', () => {
 });
 
 it.each([
-  ['a difference', zxidOf(1, 2), 'keep 1:2, add 3:1'],
-  ['a truncation', zxidOf(1, 5), 'keep 1:2, add 3:1'],
-  ['a truncation of a whole epoch', zxidOf(2, 1), 'keep 1:2, add 3:1'],
-  ['nothing', zxidOf(3, 1), 'keep 3:1, add '],
-  ['a snapshot', 0, 'snapshot 1:1, add 1:2 3:1'],
+  ['a difference', zxidOf(1, 2), 'keep 1.2, add 3.1'],
+  ['a truncation', zxidOf(1, 5), 'keep 1.2, add 3.1'],
+  ['a truncation of a whole epoch', zxidOf(2, 1), 'keep 1.2, add 3.1'],
+  ['nothing', zxidOf(3, 1), 'keep 3.1, add '],
+  ['a snapshot', 0, 'snapshot 1.1, add 1.2 3.1'],
 ])('[ZAB9] a follower gets %s', (_what, theirs, wanted) => {
   const first: Stored = { acceptedEpoch: 3, currentEpoch: 3, snapshot: NO_SNAPSHOT, log: [changeOf(1, 1)] };
   const stored = { ...first, snapshot: laterSnapshot(first, 1), log: [changeOf(1, 2), changeOf(3, 1)] };

@@ -15,7 +15,7 @@ export function counterOf(zxid: Zxid): number {
   return zxid % EPOCH;
 }
 
-/** `2:17` is change 17 of epoch 2. */
+/** `2.17` is change 17 of epoch 2. */
 export function zxidText(zxid: Zxid): string {
-  return `${String(epochOf(zxid))}:${String(counterOf(zxid))}`;
+  return `${String(epochOf(zxid))}.${String(counterOf(zxid))}`;
 }
