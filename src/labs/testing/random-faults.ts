@@ -6,16 +6,22 @@ import { at, during } from '../../kernel/testing/tiny';
 import { US_PER_MS } from '../../kernel/time';
 import { drawSchedule, faultMenu } from '../../run/schedule';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { experimentSetup } from '../../scenario/experiment';
 import type { Lab } from '../../scenario/types';
 
 export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 1_000 : 20_000;
 
-interface Plan {
+export interface Schedules {
   lab: Lab;
   /** The seeds take these settings in turn. */
   settings: readonly KnobValues[];
   promises: readonly string[];
   faultsEndMs: number;
+  /** Inputs that every run has, in the words of the command line. */
+  more?: readonly string[];
+}
+
+interface Plan extends Schedules {
   /** When the faults have ended, a new request must be answered within this time. */
   answersWithinMs: number;
   /** What must hold within that time instead, where answers do not show a recovery. */
@@ -31,21 +37,31 @@ function badLinks({ nodes }: Model, seed: number, untilMs: number) {
   );
 }
 
-/** The first problems that the schedules find, in words: broken promises, and clusters that do not recover. */
-export function troubleIn(plan: Plan, schedules = SCHEDULES): string[] {
+/** Makes the run of a seed, with its faults, before its first event. */
+export function scheduledRuns(plan: Schedules): (seed: number, hasHash?: boolean) => Simulation {
   const { lab, faultsEndMs } = plan;
   const models = plan.settings.map((knobs) => buildModel(lab.scenario, knobs, 1, plan.promises));
   // Faults of nodes come first in a menu. They count three times, because crashes find the most.
   const menus = models.map((model) => faultMenu(model, false)).map((menu) => [menu[0], menu[0], ...menu]);
   const rules = { untilUs: faultsEndMs * US_PER_MS, maxFaults: 12, healed: false };
-  const found: string[] = [];
-  for (let seed = 1; seed <= schedules && found.length < 5; seed++) {
+  const more = experimentSetup(lab, { inputs: plan.more }, false).inputs;
+  return (seed, hasHash = false) => {
     const turn = seed % models.length;
-    const sim = new Simulation(models[turn], { seed, without: ['windows', 'hash'] });
+    const sim = new Simulation(models[turn], { seed, without: hasHash ? ['windows'] : ['windows', 'hash'] });
     const faults = drawSchedule(menus[turn], rules, seed).filter(({ action }) => action !== 'spike');
     const links = badLinks(models[turn], Math.floor(seed / models.length), faultsEndMs);
-    sim.setInputs([...links, ...faults, at(faultsEndMs, 'heal')]);
-    sim.advance(rules.untilUs);
+    sim.setInputs([...links, ...faults, ...more, at(faultsEndMs, 'heal')]);
+    return sim;
+  };
+}
+
+/** The first problems that the schedules find, in words: broken promises, and clusters that do not recover. */
+export function troubleIn(plan: Plan, schedules = SCHEDULES): string[] {
+  const runOf = scheduledRuns(plan);
+  const found: string[] = [];
+  for (let seed = 1; seed <= schedules && found.length < 5; seed++) {
+    const sim = runOf(seed);
+    sim.advance(plan.faultsEndMs * US_PER_MS);
     const recovers = recoversInTime(sim, plan);
     const broken = standings(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
     if (broken || !recovers) found.push(`seed ${String(seed)}: ${broken?.says ?? 'no recovery in time'}`);

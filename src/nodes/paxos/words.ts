@@ -6,6 +6,16 @@ export function valueText({ name, command }: Value): string {
   return command ? shortOperation(command.operation) : name;
 }
 
+/** A value in a sentence. */
+export function quoted(value: Value): string {
+  return `“${valueText(value)}”`;
+}
+
+/** `slot 7`, `slots 7 to 12`. The first is also the case to which steps about that slot belong. */
+export function slotsText(from: number, to = from): string {
+  return from === to ? `slot ${String(from)}` : `slots ${String(from)} to ${String(to)}`;
+}
+
 /** `ballot 3 of s2`. */
 export function ballotText({ round, by }: Ballot): string {
   return `ballot ${String(round)} of ${by}`;

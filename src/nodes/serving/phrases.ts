@@ -19,3 +19,8 @@ export function listed(words: readonly string[]): string {
 export function linked(ids: readonly string[]): string {
   return listed(ids.map((id) => `{${id}}`));
 }
+
+/** `2 of the 3 votes it needs`. */
+export function ofNeeded(has: number, needs: number, one: string, many = `${one}s`): string {
+  return `${String(has)} of the ${counted(needs, one, many)} it needs`;
+}

@@ -1,6 +1,7 @@
 /** The one entry of the pattern: a server handles an event, and returns what its host must do. */
 import type { ClientCommand } from '../raft/index';
 import { onAccept, onPrepare } from './acceptor';
+import type { Fact } from './facts';
 import { onAccepted, onChosen, onHeartbeat, onLacks } from './learner';
 import { NO_BALLOT, type PaxosMessage } from './messages';
 import { onCommand, onHeartbeatTimer, onPromise, startBallot } from './proposer';
@@ -14,9 +15,17 @@ export type PaxosEvent =
   /** The server wants this word in the first slot that it has not learnt. */
   | { readonly type: 'wish'; readonly name: string };
 
-/** @param chance random numbers on [0, 1) */
-export function handle(server: PaxosServer, event: PaxosEvent, chance: () => number): Effect[] {
-  const turn: Turn = { chance, effects: [], own: [] };
+/**
+ * @param chance random numbers on [0, 1)
+ * @param facts gets the reasons and counts of the event
+ */
+export function handle(
+  server: PaxosServer,
+  event: PaxosEvent,
+  chance: () => number,
+  facts: Fact[] | null = null,
+): Effect[] {
+  const turn: Turn = { chance, effects: [], own: [], facts };
   if (event.type === 'start') start(server, turn);
   else if (event.type === 'command') onCommand(server, event.command, turn);
   else if (server.role === 'stopped') return [];

@@ -1,4 +1,5 @@
 /** Multi-Paxos: servers choose one value for each slot of a log. Rules [PAX1] … in `SPEC.md`. */
+export type { Fact } from './facts';
 export { handle } from './handle';
 export type { PaxosEvent } from './handle';
 export { compiled as roleMachine } from './machine';

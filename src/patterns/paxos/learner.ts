@@ -52,9 +52,21 @@ export function onAccepted(
   turn: Turn,
 ): void {
   const { durable, proposals } = server;
-  const voters = isSame(ballot, durable.own) ? proposals.get(slot)?.voters : undefined;
-  if (voters === undefined || voters.includes(voter)) return;
+  const proposal = isSame(ballot, durable.own) ? proposals.get(slot) : undefined;
+  if (proposal === undefined || proposal.voters.includes(voter)) {
+    turn.facts?.push({ type: 'needless', from: voter });
+    return;
+  }
+  const { value, voters } = proposal;
   voters.push(voter);
+  turn.facts?.push({
+    type: 'gotVote',
+    voter,
+    slot,
+    value,
+    voters: [...voters],
+    needs: quorumOf(server, 'voteQuorum'),
+  });
   for (;;) {
     const next = proposals.get(durable.log.length + 1);
     if (next === undefined || next.voters.length < quorumOf(server, 'voteQuorum')) return;
@@ -81,9 +93,11 @@ export function follow(server: PaxosServer, ballot: Ballot, learnt: number, turn
 
 export function onHeartbeat(server: PaxosServer, { ballot, learnt }: Said<'heartbeat'>, turn: Turn): void {
   if (isHigher(server.highest, ballot)) {
+    turn.facts?.push({ type: 'outdated', ballot, highest: server.highest });
     send(server, ballot.by, { type: 'refused', ballot: server.highest }, turn);
     return;
   }
+  turn.facts?.push({ type: 'heard', ballot });
   follow(server, ballot, learnt, turn);
   const from = server.durable.log.length + 1;
   if (from <= learnt) send(server, ballot.by, { type: 'lacks', ballot, from }, turn);

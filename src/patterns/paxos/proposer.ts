@@ -17,6 +17,7 @@ export function startBallot(server: PaxosServer, turn: Turn): void {
     round: Math.max(server.highest.round, durable.own.round) + 1,
     by: id,
   };
+  turn.facts?.push({ type: 'began', was: server.role });
   durable.own = server.highest = ballot;
   changeRole(server, { type: 'patienceEnds' }, turn);
   server.leader = '';
@@ -35,8 +36,10 @@ export function startBallot(server: PaxosServer, turn: Turn): void {
 /** For each slot, keeps the reported vote of the highest ballot: only its value can have been chosen. */
 export function onPromise(server: PaxosServer, voter: string, promise: Said<'promise'>, turn: Turn): void {
   const { promisers, reported, settings, durable } = server;
-  if (server.role !== 'candidate' || !isSame(promise.ballot, durable.own) || promisers.includes(voter))
+  if (server.role !== 'candidate' || !isSame(promise.ballot, durable.own) || promisers.includes(voter)) {
+    turn.facts?.push({ type: 'needless', from: voter });
     return;
+  }
   promisers.push(voter);
   learnFrom(server, promise.from, promise.chosen, turn);
   for (const vote of promise.votes) {
@@ -44,7 +47,9 @@ export function onPromise(server: PaxosServer, voter: string, promise: Said<'pro
     if (known === undefined || (isHigher(vote.ballot, known.vote.ballot) && !settings.takesAnyValue))
       reported.set(vote.slot, { voter, vote });
   }
-  const hasQuorum = promisers.length >= quorumOf(server, 'promiseQuorum');
+  const needs = quorumOf(server, 'promiseQuorum');
+  turn.facts?.push({ type: 'gotPromise', voter, has: promisers.length, needs, isBound: reported.size > 0 });
+  const hasQuorum = promisers.length >= needs;
   changeRole(server, { type: 'promiseArrives', hasQuorum }, turn);
   if (hasQuorum) takeOver(server, turn);
 }

@@ -2,6 +2,7 @@
 import type { Shared } from '../../kernel/plain';
 import { changeOf, nextMode, type Change } from '../machine/index';
 import type { Answer } from '../raft/index';
+import type { Fact } from './facts';
 import { compiled, type RoleEvent } from './machine';
 import { isHigher, type Ballot, type PaxosMessage, type Value, type Vote } from './messages';
 import type { PaxosServer } from './server';
@@ -42,6 +43,8 @@ export interface Turn {
   readonly effects: Effect[];
   /** Messages of the server to itself. They take no time. */
   readonly own: PaxosMessage[];
+  /** Null when nobody asks for them. */
+  readonly facts: Fact[] | null;
 }
 
 export function send({ id }: PaxosServer, to: string, message: PaxosMessage, turn: Turn): void {
@@ -83,6 +86,7 @@ export function changeRole(server: PaxosServer, event: RoleEvent, turn: Turn): v
 /** A server that hears of a ballot above all it knows stops proposing. */
 export function hearOf(server: PaxosServer, ballot: Ballot, turn: Turn): void {
   if (!isHigher(ballot, server.highest)) return;
+  if (server.role !== 'follower') turn.facts?.push({ type: 'gaveUp', was: server.role, ballot });
   server.highest = ballot;
   server.leader = '';
   changeRole(server, { type: 'higherBallot' }, turn);

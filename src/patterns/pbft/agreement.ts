@@ -24,6 +24,7 @@ export function onPrePrepare(replica: Replica, from: string, proposal: Proposal,
 /** A replica signs the first request that the primary proposes for a number, and no second one. */
 export function accept(replica: Replica, proposal: Proposal, turn: Turn): void {
   const slot = slotOf(replica, proposal.seq);
+  turn.facts?.push({ type: 'offered', proposal, signed: slot.proposal });
   if (!step(slot, proposal, { type: 'prePrepare' }, turn)) return;
   slot.proposal = proposal;
   if (replica.settings.behaviour === 'wrong-replies') reply(replica, proposal.request, turn);
@@ -45,6 +46,7 @@ export function onVote(
   const voters = tallyOf(slot, proposal.request)[type];
   if (voters.includes(from)) return;
   voters.push(from);
+  turn.facts?.push({ type: 'gotVote', from, vote: type, proposal, signed: slot.proposal, phase: slot.phase });
   if (replica.settings.behaviour === 'accomplice') confirmRival(replica, slot, proposal, turn);
   if (type === 'commit' && voters.length === quorumOf(replica)) noteSuccess(replica, slot, turn);
   advance(replica, slot, turn);
@@ -55,6 +57,7 @@ function advance(replica: Replica, slot: Slot, turn: Turn): void {
   if (!proposal) return;
   const { prepare, commit } = tallyOf(slot, proposal.request);
   const quorum = quorumOf(replica);
+  turn.facts?.push({ type: 'counted', signatures: 1 + prepare.length, commits: commit.length });
   if (step(slot, proposal, { type: 'prepares', hasQuorum: 1 + prepare.length >= quorum }, turn)) {
     replica.durable.prepared.set(proposal.seq, proposal);
     sendToAll(replica, { type: 'commit', proposal }, turn);

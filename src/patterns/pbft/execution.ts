@@ -67,6 +67,7 @@ export function stabilise(replica: Replica, snapshot: Snapshot, turn: Turn): voi
   const { seq, digest, sum, results } = snapshot;
   if (seq <= durable.stable.seq) return;
   durable.stable = snapshot;
+  turn.facts?.push({ type: 'stable', seq });
   for (const log of [durable.slots, durable.prepared])
     for (const old of log.keys()) if (old <= seq) log.delete(old);
   if (seq <= durable.store.seq) return;

@@ -1,6 +1,7 @@
 /** The one entry of the pattern: a replica handles an event, and returns what its host must do. */
 import { onPrePrepare, onVote } from './agreement';
 import { onCheckpoint, stabilise } from './execution';
+import type { Fact } from './facts';
 import type { PbftMessage } from './messages';
 import { primaryOf, type Replica } from './replica';
 import { onRequest, proposeWaiting } from './requests';
@@ -15,8 +16,9 @@ export type PbftEvent =
   | { readonly type: 'timer'; readonly timer: TimerName }
   | { readonly type: 'message'; readonly from: string; readonly message: PbftMessage };
 
-export function handle(replica: Replica, event: PbftEvent): Effect[] {
-  const turn: Turn = { effects: [], own: [] };
+/** @param facts gets the reasons and counts of the event */
+export function handle(replica: Replica, event: PbftEvent, facts: Fact[] | null = null): Effect[] {
+  const turn: Turn = { effects: [], own: [], facts };
   if (!replica.durable.members.includes(replica.id)) return [];
   if (event.type === 'message') receive(replica, event.from, event.message, turn);
   else if (event.type === 'timer') onTimer(replica, event.timer, turn);

@@ -1,6 +1,7 @@
 /** PBFT: replicas execute requests in one order, although some of them lie. Rules [PBFT1] … in `SPEC.md`. */
 export { countReply, repliesNeeded } from './client';
 export type { Replies } from './client';
+export type { Fact } from './facts';
 export { handle } from './handle';
 export type { PbftEvent } from './handle';
 export { phaseMachine, roleMachine } from './machine';

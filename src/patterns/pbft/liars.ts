@@ -14,8 +14,10 @@ export function equivocate(replica: Replica, proposal: Proposal, other: Request,
   const { id, durable } = replica;
   const rival: Proposal = { ...proposal, request: other };
   const backups = durable.members.filter((member) => member !== id);
+  const half = Math.ceil(backups.length / 2);
+  turn.facts?.push({ type: 'split', proposal, rival, sides: [backups.slice(0, half), backups.slice(half)] });
   backups.forEach((to, place) => {
-    const told = place < backups.length / 2 ? proposal : rival;
+    const told = place < half ? proposal : rival;
     send(replica, to, { type: 'pre-prepare', proposal: told }, turn);
     send(replica, to, { type: 'commit', proposal: told }, turn);
   });
@@ -29,6 +31,7 @@ export function equivocate(replica: Replica, proposal: Proposal, other: Request,
 export function confirmRival(replica: Replica, slot: Slot, rival: Proposal, turn: Turn): void {
   if (!slot.proposal || slot.proposal.request.id === rival.request.id) return;
   if (tallyOf(slot, rival.request).commit.includes(replica.id)) return;
+  turn.facts?.push({ type: 'signedBoth' });
   sendToOthers(replica, { type: 'prepare', proposal: rival }, turn);
   sendToOthers(replica, { type: 'commit', proposal: rival }, turn);
   signRival(replica, slot, rival, turn);

@@ -19,6 +19,13 @@ export function onRequest(replica: Replica, from: string, request: Request, turn
     send(replica, primaryOf(durable.members, durable.view), { type: 'request', signed: request }, turn);
   // A request comes to a backup, or to the primary again, when its client has waited in vain.
   const isLate = role === 'backup' || (role === 'primary' && request.id === knownId);
+  turn.facts?.push({
+    type: 'asked',
+    request,
+    isNew: request.id > knownId,
+    isFromClient,
+    startsTimer: isLate && !running.view,
+  });
   if (isLate && !running.view) startViewTimer(replica, turn);
   proposeWaiting(replica, turn);
 }
@@ -33,9 +40,13 @@ export function proposeWaiting(replica: Replica, turn: Turn, isDue = false): voi
   let first: Request | null = null;
   let mayPropose = isDue;
   for (const request of replica.waiting.values()) {
-    if (durable.lastSeq >= highWaterMark(replica)) return;
+    if (durable.lastSeq >= highWaterMark(replica)) {
+      turn.facts?.push({ type: 'held', why: 'logIsFull' });
+      return;
+    }
     if (request.id <= (numbered.get(request.session) ?? 0)) continue;
     if (settings.behaviour === 'slow' && !mayPropose) {
+      turn.facts?.push({ type: 'held', why: 'stalls' });
       holdBack(replica, turn);
       return;
     }
@@ -43,8 +54,12 @@ export function proposeWaiting(replica: Replica, turn: Turn, isDue = false): voi
     // A liar cannot forge a request, so it waits for a second one.
     if (first) equivocate(replica, nextProposal(replica, first), request, turn);
     first = settings.behaviour === 'equivocating' || replica.liesOnce ? request : null;
-    if (!first) sendToAll(replica, { type: 'pre-prepare', proposal: nextProposal(replica, request) }, turn);
+    if (first) continue;
+    const proposal = nextProposal(replica, request);
+    turn.facts?.push({ type: 'numbered', proposal });
+    sendToAll(replica, { type: 'pre-prepare', proposal }, turn);
   }
+  if (first) turn.facts?.push({ type: 'held', why: 'wantsRival' });
 }
 
 function nextProposal({ durable, numbered }: Replica, request: Request): Proposal {

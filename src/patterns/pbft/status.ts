@@ -28,6 +28,7 @@ export function onStatusTimer(replica: Replica, turn: Turn): void {
   if (replica.hasMissed || (waits && stuckAt === replica.stuckAt)) {
     const change = isChanging ? ownChange(replica) : null;
     const status = { view, stableSeq: stable.seq, lacks, highestSeq, change };
+    turn.facts?.push({ type: 'stuck' });
     sendToOthers(replica, { type: 'status', status }, turn);
   }
   replica.stuckAt = stuckAt;

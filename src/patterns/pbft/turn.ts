@@ -1,6 +1,7 @@
 /** The handling of one event, and its effects. */
 import type { Shared } from '../../kernel/plain';
 import { changeOf, nextMode, type Change } from '../machine/index';
+import type { Fact } from './facts';
 import { roleMachine, type Phase, type RoleEvent } from './machine';
 import type { PbftMessage, Proposal, Reply, Request } from './messages';
 import type { Replica } from './replica';
@@ -35,6 +36,8 @@ export interface Turn {
   readonly effects: Effect[];
   /** Messages of the replica to itself. They take no time. */
   readonly own: PbftMessage[];
+  /** Null when nobody asks for them. */
+  readonly facts: Fact[] | null;
 }
 
 export function send({ settings }: Replica, to: string, message: PbftMessage | Reply, turn: Turn): void {

@@ -8,6 +8,7 @@ import { changeRole, sendToAll, startViewTimer, stopViewTimer, type Turn } from 
 
 export function leaveFor(replica: Replica, view: number, why: 'timeout' | 'othersLeft', turn: Turn): void {
   const { durable } = replica;
+  turn.facts?.push({ type: 'left', from: durable.view, hadBegun: !durable.isChanging, view, why });
   durable.view = view;
   durable.isChanging = true;
   durable.slots.clear();
@@ -25,6 +26,7 @@ export function ownChange({ id, durable: { view, stable, prepared } }: Replica):
 export function onViewChange(replica: Replica, change: ViewChange, turn: Turn): void {
   const { id, durable, changes, running } = replica;
   if (change.view < (changes.get(change.by)?.view ?? 0)) return;
+  turn.facts?.push({ type: 'gotChange', change, isNew: changes.get(change.by)?.view !== change.view });
   changes.set(change.by, change);
   const newest = [...changes.values()].sort((a, b) => b.view - a.view);
   // Among f + 1 replicas one is honest, so liars alone cannot depose a primary.
@@ -57,6 +59,11 @@ export function onNewView(replica: Replica, newView: NewView, turn: Turn): void 
   const found = highestOf(settings.forgetsPrepared ? [] : changes);
   durable.lastSeq = Math.max(durable.store.seq, ...found.keys());
   numbered.clear();
+  turn.facts?.push({
+    type: 'entered',
+    view,
+    again: Math.max(0, Math.max(...found.keys()) - durable.stable.seq),
+  });
   for (let seq = durable.stable.seq + 1, last = Math.max(...found.keys()); seq <= last; seq++) {
     const request = found.get(seq)?.request ?? NO_OP;
     numbered.set(request.session, request.id);

@@ -6,7 +6,7 @@ import { look } from './election';
 import { changeAt, lastZxid, type Change } from './history';
 import type { FromLeader, Request } from './messages';
 import { isMajority, type Leading, type ZabServer } from './server';
-import { zxidOf } from './zxid';
+import { zxidOf, type Zxid } from './zxid';
 
 /** The leader runs a write on the data after all its proposals, and proposes the result [ZAB12]. */
 export function propose(server: ZabServer, leading: Leading, request: Request, effects: Effect[]): void {
@@ -27,6 +27,7 @@ export function propose(server: ZabServer, leading: Leading, request: Request, e
 }
 
 export function logChange(server: ZabServer, change: Change, effects: Effect[]): void {
+  server.facts?.push({ type: 'logged', change });
   store(server, { $shared: true, what: 'change', change }, 'changeLogged', effects);
 }
 
@@ -34,6 +35,12 @@ export function logChange(server: ZabServer, change: Change, effects: Effect[]):
 function tellFollowers({ peers }: Leading, says: FromLeader, effects: Effect[]): void {
   for (const peer of peers)
     if (peer.phase === 'synced' || peer.phase === 'sentHistory') sendOn(peer, says, effects);
+}
+
+/** The servers of which the leader knows that they have a change on disk. */
+export function holdersOf({ id, durable }: ZabServer, { peers }: Leading, zxid: Zxid): string[] {
+  const followers = peers.filter((peer) => peer.phase === 'synced' && peer.zxid >= zxid).map(({ to }) => to);
+  return lastZxid(durable) >= zxid ? [id, ...followers] : followers;
 }
 
 /** Commits the oldest open proposals, as far as a majority has them on disk [ZAB13]. */
@@ -45,6 +52,7 @@ export function commit(server: ZabServer, leading: Leading, effects: Effect[]): 
     let copies = lastZxid(server.durable) >= zxid ? 1 : 0;
     for (const peer of leading.peers) if (peer.phase === 'synced' && peer.zxid >= zxid) copies++;
     if (!isMajority(server, copies)) return;
+    server.facts?.push({ type: 'committed', zxid, holders: holdersOf(server, leading, zxid) });
     tellFollowers(leading, { kind: 'commit', zxid }, effects);
     deliverUpTo(server, zxid, effects);
   }

@@ -2,7 +2,7 @@
  * The connection between a leader and a follower. Zab needs messages in their order and without a gap, as TCP gives
  * them. Here a gap breaks the connection, and the follower synchronises anew.
  */
-import { commit, logChange, propose } from './broadcast';
+import { commit, holdersOf, logChange, propose } from './broadcast';
 import { compact, deliverUpTo } from './delivery';
 import { onAckEpoch, onLeaderInfo } from './discovery';
 import { expectLeader, sendClose, sendOn, startTick, type Effect } from './effects';
@@ -28,7 +28,7 @@ export function onPacket(server: ZabServer, from: string, packet: Packet, effect
   if (packet.number <= end.received) return;
   if (packet.number > end.received + 1 && !server.settings.ignoresGaps) {
     effects.push({ type: 'gap', from });
-    if (peer) closePeer(peer, effects);
+    if (peer) closePeer(server, peer, 'gap', effects);
     else look(server, { type: 'gap' }, effects);
     return;
   }
@@ -53,6 +53,7 @@ function fromLeader(server: ZabServer, upstream: Connection, packet: Packet, eff
       logChange(server, packet.change, effects);
       break;
     case 'commit':
+      server.facts?.push({ type: 'toldCommit', zxid: packet.zxid });
       deliverUpTo(server, packet.zxid, effects);
       break;
     default:
@@ -74,11 +75,18 @@ function fromFollower(
   else if (packet.kind === 'request') propose(server, leading, packet.request, effects);
   else if (packet.kind === 'ack') {
     peer.zxid = packet.zxid;
+    server.facts?.push({
+      type: 'acked',
+      from: peer.to,
+      zxid: packet.zxid,
+      holders: holdersOf(server, leading, packet.zxid),
+    });
     commit(server, leading, effects);
   }
 }
 
-function closePeer(peer: Peer, effects: Effect[]): void {
+function closePeer(server: ZabServer, peer: Peer, why: 'gap' | 'silence', effects: Effect[]): void {
+  server.facts?.push({ type: 'lostFollower', follower: peer.to, why });
   peer.phase = 'closed';
   sendClose(peer.to, peer.id, effects);
 }
@@ -87,15 +95,18 @@ export function onClose(server: ZabServer, from: string, connection: number, eff
   const { upstream, leading, early } = server;
   if (upstream?.to === from && upstream.id === connection) look(server, { type: 'closed' }, effects);
   if (early.get(from)?.connection === connection) early.delete(from);
-  for (const peer of leading?.peers ?? [])
-    if (peer.to === from && peer.id === connection) peer.phase = 'closed';
+  for (const peer of leading?.peers ?? []) {
+    if (peer.to !== from || peer.id !== connection || peer.phase === 'closed') continue;
+    server.facts?.push({ type: 'lostFollower', follower: from, why: 'closed' });
+    peer.phase = 'closed';
+  }
 }
 
 /** The leader drops silent followers and pings the others. Without a majority it gives up [ZAB14]. */
 export function onLeaderTick(server: ZabServer, leading: Leading, effects: Effect[]): void {
   const limit = server.settings.silentTicks * server.settings.pingsPerTick;
   for (const peer of leading.peers)
-    if (peer.phase !== 'closed' && ++peer.silentRounds > limit) closePeer(peer, effects);
+    if (peer.phase !== 'closed' && ++peer.silentRounds > limit) closePeer(server, peer, 'silence', effects);
   if (server.role === 'leader' && !withMajority(server, leading, () => true))
     look(server, { type: 'majorityLost' }, effects);
   else if (server.role !== 'leader' && ++leading.rounds >= PATIENCE_TO_OPEN * limit)

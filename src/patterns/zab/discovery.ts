@@ -9,6 +9,7 @@ import { sendHistory } from './synchronisation';
 /** The election is over for this server: it leads, or connects to its leader. */
 export function decide(server: ZabServer, effects: Effect[]): void {
   const { leader } = server.vote;
+  server.facts?.push({ type: 'decided', leader });
   stopSettling(server, effects);
   changeRole(server, { type: 'decides', isChosen: leader === server.id }, effects);
   if (leader === server.id) {
@@ -62,6 +63,7 @@ export function onFollowerInfo(server: ZabServer, from: string, info: FollowerIn
     ...connection,
   };
   leading.peers = [...leading.peers.filter(({ to }) => to !== from), peer];
+  server.facts?.push({ type: 'connected', from });
   if (leading.hasAccepted) tellEpoch(leading, effects);
   else chooseEpoch(server, leading, effects);
 }
@@ -71,6 +73,7 @@ function chooseEpoch(server: ZabServer, leading: Leading, effects: Effect[]): vo
   if (leading.epoch > 0 || !withMajority(server, leading, () => true)) return;
   const epoch = 1 + Math.max(server.memory.acceptedEpoch, ...leading.peers.map((peer) => peer.acceptedEpoch));
   leading.epoch = epoch;
+  server.facts?.push({ type: 'choseEpoch', epoch });
   store(server, { $shared: true, what: 'acceptedEpoch', epoch }, 'epochAccepted', effects);
 }
 
@@ -86,6 +89,7 @@ function tellEpoch({ epoch, peers }: Leading, effects: Effect[]): void {
 /** The epoch is no older than the one that the follower has named, or the leader would have given up. */
 export function onLeaderInfo(server: ZabServer, epoch: number, effects: Effect[]): void {
   const sequel = epoch > server.memory.acceptedEpoch ? 'epochAccepted' : 'epochAcceptedAgain';
+  server.facts?.push({ type: 'acceptedEpoch', epoch, isNew: sequel === 'epochAccepted' });
   store(server, { $shared: true, what: 'acceptedEpoch', epoch }, sequel, effects);
 }
 
@@ -110,6 +114,7 @@ export function onAckEpoch(
   peer.phase = 'answered';
   peer.isNew = said.isNew;
   peer.zxid = said.zxid;
+  server.facts?.push({ type: 'answered', from: peer.to, zxid: said.zxid, isLate: server.role !== 'elected' });
   if (server.role !== 'elected') sendHistory(server, leading, effects);
   // That follower may have committed changes which this server lacks [ZAB7].
   else if (isNewer(said, ownVote(server))) look(server, { type: 'newerFollower' }, effects);
@@ -119,8 +124,10 @@ export function onAckEpoch(
 /** Two leaders may choose the same epoch, but it is new to a majority for only one of them [ZAB7]. */
 function endDiscovery(server: ZabServer, leading: Leading, effects: Effect[]): void {
   const hasMajority = withMajority(server, leading, ({ isNew }) => isNew);
-  if (hasMajority)
+  if (hasMajority) {
+    server.facts?.push({ type: 'discovered' });
     store(server, { $shared: true, what: 'currentEpoch', epoch: leading.epoch }, 'historyStored', effects);
+  }
   if (changeRole(server, { type: 'epochAccepted', hasMajority }, effects))
     sendHistory(server, leading, effects);
 }

@@ -16,7 +16,7 @@ export function isNewer(one: Standing, other: Standing): boolean {
 }
 
 /** The higher epoch wins, then the higher zxid, and then the server that stands later among the members [ZAB3]. */
-function isBetter({ durable: { members } }: ZabServer, one: Vote, other: Vote): boolean {
+export function isBetter({ durable: { members } }: Readonly<ZabServer>, one: Vote, other: Vote): boolean {
   if (one.currentEpoch !== other.currentEpoch || one.zxid !== other.zxid) return isNewer(one, other);
   return members.indexOf(one.leader) > members.indexOf(other.leader);
 }
@@ -28,6 +28,7 @@ export function ownVote({ id, memory }: ZabServer): Vote {
 /** The server gives up its role, its connections and its clients, and votes for itself in a new round. */
 export function look(server: ZabServer, why: RoleEvent, effects: Effect[]): void {
   if (!changeRole(server, why, effects)) return;
+  server.facts?.push({ type: 'looks', why: why.type, leader: server.upstream?.to ?? '' });
   if (why.type === 'closed') server.upstream = null;
   closeConnections(server, effects);
   server.upstream = null;
@@ -98,10 +99,21 @@ function compare(server: ZabServer, from: string, { round, vote }: Notification,
     server.round = round;
     server.votes.clear();
     const own = ownVote(server);
-    voteFor(server, isBetter(server, vote, own) ? vote : own, effects);
-  } else if (isBetter(server, vote, server.vote)) voteFor(server, vote, effects);
+    const takes = isBetter(server, vote, own);
+    server.facts?.push(takes ? { type: 'changedVote', from: own, to: vote } : { type: 'joinedRound' });
+    voteFor(server, takes ? vote : own, effects);
+  } else if (isBetter(server, vote, server.vote)) {
+    server.facts?.push({ type: 'changedVote', from: server.vote, to: vote });
+    voteFor(server, vote, effects);
+  }
   // The sender may have been a follower still when this server's vote reached it.
   else if (!server.votes.has(from) && vote.leader !== server.vote.leader) notify(server, from, effects);
+  server.facts?.push({
+    type: 'gotVote',
+    from,
+    leader: vote.leader,
+    isNew: server.votes.get(from) !== vote.leader,
+  });
   server.votes.set(from, vote.leader);
   settle(server, effects);
 }
@@ -117,6 +129,7 @@ function isChosen(server: ZabServer, named: ReadonlyMap<string, string>, leader:
 function settle(server: ZabServer, effects: Effect[]): void {
   if (server.isSettling || !isChosen(server, server.votes, server.vote.leader)) return;
   server.isSettling = true;
+  server.facts?.push({ type: 'settles' });
   effects.push({ type: 'setTimer', timer: 'settle', afterUs: server.settings.settleUs });
 }
 

@@ -1,5 +1,7 @@
 /** Zab, the atomic broadcast of ZooKeeper. Rules [ZAB1] … in `SPEC.md`. */
 export type { Answer, Effect, TimerName } from './effects';
+export { isBetter } from './election';
+export type { Fact } from './facts';
 export { handle } from './handle';
 export type { ZabEvent } from './handle';
 export { changeAt, countUpTo, lastZxid, lengthOf } from './history';

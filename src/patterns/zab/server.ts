@@ -1,6 +1,7 @@
 /** The state of one server. Only `durable` survives a crash. */
 import type { Shared } from '../../kernel/plain';
 import { copyStore, type Store } from '../raft/store';
+import type { Fact } from './facts';
 import { NO_SNAPSHOT, type Stored, type Write } from './history';
 import type { Role } from './machine';
 import type { FollowerInfo, Vote } from './messages';
@@ -99,6 +100,8 @@ export type ZabServer = {
   deliveredZxid: Zxid;
   /** Writes of this server's clients that wait for their change, by session. */
   waiting: Map<string, { token: number; serial: number }[]>;
+  /** A host that wants the reasons and counts of an event puts a list here, and takes it away afterwards. */
+  facts: Fact[] | null;
 };
 
 export function emptyDisk(members: readonly string[]): Durable {
@@ -135,6 +138,7 @@ export function createServer(id: string, settings: ZabSettings, durable: Durable
     delivered: snapshot.count,
     deliveredZxid: snapshot.zxid,
     waiting: new Map(),
+    facts: null,
   };
 }
 

@@ -26,6 +26,7 @@ export function onNewLeader(
   const { memory, settings } = server;
   const dropped = difference.snapshot ? 0 : memory.log.length - countUpTo(memory.log, difference.keep);
   if (dropped > 0) effects.push({ type: 'truncated', changes: dropped });
+  server.facts?.push({ type: 'synced', difference, dropped: memory.log.slice(memory.log.length - dropped) });
   const history: Write = { $shared: true, what: 'history', difference };
   const epoch: Write = { $shared: true, what: 'currentEpoch', epoch: upstream.epoch };
   const [first, second] = settings.writesEpochFirst ? [epoch, history] : [history, epoch];
@@ -59,6 +60,7 @@ export function onAckNewLeader(
 ): void {
   peer.phase = 'synced';
   peer.zxid = zxid;
+  server.facts?.push({ type: 'confirmed', from: peer.to, isLate: server.role === 'leader' });
   if (server.role !== 'leader') {
     open(server, leading, effects);
     return;
@@ -73,11 +75,14 @@ function open(server: ZabServer, leading: Leading, effects: Effect[]): void {
   const hasMajority = leading.hasStored && withMajority(server, leading, ({ phase }) => phase === 'synced');
   if (!changeRole(server, { type: 'historyStored', hasMajority }, effects)) return;
   deliverUpTo(server, lastZxid(server.memory), effects);
+  server.facts?.push({ type: 'opened' });
   leading.ahead = copyStore(server.store);
   for (const peer of leading.peers)
     if (peer.phase === 'synced') sendOn(peer, { kind: 'upToDate', zxid: server.deliveredZxid }, effects);
 }
 
 export function onUpToDate(server: ZabServer, zxid: Zxid, effects: Effect[]): void {
-  if (changeRole(server, { type: 'upToDate' }, effects)) deliverUpTo(server, zxid, effects);
+  if (!changeRole(server, { type: 'upToDate' }, effects)) return;
+  server.facts?.push({ type: 'follows' });
+  deliverUpTo(server, zxid, effects);
 }

@@ -1,19 +1,36 @@
 /** Carries out the effects of the pattern. */
+import type { Received, Sent, Told } from '../../../kernel/exchange';
 import type { Timer } from '../../../kernel/message';
 import { handle, type Effect, type News, type PaxosEvent } from '../../../patterns/paxos/index';
 import { answerCommand } from '../../serving/commands';
 import { holdBack } from '../../serving/disk';
+import type { PaxosMessages } from '../messages';
 import type { PaxosContext, PaxosNodeState } from './state';
+import { sayAboutBallot, sayAboutSlot } from './steps';
+
+/** Other protocols have notes of the same types, but without a ballot. */
+export function isFromServer(
+  message: Received<PaxosMessages> | Sent<PaxosMessages>,
+): message is Told<PaxosMessages> {
+  const { role, body } = message;
+  return role === 'note' && typeof body === 'object' && body !== null && 'ballot' in body;
+}
 
 /** @param fired the timer that caused the event */
 export function happen(ctx: PaxosContext, state: PaxosNodeState, event: PaxosEvent, fired?: Timer): void {
   const open = state.proposals.size;
-  const effects = handle(state, event, () => ctx.uniform('patience'));
+  const facts = ctx.isHeard ? [] : null;
+  const effects = handle(state, event, () => ctx.uniform('patience'), facts);
   const writes = effects.some(({ type }) => type === 'persist');
   const waits = ctx.params.diskMs > 0 && (writes || state.disk.writing);
   state.news = [];
   for (const effect of effects) if (!waits || !isOutward(effect)) carryOut(ctx, state, effect, fired);
   if (waits) holdBack(ctx, state.disk, effects.filter(isOutward), writes);
+  if (facts) {
+    const happened = { server: state, facts, event, isTimeout: fired !== undefined };
+    ctx.step(sayAboutBallot, happened);
+    ctx.step(sayAboutSlot, happened);
+  }
   if (state.proposals.size !== open) ctx.gauge('openSlots', state.proposals.size);
   if (state.news.length === 0 && event.type !== 'start') return;
   ctx.gauge('ballot', state.durable.promised.round);

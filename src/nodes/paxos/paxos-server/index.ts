@@ -3,7 +3,7 @@
  * `patterns/paxos`.
  */
 import { defineNodeKind, type MetricSpec, type NoteMeaning } from '../../../kernel/contract';
-import type { Received, Told } from '../../../kernel/exchange';
+import type { Received } from '../../../kernel/exchange';
 import { NO_EVENT } from '../../../kernel/queue';
 import { createServer, emptyDisk, type Durable, type PaxosMessage } from '../../../patterns/paxos/index';
 import {
@@ -16,8 +16,9 @@ import {
 import { createDisk, onWritten } from '../../serving/disk';
 import { PAXOS_SERVER } from '../kinds';
 import type { PaxosMessages } from '../messages';
-import { carryOut, happen } from './effects';
+import { carryOut, happen, isFromServer } from './effects';
 import { cluster, face, inspect, log, machines, member } from './face';
+import { steps } from './letters';
 import { params, settingsOf } from './params';
 import type { PaxosContext, PaxosNodeState } from './state';
 import { tells } from './tells';
@@ -50,12 +51,6 @@ function start(ctx: PaxosContext, durable: Durable): PaxosNodeState {
   });
   happen(ctx, state, { type: 'start' });
   return state;
-}
-
-/** Other protocols have notes of the same types, but without a ballot. */
-function isFromServer(message: Received<PaxosMessages>): message is Told<PaxosMessages> {
-  const { role, body } = message;
-  return role === 'note' && typeof body === 'object' && body !== null && 'ballot' in body;
 }
 
 function onMessage(ctx: PaxosContext, state: PaxosNodeState, message: Received<PaxosMessages>): void {
@@ -148,6 +143,7 @@ export const kind = defineNodeKind({
   dial: ({ role, timers }) =>
     role === 'stopped' ? null : timers[role === 'leader' ? 'heartbeat' : 'patience'],
   pictures: [log, member],
+  steps,
   tells,
   unaffectedBy: ({ diskMs }) => ({
     skew: 'compares no clocks',

@@ -20,6 +20,7 @@ import { PBFT_CLIENT } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { requestText } from '../words';
 import { params } from './params';
+import { sayAsked, sayGaveUp, sayReply, sayRetry, steps } from './steps';
 
 type ClientContext = Context<typeof params, PbftMessages>;
 
@@ -80,7 +81,9 @@ function ask(ctx: ClientContext, state: ClientState, user: number): void {
   if (replicas.length === 0) return;
   ctx.count('sent');
   const options = { policies: 'primary', request: id };
-  ctx.call(primaryOf(replicas, state.view), 'request', { type: 'request', signed: request }, options);
+  const primary = primaryOf(replicas, state.view);
+  if (ctx.isHeard) ctx.step(sayAsked, { request, primary });
+  ctx.call(primary, 'request', { type: 'request', signed: request }, options);
 }
 
 function onTimer(ctx: ClientContext, state: ClientState, timer: Timer): void {
@@ -91,9 +94,11 @@ function onTimer(ctx: ClientContext, state: ClientState, timer: Timer): void {
   const open = state.open.get(Number(timer.data));
   if (!open) return;
   if (ctx.nowUs - open.startedAtUs >= ctx.params.giveUpAfterMs * US_PER_MS) {
+    ctx.step(sayGaveUp, open.request);
     end(ctx, state, open, null, []);
     return;
   }
+  ctx.step(sayRetry, open.request);
   ctx.count('retries');
   ctx.count('sent', state.durable.replicas.length);
   for (const to of state.durable.replicas) ctx.send(to, 'request', { type: 'request', signed: open.request });
@@ -107,7 +112,18 @@ function neededOf({ durable }: ClientState, believesFirst: boolean): number {
 function onReply(ctx: ClientContext, state: ClientState, from: string, reply: Reply): void {
   const open = state.open.get(reply.result.id);
   if (!open || !state.durable.replicas.includes(from)) return;
-  const believed = countReply(open.replies, from, reply, neededOf(state, ctx.params.believesFirst));
+  const needs = neededOf(state, ctx.params.believesFirst);
+  const isAgain = open.replies.get(from)?.sum === reply.result.sum;
+  const believed = countReply(open.replies, from, reply, needs);
+  if (ctx.isHeard)
+    ctx.step(sayReply, {
+      request: open.request,
+      replies: open.replies,
+      from,
+      sum: reply.result.sum,
+      needs,
+      isAgain,
+    });
   if (!believed) return;
   state.view = believed.view;
   ctx.cancelTimer(open.timer);
@@ -208,6 +224,7 @@ export const kind = defineNodeKind({
         ? `clients wait for ${counted(neededOf(state, false), 'equal reply', 'equal replies')}`
         : null,
   },
+  steps,
   noteMeaning: () => 'news',
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['think'],

@@ -2,6 +2,7 @@
 import type { Timer } from '../../../kernel/message';
 import { handle, type Effect, type News, type PbftEvent, type Reply } from '../../../patterns/pbft/index';
 import type { ReplicaContext, ReplicaState } from './state';
+import { tellSteps } from './steps';
 
 const COUNTERS: Readonly<Partial<Record<News['type'], string>>> = {
   caughtUp: 'catchUps',
@@ -15,7 +16,9 @@ const COUNTERS: Readonly<Partial<Record<News['type'], string>>> = {
 export function happen(ctx: ReplicaContext, state: ReplicaState, event: PbftEvent, fired?: Timer): void {
   const executed = state.durable.store.seq;
   state.news = [];
-  for (const effect of handle(state, event)) carryOut(ctx, state, effect, fired);
+  const facts = ctx.isHeard ? [] : null;
+  for (const effect of handle(state, event, facts)) carryOut(ctx, state, effect, fired);
+  if (facts) tellSteps(ctx, { replica: state, facts, event });
   if (state.durable.store.seq !== executed) ctx.gauge('executed', state.durable.store.seq);
   if (state.news.length > 0 || event.type === 'start') ctx.stateChanged();
 }

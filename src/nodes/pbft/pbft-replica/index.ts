@@ -7,21 +7,10 @@ import { PBFT_REPLICA } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { happen } from './effects';
 import { cluster, face, inspect, machines, member } from './face';
+import { FIELDS, steps } from './letters';
 import { params, settingsOf } from './params';
 import type { ReplicaContext, ReplicaState } from './state';
 import { tells } from './tells';
-
-const FIELDS = {
-  request: 'signed',
-  'pre-prepare': 'proposal',
-  prepare: 'proposal',
-  commit: 'proposal',
-  checkpoint: 'snapshot',
-  'stable-checkpoint': 'snapshot',
-  'view-change': 'change',
-  'new-view': 'newView',
-  status: 'status',
-} as const;
 
 const MEANINGS: Readonly<Partial<Record<string, NoteMeaning>>> = {
   prepare: 'answer',
@@ -128,6 +117,7 @@ export const kind = defineNodeKind({
   noteMeaning: ({ type }) => MEANINGS[type] ?? 'news',
   dial: ({ running, timers }) => (running.view ? timers.view : null),
   pictures: [member],
+  steps,
   tells,
   unaffectedBy: { skew: 'compares no clocks', slow: 'has no processing that takes time' },
 });

@@ -12,6 +12,7 @@ import {
 import { counted } from '../../serving/phrases';
 import { noteReign } from '../../serving/elections';
 import type { ZabContext, ZabNodeState } from './state';
+import { tellSteps } from './steps';
 
 /** Size of a change, or of a key in a snapshot. */
 const CHANGE_BYTES = 100;
@@ -23,6 +24,16 @@ export function happen(
   event: ZabEvent,
   fired: Timer | null = null,
 ): void {
+  if (ctx.isHeard) state.facts = [];
+  handleWithWrites(ctx, state, event, fired);
+  const { facts } = state;
+  if (!facts) return;
+  state.facts = null;
+  tellSteps(ctx, { server: state, facts, isTimeout: fired !== null });
+}
+
+/** A disk that takes no time writes within the same event. */
+function handleWithWrites(ctx: ZabContext, state: ZabNodeState, event: ZabEvent, fired: Timer | null): void {
   const { delivered } = state;
   const counter = state.leading?.counter;
   const effects = handle(state, event);
@@ -34,7 +45,7 @@ export function happen(
   }
   if (state.delivered !== delivered) ctx.gauge('delivered', state.delivered);
   if (state.delivered !== delivered || state.leading?.counter !== counter) ctx.stateChanged();
-  if (writesAtOnce) happen(ctx, state, { type: 'written' });
+  if (writesAtOnce) handleWithWrites(ctx, state, { type: 'written' }, null);
 }
 
 function carryOut(

@@ -1,6 +1,6 @@
 /** A server of a Zab cluster, as in ZooKeeper. The protocol itself is in `patterns/zab`. */
 import { defineNodeKind, type MetricSpec, type NoteMeaning } from '../../../kernel/contract';
-import type { Received, Told } from '../../../kernel/exchange';
+import type { Received } from '../../../kernel/exchange';
 import { NO_EVENT } from '../../../kernel/queue';
 import { createServer, emptyDisk, type Durable } from '../../../patterns/zab/index';
 import { COMMAND_FIELDS, keepCommand, serverMessages } from '../../serving/commands';
@@ -8,6 +8,7 @@ import { ZAB_SERVER } from '../kinds';
 import type { ZabMessages } from '../messages';
 import { happen } from './effects';
 import { cluster, dial, face, inspect, log, machines, member } from './face';
+import { isFromServer, steps } from './letters';
 import { zabServerParams, zabSettings } from './params';
 import type { ZabContext, ZabNodeState } from './state';
 import { tells } from './tells';
@@ -36,12 +37,6 @@ function onMessage(ctx: ZabContext, state: ZabNodeState, message: Received<ZabMe
     const { token, ...request } = keepCommand(state, message, ctx.nowUs);
     happen(ctx, state, { type: 'client', token, request, seen: message.body.seen ?? 0 });
   } else if (message.role !== 'note') ctx.reply(message, 'failed');
-}
-
-/** Tells whether a message is a note between Zab servers: its body repeats its type. */
-function isFromServer(message: Received<ZabMessages>): message is Told<ZabMessages> {
-  const { role, type, body } = message;
-  return role === 'note' && typeof body === 'object' && body !== null && 'kind' in body && body.kind === type;
 }
 
 function noteMeaning({ type }: Received<ZabMessages>): NoteMeaning {
@@ -126,6 +121,7 @@ export const kind = defineNodeKind({
   dial,
   pictures: [log, member, election],
   cluster,
+  steps,
   tells,
   unaffectedBy: ({ diskMs }) => ({
     skew: 'compares no clocks',

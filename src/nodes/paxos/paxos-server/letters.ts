@@ -1,0 +1,89 @@
+/** The messages and timers of a server in words. */
+import type { Sent } from '../../../kernel/exchange';
+import type { Letter, StepWords } from '../../../kernel/steps';
+import type { PaxosMessage } from '../../../patterns/paxos/index';
+import { DISK_EVENT } from '../../serving/disk';
+import type { PaxosMessages } from '../messages';
+import { quoted, slotsText, valueText } from '../words';
+import { isFromServer } from './effects';
+
+export const steps: StepWords<Sent<PaxosMessages>> = {
+  isProtocol: true,
+  events: {
+    ...DISK_EVENT,
+    patience: 'the patience of {me} runs out',
+    heartbeat: 'it is time for the next heartbeat of {me}',
+  },
+  letter: (message) =>
+    isFromServer(message) ? letterOf(message.body, `{${message.from}}`, `{${message.to}}`) : null,
+};
+
+function letterOf(said: PaxosMessage, from: string, to: string): Letter {
+  const { round, by } = said.ballot;
+  const ballot = ['ballot', `${String(round)} of ${by}`] as const;
+  switch (said.type) {
+    case 'prepare':
+      return {
+        title: 'Prepare',
+        says: `${from} asks ${to} for its promise`,
+        fields: [ballot, ['from slot', said.from]],
+      };
+    case 'promise':
+      return {
+        title: 'Promise',
+        says: `${from} sends its promise to ${to}`,
+        fields: [ballot, ...reportOf(said)],
+      };
+    case 'accept':
+      return {
+        title: 'Accept',
+        says: `${from} asks ${to} to vote for ${quoted(said.value)}`,
+        fields: [ballot, ['slot', said.slot], ['value', valueText(said.value)]],
+      };
+    case 'accepted':
+      return {
+        title: 'Accepted',
+        says: `${from} sends its vote to ${to}`,
+        fields: [ballot, ['slot', said.slot]],
+      };
+    case 'refused':
+      return { title: 'Refusal', says: `${from} tells ${to} of a higher ballot`, fields: [ballot] };
+    case 'heartbeat':
+      return {
+        title: 'Heartbeat',
+        says: `${from} sends ${to} a heartbeat`,
+        fields: [ballot, ['chosen up to', said.learnt]],
+      };
+    case 'lacks':
+      return {
+        title: 'Catch up',
+        says: `${from} asks ${to} for the values that it lacks`,
+        fields: [['from slot', said.from]],
+      };
+    case 'chosen':
+      return {
+        title: 'Chosen',
+        says: `${from} sends ${to} the values that it lacks`,
+        fields: [
+          ['from slot', said.from],
+          ['values', said.chosen.length],
+        ],
+      };
+  }
+}
+
+/** Of several votes, the one for the first slot. */
+function reportOf({ from, chosen, votes }: Extract<PaxosMessage, { type: 'promise' }>): Letter['fields'] {
+  const first = votes.toSorted((a, b) => a.slot - b.slot).at(0);
+  if (!first)
+    return [
+      ['voted for', 'nothing'],
+      ...(chosen.length > 0 ? [['chosen', slotsText(from, from + chosen.length - 1)] as const] : []),
+    ];
+  const more = votes.length > 1 ? ` (+${String(votes.length - 1)} more)` : '';
+  return [
+    ['slot', `${String(first.slot)}${more}`],
+    ['voted for', valueText(first.value)],
+    ['in ballot', first.ballot.round],
+  ];
+}

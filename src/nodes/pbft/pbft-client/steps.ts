@@ -1,0 +1,54 @@
+/** What a client does, in words. A request is one case, from its client's question to the answer that it believes. */
+import type { StepWords, Wording } from '../../../kernel/steps';
+import type { Replies, Request } from '../../../patterns/pbft/index';
+import { counted, linked, ofNeeded } from '../../serving/phrases';
+import { caseOf, quoted } from '../words';
+
+export const steps: StepWords<never> = {
+  events: { think: '{me} begins its next request', timeout: 'the timeout of {me} runs out' },
+};
+
+export const sayAsked: Wording<{ request: Request; primary: string }> = ({ request, primary }, me) => ({
+  says: `{${me}} wants ${String(request.amount)} added to the sum. It sends that request to {${primary}}, which it takes for the primary.`,
+  of: caseOf(request),
+  opens: true,
+});
+
+export const sayRetry: Wording<Request> = (request, me) => ({
+  says: `{${me}} has waited in vain for enough equal replies. It sends ${quoted(request)} to all replicas.`,
+  of: caseOf(request),
+  notices: true,
+});
+
+export const sayGaveUp: Wording<Request> = (request, me) => ({
+  says: `{${me}} gives up on ${quoted(request)}.`,
+  of: caseOf(request),
+  ends: true,
+});
+
+interface Replied {
+  request: Request;
+  /** With this one. */
+  replies: Replies;
+  from: string;
+  sum: number;
+  needs: number;
+  isAgain: boolean;
+}
+
+export const sayReply: Wording<Replied> = ({ request, replies, from, sum, needs, isAgain }, id) => {
+  const [me, of] = [`{${id}}`, caseOf(request)];
+  const equal = [...replies].flatMap(([one, reply]) => (reply.sum === sum ? [one] : []));
+  const tells = `{${from}} replies that the sum is ${String(sum)}.`;
+  if (equal.length < needs)
+    return {
+      says: `${tells} ${me} has ${ofNeeded(equal.length, needs, 'equal reply', 'equal replies')}.`,
+      of,
+      isMinor: isAgain,
+    };
+  const why =
+    needs === 1
+      ? `${me} believes the first reply.`
+      : `${me} believes it: ${linked(equal)} agree, and it counts on at most ${counted(needs - 1, 'liar')}.`;
+  return { says: `${tells} ${why}`, of, ends: true };
+};

@@ -1,0 +1,114 @@
+/** The messages and timers of a server in words. The names are those of ZooKeeper. */
+import type { Received, Sent, Told } from '../../../kernel/exchange';
+import type { Letter, StepWords } from '../../../kernel/steps';
+import { zxidText, type ZabMessage } from '../../../patterns/zab/index';
+import { DISK_EVENT } from '../../serving/disk';
+import type { ZabMessages } from '../messages';
+import { resultText } from './happened';
+
+/** Tells whether a message is a note between Zab servers: its body repeats its type. */
+export function isFromServer(
+  message: Received<ZabMessages> | Sent<ZabMessages>,
+): message is Told<ZabMessages> {
+  const { role, type, body } = message;
+  return role === 'note' && typeof body === 'object' && body !== null && 'kind' in body && body.kind === type;
+}
+
+export const steps: StepWords<Sent<ZabMessages>> = {
+  isProtocol: true,
+  events: {
+    ...DISK_EVENT,
+    tick: 'it is time for {me} to call the others again',
+    silence: '{me} has waited long enough for its leader',
+    settle: '{me} ends its wait for a better vote',
+  },
+  letter: (message) =>
+    isFromServer(message) ? letterOf(message.body, `{${message.from}}`, `{${message.to}}`) : null,
+};
+
+function letterOf(said: ZabMessage, from: string, to: string): Letter {
+  switch (said.kind) {
+    case 'notification': {
+      const { leader, currentEpoch, zxid } = said.vote;
+      return {
+        title: said.hasDecided ? 'Decided' : 'Vote',
+        says: `${from} tells ${to} whom it ${said.hasDecided ? 'has elected' : 'votes for'}`,
+        fields: [
+          ['leader', leader],
+          ['epoch', currentEpoch],
+          ['zxid', zxidText(zxid)],
+          ['round', said.round],
+        ],
+      };
+    }
+    case 'followerInfo':
+      return {
+        title: 'FollowerInfo',
+        says: `${from} connects to ${to}`,
+        fields: [['acceptedEpoch', said.acceptedEpoch]],
+      };
+    case 'leaderInfo':
+      return {
+        title: 'LeaderInfo',
+        says: `${from} asks ${to} to accept its epoch`,
+        fields: [['epoch', said.epoch]],
+      };
+    case 'ackEpoch':
+      return {
+        title: 'AckEpoch',
+        says: `${from} tells ${to} where its log ends`,
+        fields: [
+          ['currentEpoch', said.currentEpoch],
+          ['zxid', zxidText(said.zxid)],
+        ],
+      };
+    case 'newLeader': {
+      const { snapshot, keep, changes } = said.difference;
+      return {
+        title: 'NewLeader',
+        says: `${from} sends ${to} its log`,
+        fields: [
+          ['epoch', said.epoch],
+          [snapshot ? 'snapshot to' : 'keep up to', zxidText(keep)],
+          ['new changes', changes.length],
+        ],
+      };
+    }
+    case 'proposal':
+      return {
+        title: 'Proposal',
+        says: `${from} proposes a change to ${to}`,
+        fields: [
+          ['zxid', zxidText(said.change.zxid)],
+          ['change', resultText(said.change)],
+        ],
+      };
+    case 'request':
+      return {
+        title: 'Request',
+        says: `${from} passes a client’s write on to ${to}`,
+        fields: [['session', said.request.session]],
+      };
+    case 'close':
+      return { title: 'Close', says: `${from} closes its connection to ${to}`, fields: [] };
+    case 'ping':
+    case 'pong':
+      return {
+        title: said.kind === 'ping' ? 'Ping' : 'Pong',
+        says: `${from} tells ${to} that it is alive`,
+        fields: [['epoch', said.epoch]],
+      };
+    default: {
+      const [title, that] = NOTICES[said.kind];
+      return { title, says: `${from} tells ${to} that ${that}`, fields: [['zxid', zxidText(said.zxid)]] };
+    }
+  }
+}
+
+/** The messages that carry only a zxid. */
+const NOTICES = {
+  ackNewLeader: ['AckNewLeader', 'it has stored the log'],
+  upToDate: ['UpToDate', 'it may serve clients'],
+  ack: ['Ack', 'it has the change on disk'],
+  commit: ['Commit', 'the change is committed'],
+} as const;
