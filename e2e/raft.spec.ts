@@ -103,12 +103,43 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   await expect(
     page.getByRole('region', { name: 'Ring' }).getByRole('button', { name: /^Restart/ }),
   ).toBeVisible();
-  await openView(page, 'Log grid');
-  const grid = page.getByRole('region', { name: 'Logs', exact: true });
+  const logs = page.getByRole('region', { name: 'Logs', exact: true });
+  await expect(logs).toBeVisible();
+  await openView(page, 'Statechart');
   // A link brings its own views, so the next visit is to the lab itself.
   await page.goto('/#/raft');
   await page.reload();
-  await expect(grid).toBeVisible();
+  await expect(page.getByRole('button', { name: 'First picture' })).toBeVisible();
+  await expect(logs).toBeHidden();
   await page.getByRole('button', { name: 'First picture' }).click();
-  await expect(grid).toBeHidden();
+  await expect(logs).toBeVisible();
+});
+
+test('the logs tell who refused a short log and why, show its end, and go back to older entries', async ({
+  page,
+}) => {
+  await openAt(
+    page,
+    'raft',
+    8.2,
+    [1_000_000, 'crash', 's3', 7_050_000],
+    [8_000_000, 'crash', 's5'],
+    [8_100_000, 'do', 's3', 0, ['forceTimeout']],
+  );
+  const logs = page.getByRole('region', { name: 'Logs', exact: true });
+  await expect(logs.getByRole('img', { name: 's1 refuses s3 (its log is longer)' })).toBeVisible();
+  await expect(logs.locator('[data-log="s5"]')).toContainText('led term 1');
+  await expect(logs).toContainText('s3 has 1 vote and needs 3');
+  await expect(page.locator('[data-answer="s1 s3"]')).toHaveText('no');
+  await expect(logs.locator('[data-log="s3"] [data-state]').last()).toBeVisible();
+  const heads = logs.getByRole('columnheader');
+  await expect(heads.last()).toHaveText(/^\d+$/);
+  await logs.press('ArrowLeft');
+  await logs.press('ArrowLeft');
+  await expect(heads.last()).toHaveText(/^\d+ to \d+$/);
+  await logs.press('End');
+  await expect(heads.last()).toHaveText(/^\d+$/);
+  await page.getByRole('button', { name: /^clients/ }).click();
+  await node(page, 'c2').click();
+  await expect(node(page, 'c2')).toHaveAttribute('aria-pressed', 'true');
 });

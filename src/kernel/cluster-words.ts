@@ -6,10 +6,8 @@ export interface ClusterWords {
   leader: string;
   /** The modes of the node's first machine, with the look of each and its words in a key. */
   roles: Readonly<Record<string, { look: ClusterLook; says: string }>>;
-  /** The sentence under the leader's name on the ring: while one leads, while several do, and while nobody tries. */
-  notes: { one: string; several: string; none: string };
-  /** What the arc of a dial means: a title, its explanation, and one sentence for a narrow window. */
-  arc: { title: string; text: string; short: string };
+  /** What the arc of a dial means: two short lines beside the ring, and their explanation. */
+  arc: { title: string; text: string };
 }
 
 export type ClusterLook = 'stopped' | 'follower' | 'preCandidate' | 'candidate' | 'leader';

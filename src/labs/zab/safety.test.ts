@@ -116,9 +116,9 @@ it('the picture of the election agrees with the servers after every event', () =
           'votes for itself': vote.leader === id,
           'its epoch is older': memory.currentEpoch < vote.currentEpoch,
           'its zxid is lower': isSameEpoch && lastZxid(memory) < vote.zxid,
-          'same log, higher id': isSameEpoch && lastZxid(memory) === vote.zxid && vote.leader > id,
+          'same log, lower id': isSameEpoch && lastZxid(memory) === vote.zxid && vote.leader > id,
         };
-        reasons.add(why);
+        if (role === 'looking' || why.includes('majority')) reasons.add(why);
         if (to.join() !== vote.leader || (role === 'looking' && !claims[why]))
           expect.fail(`seed ${String(seed)}: ${id} does not vote for ${to.join()}, or not since ${why}`);
       }

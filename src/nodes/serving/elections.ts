@@ -41,3 +41,17 @@ export function majorityText({ needs, voters }: Pick<VoteSeats, 'needs' | 'voter
   const what = 2 * needs > voters ? 'a\u00a0majority' : 'enough';
   return `${String(needs)} of ${String(voters)} ${needs === 1 ? 'is' : 'are'} ${what}`;
 }
+
+const PAST: Readonly<Record<string, string>> = {
+  is: 'was',
+  are: 'were',
+  has: 'had',
+  votes: 'voted',
+  ignores: 'ignored',
+  joins: 'joined',
+};
+
+/** The reason of a vote, once the election is over and the logs have changed. */
+export function inThePast(why: string): string {
+  return why.replace(/[a-z]+/g, (word) => PAST[word] ?? word);
+}

@@ -35,7 +35,7 @@ interface LogsProps {
 
 const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
 /** The lines of a mark need so many free columns beside it, or so many pixels below it. */
-const MARK = { columns: 2, below: 16 };
+const MARK = { columns: 2, below: 18 };
 
 /** Logs under each other that share their columns. Pointing at an entry lights its column. */
 export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
@@ -183,7 +183,7 @@ function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'colum
       )}
       {mark && place >= 0 && isBelow && (
         <span className={styles.below} style={{ width: right }}>
-          {mark.lines.join('  ')}
+          <span>{mark.lines.join('  ')}</span>
         </span>
       )}
       {pins.map(({ at, isHollow }) => {

@@ -6,15 +6,9 @@ const RAFT_WORDS: ClusterWords = {
   epoch: 'term',
   leader: 'leader',
   roles: {},
-  notes: {
-    one: 'Each election begins a new term, with a colour of its own.',
-    several: 'The older one has not heard of the election. Without a majority it commits nothing.',
-    none: 'Nobody has asked for votes yet.',
-  },
   arc: {
     title: 'The arc is the election timeout',
     text: 'Each message from the leader fills it again. When it runs out, the server asks the others to vote for it.',
-    short: 'When the arc of a follower runs out, it starts an election.',
   },
 };
 

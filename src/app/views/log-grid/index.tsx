@@ -124,6 +124,7 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
       aria-description="The arrow keys go to older and newer entries."
       tabIndex={0}
       data-narrow={sizes.isNarrow || undefined}
+      data-small={sizes.isSmall || undefined}
       data-inline={sizes.isInline || undefined}
       onKeyDown={onKeyDown}
       onWheel={onWheel}
@@ -142,6 +143,7 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
           scrollTo(from > window.end ? Infinity : to);
         }}
       />
+      {window.last === 0 && <p className={styles.empty}>All logs are empty.</p>}
       {election && <Counts election={election} sizes={sizes} width={size.width} />}
     </section>
   );

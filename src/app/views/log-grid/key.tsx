@@ -31,17 +31,17 @@ export function Key({ entries, word, hasPins }: KeyProps) {
           ))}
         </li>
       )}
+      {entries.some(({ text }) => text?.endsWith('?')) && (
+        <li>
+          <b>?</b> compare-and-set
+        </li>
+      )}
       {states.map((state) => (
         <li key={state}>
           <Swatch state={state} />
           {STATE_WORDS[state]}
         </li>
       ))}
-      {entries.some(({ text }) => text?.endsWith('?')) && (
-        <li>
-          <b>?</b> compare-and-set
-        </li>
-      )}
       {entries.some(({ term }) => term === undefined) && (
         <li>
           <Swatch state="settled" />

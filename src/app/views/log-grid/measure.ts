@@ -21,12 +21,15 @@ export interface Measures extends LogSizes {
   /** The lines of text that a row has room for. With `isInline` a vote and its reason share a line. */
   lines: number;
   isInline: boolean;
+  /** The words behind the logs have the small size. */
+  isSmall: boolean;
 }
 
 const NARROW = 540;
 /** The numbers above the columns. */
 const NUMBERS_H = 14;
 const LINE_H = 15;
+const LARGE_LINE_H = 19;
 /** The room behind the last column. */
 const BEHIND = 14;
 
@@ -34,16 +37,32 @@ export function measure(width: number, height: number, { rows, letters, cellW, a
   const isNarrow = width < NARROW;
   const padding = isNarrow ? 12 : 19;
   const topH = isNarrow ? 60 : 43;
-  const isRoomy = height - topH - NUMBERS_H - 90 >= 50 * rows && !isNarrow;
-  const footH = answers === null ? 8 : isRoomy ? 89 : 54;
+  const isRoomy = height - topH - NUMBERS_H - 88 >= 50 * rows && !isNarrow;
+  const footH = answers === null ? 8 : isRoomy ? 88 : 54;
   const pitch = Math.floor(Math.min(rows < 5 ? 72 : 58, (height - 2 - topH - NUMBERS_H - footH) / rows));
   const lines = Math.max(1, Math.floor((pitch - 2) / LINE_H));
   const isInline = lines < 2 || (!isNarrow && (answers ?? 0) > 1);
+  const isSmall = isNarrow || pitch < 8 + LARGE_LINE_H * Math.max(2, answers ?? 0);
   const headW = Math.max(isNarrow ? 32 : 56, 10 * letters + 12);
   const tailW = isInline ? (isNarrow ? 150 : 176) : isNarrow ? 110 : 132;
   const gap = isNarrow ? 3 : 5;
   const room = width - 2 - 2 * padding - headW - tailW - (isNarrow ? 6 : BEHIND);
   const slots = Math.max(2, Math.min(MOST_COLUMNS, Math.floor((room + gap) / (cellW + gap))));
   const cellH = Math.min(38, Math.max(Math.round(0.66 * pitch), Math.min(28, pitch - 5)));
-  return { isNarrow, padding, topH, footH, lines, isInline, pitch, cellW, cellH, gap, headW, tailW, slots };
+  return {
+    isNarrow,
+    padding,
+    topH,
+    footH,
+    lines,
+    isInline,
+    isSmall,
+    pitch,
+    cellW,
+    cellH,
+    gap,
+    headW,
+    tailW,
+    slots,
+  };
 }

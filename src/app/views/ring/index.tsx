@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState, type MouseEvent, type RefObject } from 'react';
+import { useMemo, useRef, useState, type CSSProperties, type MouseEvent, type RefObject } from 'react';
 import type { Membership, OwnServer } from '../../../nodes/serving/shown';
 import type { Glance, OpenedNode } from '../../../protocol/messages';
 import { nearestMessage, placeOfMenu } from '../../canvas/hit';
@@ -8,7 +8,7 @@ import { useLongPress } from '../../canvas/use-long-press';
 import { useSize } from '../../charts/use-size';
 import { isThere } from '../../commands/actions';
 import { NONE, select, useLab } from '../../run/store';
-import { epochToken } from '../cluster/epochs';
+import { epochColour, epochToken } from '../cluster/epochs';
 import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';
 import { usePictures } from '../cluster/use-pictures';
 import { useWords } from '../cluster/use-words';
@@ -78,10 +78,17 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
   const hands = useHands(stage, picture);
   const hasLogs = useShownViews().open.includes('log-grid');
   const answers = useMemo(() => (layout ? placeAnswers(members, layout) : []), [members, layout]);
+  const avoid = useMemo(() => answers.map(({ box }) => box), [answers]);
   const clients = useMemo(() => [...(layout?.sockets.keys() ?? [])], [layout]);
   const hasLeader = members.some(({ mode }) => mode?.id === 'leader');
+  // A letter has the colour of its sender's term.
+  const sender = useLab(({ step }) => step?.next?.letter?.from);
+  const term = members.find(({ id }) => id === sender)?.epoch ?? 0;
+  const style: CSSProperties & Record<'--letter', string> = {
+    '--letter': term > 0 ? epochColour(term) : 'var(--acc)',
+  };
   return (
-    <section className={styles.view} aria-label="Ring">
+    <section className={styles.view} style={style} aria-label="Ring">
       <div ref={stage} className={styles.stage} {...hands}>
         {layout && (
           <>
@@ -106,7 +113,7 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
               );
             })}
             {clients.length > 0 && <Clients ids={clients} box={layout.card} hasLeader={hasLeader} />}
-            <NextLetter scene={picture.scene} boxes={layout.boxes} avoid={answers.map(({ box }) => box)} />
+            <NextLetter scene={picture.scene} boxes={layout.boxes} avoid={avoid} />
           </>
         )}
       </div>
@@ -145,12 +152,12 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
     });
     const inMode = (mode: string) => new Set(ids.split(' ').filter((_, i) => tokens[i]?.[1] === mode));
     const servers = new Map(own.split('\n').map((pair) => pair.split(' ') as [string, string]));
-    const roles = { leaders: inMode('leader'), candidates: inMode('candidate'), servers };
+    const roles = { leaders: inMode('leader'), candidates: inMode('candidate'), down: inMode(''), servers };
     return {
       ...withUse(scene, new Set(ids.split(' ')), roles),
       nodeR: layout?.nodeR ?? 0,
       spots: new Map(spots),
-      down: inMode(''),
+      down: roles.down,
     };
   }, [ids, looks, own, layout, scene, opened]);
   return { layout, picture };

@@ -15,6 +15,8 @@ export interface RingLayout {
 
 const LARGEST_NODE = 46;
 const SMALLEST_NODE = 22;
+/** The width is at least so many radii of a node, so that a letter has room between the nodes. */
+const NODES_ACROSS = 9;
 /** The distance from a node to the start of its links, outside the timer. */
 export const SOCKET = 10;
 /** In a wide room the ring is up to so many times as wide as high. */
@@ -26,7 +28,8 @@ const FEW = 5;
 
 /** The layout for a number of nodes in the available space. They are as large as their neighbours allow. */
 export function layoutRing(count: number, width: number, height: number): RingLayout {
-  for (let nodeR = LARGEST_NODE; ; nodeR--) {
+  const largest = Math.max(SMALLEST_NODE, Math.min(LARGEST_NODE, Math.floor(width / NODES_ACROSS)));
+  for (let nodeR = largest; ; nodeR--) {
     const centres = centresOf(count, width, height, nodeR + SOCKET);
     const least = 2 * (nodeR + SOCKET) + (count > FEW ? 2 : 0.7 * nodeR);
     const isRoomy = centres.every((a, i) =>

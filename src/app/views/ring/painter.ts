@@ -31,7 +31,7 @@ export interface RingPicture {
 
 const FLASH_MS = 700;
 /** Smaller nodes have no space for the remaining time of their timers. */
-const ROOMY_PX = 36;
+const ROOMY_PX = 33;
 const TAU = 2 * Math.PI;
 const NO_RATES = new Float64Array(0);
 

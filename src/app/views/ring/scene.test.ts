@@ -51,6 +51,7 @@ it('a client has a line to the leader, and its other links are spare', () => {
   const roles = {
     leaders: new Set(['s2']),
     candidates: new Set<string>(),
+    down: new Set<string>(),
     servers: new Map<string, string>(),
   };
   const used = withUse(scene, new Set(centres.keys()), roles);

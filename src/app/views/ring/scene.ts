@@ -63,6 +63,7 @@ export function ringScene(
 export interface Roles {
   leaders: ReadonlySet<string>;
   candidates: ReadonlySet<string>;
+  down: ReadonlySet<string>;
   /** The server of each client that does not follow the leader. */
   servers: ReadonlyMap<string, string>;
 }
@@ -71,14 +72,18 @@ export interface Roles {
  * Links of leaders and candidates are strong, and those between other servers faint. Clients have a line to the
  * leader, or to a server of their own. Their other links are `spare`: they show only while a message is on them.
  */
-export function withUse(scene: Scene, ring: ReadonlySet<string>, { leaders, candidates, servers }: Roles) {
+export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
+  const { leaders, candidates, down, servers } = roles;
   const isInRing = ({ a, b }: Cable): boolean => ring.has(a) && ring.has(b);
   const isUsed = (cable: Cable): boolean => {
     const { a, b } = cable;
     if (servers.has(a) || servers.has(b)) return servers.get(a) === b || servers.get(b) === a;
     return [a, b].some((id) => leaders.has(id) || (isInRing(cable) && candidates.has(id)));
   };
-  const all = scene.cables.map((cable) => ({ ...cable, isInMesh: !isUsed(cable) || !isInRing(cable) }));
+  // The dotted links of a server that is down are faint enough.
+  const isIdle = (cable: Cable): boolean =>
+    isInRing(cable) && !isUsed(cable) && !down.has(cable.a) && !down.has(cable.b);
+  const all = scene.cables.map((cable) => ({ ...cable, isInMesh: isIdle(cable) }));
   const cables = all.filter((cable) => isInRing(cable) || isUsed(cable));
   const shown: Scene = { ...scene, cables, bundles: cables.map((cable) => [cable]) };
   return { scene: shown, spare: all.filter((cable) => !cables.includes(cable)) };

@@ -13,7 +13,7 @@ import { useNodeButton } from './use-node-button';
 import styles from './ring.module.css';
 
 /** From this radius on, a node has space for a third line. */
-const ROOMY = 34;
+const ROOMY = 33;
 /** From this radius on, its words are larger, and it has space for a fourth line. */
 const LARGE = 42;
 

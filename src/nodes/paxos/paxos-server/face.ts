@@ -24,15 +24,9 @@ export const cluster: ClusterWords = {
     leader: { look: 'leader', says: 'leader' },
     stopped: { look: 'stopped', says: 'no member' },
   },
-  notes: {
-    one: 'It has asked for promises once. Now each value needs only one round of votes.',
-    several: 'The lower ballot gets no votes from servers that have promised the higher one.',
-    none: 'Nobody has started a ballot yet.',
-  },
   arc: {
     title: 'The arc is the patience',
     text: 'Each message from the leader fills it again. When it runs out, the server starts a higher ballot.',
-    short: 'When the arc of a follower runs out, it starts a higher ballot.',
   },
 };
 

@@ -41,15 +41,9 @@ export const cluster: ClusterWords = {
     primary: { look: 'leader', says: 'primary' },
     stopped: { look: 'stopped', says: 'no member' },
   },
-  notes: {
-    one: 'It numbers the requests. The backups compare what it has told them.',
-    several: 'One of them has not heard of the new view yet. It gets no quorum.',
-    none: 'The backups notice that only when a client has waited in vain.',
-  },
   arc: {
     title: 'The arc is the view timeout',
     text: 'It runs only while a client waits in vain. When it runs out, the replica asks for the next primary.',
-    short: 'When the arc of a backup runs out, it asks for the next primary.',
   },
 };
 

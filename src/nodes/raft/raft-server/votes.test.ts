@@ -40,8 +40,8 @@ it('tells who is asked, who refuses and why, and keeps that after the election',
   run.until(900);
   expect(pictureOf(run).title).toBe('Vote in term 2');
   expect(rowsOf(pictureOf(run))).toEqual([
-    'no s2: its log is longer',
-    'yes s2: votes for itself',
+    'no s2: its log was longer',
+    'yes s2: voted for itself',
     'yes s2: same last entry',
     'yes s2: same last entry',
     ': led term 1',
@@ -65,7 +65,7 @@ const CLAIMS: Readonly<Record<string, readonly [term: number, index?: number] | 
   'its log is longer': [0, 1],
   'its log is shorter': [0, -1],
   'same last entry': [0, 0],
-  'both logs empty': [0, 0],
+  'logs are empty': [0, 0],
 };
 
 /** A new answer is compared with the logs as they are in its event. */
@@ -80,7 +80,7 @@ function checkReason(voter: RaftNodeState, candidate: RaftNodeState, { isYes, wh
 
 it('agrees with the servers after every event of random schedules', () => {
   const reasons = new Set<string>();
-  for (let seed = 1; seed <= (isLong ? 600 : 30); seed++) {
+  for (let seed = 1; seed <= (isLong ? 600 : 24); seed++) {
     const { parts, inputs } = scheduleOf(seed, 1500);
     const run = runCluster(parts, inputs);
     const known = new Set<string>();

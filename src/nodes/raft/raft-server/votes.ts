@@ -13,7 +13,7 @@ import {
   type RequestVote,
   type Verdict,
 } from '../../../patterns/raft/index';
-import { majorityText, reignOf, seatsOf, votesText, type Reign } from '../../serving/elections';
+import { inThePast, majorityText, reignOf, seatsOf, votesText, type Reign } from '../../serving/elections';
 import type { Election, ElectionPicture, ShownVoter, VoteAnswer, VoteCount } from '../../serving/shown';
 import { RAFT_SERVER } from '../kinds';
 import type { RaftNodeState } from './state';
@@ -61,7 +61,12 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
     title: candidates.length === 0 ? 'Vote' : round.isPreVote ? `Pre-vote, ${term}` : `Vote in ${term}`,
     epoch: round.term,
     candidates,
-    voters: voters.map((voter) => shownVoter(voter, round, candidates.length > 0)),
+    voters: voters.map((voter) => {
+      const shown = shownVoter(voter, round, candidates.length > 0);
+      return winners.length === 0
+        ? shown
+        : { ...shown, answers: shown.answers.map((one) => ({ ...one, why: inThePast(one.why) })) };
+    }),
     counts,
     note: noteOf(counts, winners.length > 0, isSplit(counts, voters, round)),
   };
@@ -125,7 +130,7 @@ function reasonOf({ refusal, own, theirs, ownTerm }: Verdict): string {
 function compared(own: LogEnd, theirs: LogEnd): string {
   if (own.term !== theirs.term) return `its log is ${own.term > theirs.term ? 'newer' : 'older'}`;
   if (own.index !== theirs.index) return `its log is ${own.index > theirs.index ? 'longer' : 'shorter'}`;
-  return own.index === 0 ? 'both logs empty' : 'same last entry';
+  return own.index === 0 ? 'logs are empty' : 'same last entry';
 }
 
 function shownVoter(voter: Voter, round: Round, isHeld: boolean): ShownVoter {

@@ -13,6 +13,7 @@ import { counted } from '../../serving/phrases';
 import { noteReign } from '../../serving/elections';
 import type { ZabContext, ZabNodeState } from './state';
 import { tellSteps } from './steps';
+import { votersOf } from './votes';
 
 /** Size of a change, or of a key in a snapshot. */
 const CHANGE_BYTES = 100;
@@ -123,7 +124,7 @@ function changeRole(
   if (change.to === 'looking') ctx.count('elections');
   if (change.to !== 'leader') return;
   ctx.count('leaders');
-  noteReign(ctx.observer, state.id, { epoch, voters: [] });
+  noteReign(ctx.observer, state.id, { epoch, voters: votersOf(state) });
   ctx.stateChanged();
 }
 

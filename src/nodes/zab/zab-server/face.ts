@@ -36,15 +36,9 @@ export const cluster: ClusterWords = {
     follower: { look: 'follower', says: 'follower' },
     leader: { look: 'leader', says: 'leader' },
   },
-  notes: {
-    one: 'Each new leader begins a new epoch, with a colour of its own.',
-    several: 'The older one has not noticed yet. Without a majority it commits nothing.',
-    none: 'No write is committed until a new leader is elected and a majority has its log.',
-  },
   arc: {
     title: 'The arc is the time left to wait',
     text: 'Each message from the leader fills it again. When it runs out, the server looks for a new leader.',
-    short: 'When the arc of a follower runs out, it looks for a new leader.',
   },
 };
 

@@ -1,7 +1,7 @@
 /** The newest round of Zab's election, as an observer sees it: each server's vote with its reason, and the counts. */
 import type { Picture } from '../../../kernel/contract';
 import { diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
-import { majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
+import { inThePast, majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
 import type { Election, ElectionPicture, ShownVoter, VoteCount } from '../../serving/shown';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabNodeState } from './state';
@@ -20,6 +20,16 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
   const voting = running.filter((server) => server.round === round && server.role !== 'outside');
   const standing = voting.filter(({ id, vote }) => vote.leader === id);
   const counts = standing.map((candidate) => countOf(candidate, voting));
+  // The votes for a leader that has crashed stay, until its followers begin a new round.
+  const follower = counts.length === 0 ? voting.find(({ role }) => role === 'follower') : undefined;
+  const reign = follower && reignOf(world, follower.vote.leader);
+  if (follower && reign) {
+    const says = [
+      `won with ${votesText(reign.voters.length)}`,
+      `and led epoch ${String(reign.epoch)}`,
+    ] as const;
+    counts.push({ ...seatsFor(follower, follower.vote.leader, reign.voters, voting, true), says });
+  }
   const first = counts.at(0);
   return {
     title: round === 0 ? 'Vote' : `Vote in round ${String(round)}`,
@@ -41,8 +51,10 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
 function voterOf(server: Server, round: number): ShownVoter {
   const { id, role, vote } = server;
   if (role === 'outside') return { id, answers: [], instead: { says: 'no member', why: '' } };
-  if (server.round === round)
-    return { id, answers: [{ isYes: true, to: [vote.leader], why: reasonOf(server) }], instead: null };
+  if (server.round === round) {
+    const why = role === 'looking' ? reasonOf(server) : inThePast(reasonOf(server));
+    return { id, answers: [{ isYes: true, to: [vote.leader], why }], instead: null };
+  }
   const follows = vote.leader === id ? 'still leads' : `still follows ${vote.leader}`;
   const why = role === 'looking' ? `still in round ${String(server.round)}` : follows;
   return { id, answers: [], instead: { says: 'no vote', why } };
@@ -53,20 +65,36 @@ function reasonOf({ id, vote, firstVote }: Server): string {
   if (vote.leader === id) return 'votes for itself';
   if (!firstVote) return 'joins the majority';
   if (firstVote.currentEpoch !== vote.currentEpoch) return 'its epoch is older';
-  return firstVote.zxid === vote.zxid ? 'same log, higher id' : 'its zxid is lower';
+  return firstVote.zxid === vote.zxid ? 'same log, lower id' : 'its zxid is lower';
+}
+
+/** The votes for itself that a server knows of, with its own. */
+export function votersOf({ id, votes }: Server): string[] {
+  return [id, ...[...votes.keys()].filter((voter) => votes.get(voter) === id)];
+}
+
+function seatsFor(
+  { durable: { members } }: Server,
+  candidate: string,
+  has: readonly string[],
+  voting: readonly Server[],
+  hasWon: boolean,
+) {
+  const others = voting.filter(({ vote }) => vote.leader === candidate).map(({ id }) => id);
+  const voters = members.length;
+  return { candidate, seats: seatsOf(has, others, hasWon), voters, needs: (voters >> 1) + 1 };
 }
 
 function countOf(candidate: Server, voting: readonly Server[]): VoteCount {
-  const { id, role, votes, durable, memory } = candidate;
-  const has = [id, ...[...votes.keys()].filter((voter) => votes.get(voter) === id)];
-  const others = voting.filter(({ vote }) => vote.leader === id).map((server) => server.id);
-  const voters = durable.members.length;
-  const needs = (voters >> 1) + 1;
-  const count = votesText(has.length);
+  const { id, role, memory } = candidate;
+  const has = votersOf(candidate);
+  const seats = seatsFor(candidate, id, has, voting, role !== 'looking');
+  const votes = votesText(has.length);
+  if (role === 'looking') {
+    const lacks = has.length < seats.needs ? `and needs ${String(seats.needs)}` : 'and waits a moment';
+    return { ...seats, says: [`has ${votes}`, lacks] };
+  }
   const office =
-    role === 'leader' ? `and leads epoch ${String(memory.currentEpoch)}` : 'and takes no writes yet';
-  const lacks = has.length < needs ? `and needs ${String(needs)}` : 'and waits a moment';
-  const says: VoteCount['says'] =
-    role === 'looking' ? [`has ${count}`, lacks] : [`won with ${count}`, office];
-  return { candidate: id, says, seats: seatsOf(has, others, role !== 'looking'), voters, needs };
+    role === 'leader' ? `and leads epoch ${String(memory.currentEpoch)}` : 'and prepares to lead';
+  return { ...seats, says: [`won with ${votes}`, office] };
 }
