@@ -12,10 +12,11 @@ interface ClientsProps {
   ids: readonly string[];
   box: Box;
   hasLeader: boolean;
+  isOpen: boolean;
 }
 
 /** All clients as one small card. It opens to a button for each when it is pointed at, or when one of them matters. */
-export const Clients = memo(function Clients({ ids, box, hasLeader }: ClientsProps) {
+export const Clients = memo(function Clients({ ids, box, hasLeader, isOpen }: ClientsProps) {
   const [first = ''] = ids;
   const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
   const { says, tone } = useLab(
@@ -43,7 +44,7 @@ export const Clients = memo(function Clients({ ids, box, hasLeader }: ClientsPro
         </b>{' '}
         <small data-tone={tone}>{says}</small>
       </button>
-      <div className={styles.each}>
+      <div className={styles.each} data-open={isOpen || undefined}>
         {ids.map((id) => (
           <Client key={id} id={id} />
         ))}

@@ -24,6 +24,7 @@ import { Empty, Loading } from '../frame';
 import styles from './ring.module.css';
 import { linkAt, ringScene, withUse } from './scene';
 import { Server } from './server';
+import { useSides } from './use-sides';
 
 /**
  * The time between updates, in milliseconds. It is short, because messages move with every frame and the servers must
@@ -112,7 +113,9 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
                 )
               );
             })}
-            {clients.length > 0 && <Clients ids={clients} box={layout.card} hasLeader={hasLeader} />}
+            {clients.length > 0 && (
+              <Clients ids={clients} box={layout.card} hasLeader={hasLeader} isOpen={layout.isSplit} />
+            )}
             <NextLetter scene={picture.scene} boxes={layout.boxes} avoid={avoid} />
           </>
         )}
@@ -132,10 +135,12 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
   const own = (usePictures<OwnServer>('own-server', null) ?? NONE)
     .flatMap(({ id, picture }) => (picture === null ? [] : [`${id} ${picture}`]))
     .join('\n');
+  const sides = useSides(ids.split(' '));
+  const isSplit = sides !== null;
   const layout = useMemo(() => {
     const clients = (opened?.nodes ?? NONE).filter(({ isSource }) => isSource).map(({ id }) => id);
-    return width > 0 ? layoutStage(ids.split(' '), clients, width, height) : null;
-  }, [ids, opened, width, height]);
+    return width > 0 ? layoutStage(ids.split(' '), clients, width, height, isSplit) : null;
+  }, [ids, opened, width, height, isSplit]);
   const scene = useMemo(
     () => ringScene(opened?.links ?? NONE, layout?.centres ?? new Map(), layout?.nodeR ?? 0, layout?.sockets),
     [layout, opened],
@@ -152,14 +157,20 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
     });
     const inMode = (mode: string) => new Set(ids.split(' ').filter((_, i) => tokens[i]?.[1] === mode));
     const servers = new Map(own.split('\n').map((pair) => pair.split(' ') as [string, string]));
-    const roles = { leaders: inMode('leader'), candidates: inMode('candidate'), down: inMode(''), servers };
+    const roles = {
+      leaders: inMode('leader'),
+      candidates: inMode('candidate'),
+      down: inMode(''),
+      servers,
+      sides,
+    };
     return {
       ...withUse(scene, new Set(ids.split(' ')), roles),
       nodeR: layout?.nodeR ?? 0,
       spots: new Map(spots),
       down: roles.down,
     };
-  }, [ids, looks, own, layout, scene, opened]);
+  }, [ids, looks, own, sides, layout, scene, opened]);
   return { layout, picture };
 }
 

@@ -16,7 +16,7 @@ export interface RingLayout {
 const LARGEST_NODE = 46;
 const SMALLEST_NODE = 22;
 /** The width is at least so many radii of a node, so that a letter has room between the nodes. */
-const NODES_ACROSS = 9;
+const NODES_ACROSS = 10;
 /** The distance from a node to the start of its links, outside the timer. */
 export const SOCKET = 10;
 /** In a wide room the ring is up to so many times as wide as high. */

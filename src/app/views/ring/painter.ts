@@ -140,8 +140,11 @@ export class RingPainter {
       if (left > 0.002) context.stroke();
       context.lineCap = 'butt';
       if (!hasTimes || nodeR < ROOMY_PX) continue;
-      const isLowest = y + nodeR + 26 > this.canvas.clientHeight;
-      const aside = Math.sign(x - this.canvas.clientWidth / 2 + 1) * (nodeR + 22);
+      // Below the lowest nodes there is no room. Their time stands at the outer side, or else at the inner one.
+      const { clientWidth, clientHeight } = this.canvas;
+      const isLowest = y + nodeR + 26 > clientHeight;
+      const outwards = Math.sign(x - clientWidth / 2 + 1) * (nodeR + 22);
+      const aside = Math.min(x, clientWidth - x) > nodeR + 52 ? outwards : -outwards;
       const text = formatSpan(Math.max(0, dueUs - frame.position.us));
       this.write(context, text, isLowest ? x + aside : x, y + nodeR + (isLowest ? 0 : 19));
     }

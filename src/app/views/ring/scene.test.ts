@@ -52,10 +52,13 @@ it('a client has a line to the leader, and its other links are spare', () => {
     leaders: new Set(['s2']),
     candidates: new Set<string>(),
     down: new Set<string>(),
+    sides: null,
     servers: new Map<string, string>(),
   };
   const used = withUse(scene, new Set(centres.keys()), roles);
   expect(used.scene.bundles.map(([{ a, b }]) => `${a} ${b}`)).toEqual(['s1 s2', 'c1 s2']);
   expect(used.spare.map(({ a, b }) => `${a} ${b}`)).toEqual(['c1 s1']);
   expect(used.scene.tracks).not.toContain(null);
+  const split = withUse(scene, new Set(centres.keys()), { ...roles, sides: new Map([['c1', ['s1']]]) });
+  expect(split.spare).toHaveLength(2);
 });

@@ -60,12 +60,17 @@ export function ringScene(
   return makeScene([...links], ways);
 }
 
+/** The servers that each client can reach. */
+export type Sides = ReadonlyMap<string, readonly string[]>;
+
 export interface Roles {
   leaders: ReadonlySet<string>;
   candidates: ReadonlySet<string>;
   down: ReadonlySet<string>;
   /** The server of each client that does not follow the leader. */
   servers: ReadonlyMap<string, string>;
+  /** While clients are on different sides of a partition, each has lines only on its own side. */
+  sides: Sides | null;
 }
 
 /**
@@ -73,10 +78,11 @@ export interface Roles {
  * leader, or to a server of their own. Their other links are `spare`: they show only while a message is on them.
  */
 export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
-  const { leaders, candidates, down, servers } = roles;
+  const { leaders, candidates, down, servers, sides } = roles;
   const isInRing = ({ a, b }: Cable): boolean => ring.has(a) && ring.has(b);
   const isUsed = (cable: Cable): boolean => {
     const { a, b } = cable;
+    if (sides?.get(a)?.includes(b) === false || sides?.get(b)?.includes(a) === false) return false;
     if (servers.has(a) || servers.has(b)) return servers.get(a) === b || servers.get(b) === a;
     return [a, b].some((id) => leaders.has(id) || (isInRing(cable) && candidates.has(id)));
   };

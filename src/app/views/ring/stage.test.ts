@@ -35,7 +35,7 @@ describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
   it.each(COUNTS)('keeps %i servers in sight, apart, and off the clients and the note', (count) => {
     const { centres, nodeR, card, note } = layoutStage(named(count), CLIENTS, width, height);
     const [places, r] = [[...centres.values()], nodeR + SOCKET];
-    expect(nodeR).toBeGreaterThanOrEqual(count <= 5 ? 36 : 24);
+    expect(nodeR).toBeGreaterThanOrEqual(count <= 5 ? 33 : 24);
     expect(overlap(card, note)).toBe(false);
     for (const [i, place] of places.entries()) {
       const { x, y } = place;

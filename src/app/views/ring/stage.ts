@@ -14,6 +14,8 @@ export interface Stage {
   /** The card of the clients in the upper left corner, and the note on the arcs in the upper right one. */
   card: Box;
   note: Box;
+  /** The clients are on different sides of a partition. The links of each begin at its own button then. */
+  isSplit: boolean;
 }
 
 /** Below these sizes the card of the clients is smaller, and the margins are. */
@@ -21,7 +23,8 @@ const SMALL = { width: 480, height: 400 };
 /** In a narrower room the action bar has no place at a node. */
 const BAR_FROM = 420;
 const BAR = { width: 264, height: 36 };
-const EACH_H = 30;
+/** The room for the button of a single client. */
+const EACH = { width: 42, height: 30 };
 const NOTE = { width: 104, height: 32 };
 /** The ring is at most so wide, with its corners. */
 const WIDEST = 760;
@@ -31,6 +34,7 @@ export function layoutStage(
   clients: readonly string[],
   width: number,
   height: number,
+  isSplit = false,
 ): Stage {
   const isSmall = width < SMALL.width || height < SMALL.height;
   const [margin, side] = [isSmall ? 3 : 10, Math.max(0, (width - WIDEST) / 2)];
@@ -60,8 +64,13 @@ export function layoutStage(
   const socket = { x: card.x + card.width - 4, y: card.y + card.height - 4 };
   const r = nodeR + SOCKET;
   for (const [id, { x, y }] of centres) boxes.set(id, { x: x - r, y: y - r, width: 2 * r, height: 2 * r });
-  const sockets = new Map(clients.map((id) => [id, socket]));
-  return { width, height, nodeR, centres, sockets, boxes, card, note };
+  const sockets = new Map(
+    clients.map((id, i) => [
+      id,
+      isSplit ? { x: card.x + (i + 0.5) * EACH.width, y: card.y + card.height + EACH.height / 2 } : socket,
+    ]),
+  );
+  return { width, height, nodeR, centres, sockets, boxes, card, note, isSplit };
 }
 
 /** Tells whether a box reaches into a circle. */
@@ -80,7 +89,7 @@ export function barAt(
   id: string,
 ): Box | null {
   // The buttons of single clients hang below their card.
-  const box = sockets.has(id) ? { ...card, height: card.height + EACH_H } : boxes.get(id);
+  const box = sockets.has(id) ? { ...card, height: card.height + EACH.height } : boxes.get(id);
   if (!box || width < BAR_FROM) return null;
   const [right, bottom] = [box.x + box.width, box.y + box.height];
   const xs = [

@@ -14,11 +14,15 @@ import { barAt, type Stage } from './stage';
 /** Partitions and the action bar, as on the canvas. Beside the canvas the ring leaves the bar to it. */
 export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
   const { open } = useShownViews();
+  // No line can pass between clients that share a card. Their links tell their sides.
+  const parted = stage.isSplit
+    ? new Map([...stage.boxes].filter(([id]) => stage.centres.has(id)))
+    : stage.boxes;
   return (
     // The parts of the canvas read its pan and zoom. Here there is neither.
     <ReactFlowProvider>
       {!open.includes(TOPOLOGY) && <Bar stage={stage} />}
-      <PartitionVeils boxes={stage.boxes} />
+      <PartitionVeils boxes={parted} />
       <PartitionTool boxes={stage.boxes} />
     </ReactFlowProvider>
   );
