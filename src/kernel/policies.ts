@@ -98,6 +98,12 @@ export class CallPolicyContext implements PolicyContext {
   get params(): ParamValues {
     return this.policy.params;
   }
+  get isHeard(): boolean {
+    return this.sim.heard !== null;
+  }
+  get lastChange(): ModeChange | null {
+    return this.policy.lastChange;
+  }
 
   uniform(): number {
     const offset = this.sim.stream(`${this.node.id}/${this.key}/${this.policy.id}`);

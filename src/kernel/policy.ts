@@ -83,6 +83,10 @@ export interface PolicyContext<P extends ParamSpecs = ParamSpecs> {
   log(text: string, facts?: NoteFacts): void;
   /** Tells a step of the policy. `say` is called only while somebody steps through the run. */
   step<F>(say: Wording<F>, fact: F): void;
+  /** Somebody steps through the run. Facts that cost time are needed only then. Nothing else may depend on it. */
+  readonly isHeard: boolean;
+  /** The last step of the policy's machine. */
+  readonly lastChange: ModeChange | null;
 }
 
 /** One kind of policy. */

@@ -66,7 +66,7 @@ export function usePicture(
       return { id, group, isSource, at, present: isWanted && !gone.has(id) };
     });
   }, [lab, opened, absent, places, cards]);
-  const lane = cards && lab?.opening?.isColumn ? cards : undefined;
+  const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
   // The groups of the selected node or link are open.
   const open = useLab(
     useShallow(({ selection }) => {

@@ -215,6 +215,7 @@ export const lab: Lab = {
   ],
   figure: 'refused',
   opening: { view: { id: 'breaker', share: 0.27 } },
+  hasProtocol: true,
   views: ['breaker', 'statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],
   outcomes: [

@@ -104,7 +104,7 @@ export const committingParams = {
 };
 
 /** A position in a list of effects: before or after the n-th effect of a kind. */
-type CrashPoint = {
+export type CrashPoint = {
   readonly when: 'before' | 'after';
   readonly what: CommitMessage | CommitRecord;
   readonly nth?: number;
@@ -143,7 +143,7 @@ export function carryOut(
 ): boolean {
   const met = new Map<string, number>();
   for (const effect of effects) {
-    const what = effect.do === 'send' ? effect.says : effect.record;
+    const what = whatOf(effect);
     const nth = met.get(what) ?? 0;
     met.set(what, nth + 1);
     if (springs(ctx, state, points, { when: 'before', what, nth })) return false;
@@ -165,6 +165,17 @@ export function carryOut(
     if (springs(ctx, state, points, { when: 'after', what: what as CommitMessage })) return false;
   }
   return true;
+}
+
+function whatOf(effect: CommitEffect): CrashPoint['what'] {
+  return effect.do === 'send' ? effect.says : effect.record;
+}
+
+/** The effects that a node has carried out when it dies at a crash point among them. */
+export function effectsBefore(effects: readonly CommitEffect[], point: CrashPoint): readonly CommitEffect[] {
+  if (point.when === 'after') return effects;
+  const last = effects.filter((effect) => whatOf(effect) === point.what)[point.nth ?? 0];
+  return effects.slice(0, effects.indexOf(last));
 }
 
 function springs(

@@ -1,4 +1,6 @@
 /** Parts of the sentences that node kinds give to the line under the picture. */
+import type { SeenNode } from '../../kernel/kinds';
+import { US_PER_MS, US_PER_S } from '../../kernel/time';
 
 /** `1 order`, `3 orders`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
@@ -23,4 +25,16 @@ export function linked(ids: readonly string[]): string {
 /** `2 of the 3 votes it needs`. */
 export function ofNeeded(has: number, needs: number, one: string, many = `${one}s`): string {
   return `${String(has)} of the ${counted(needs, one, many)} it needs`;
+}
+
+/** Those of some nodes that are down, as a clause: `{s1} is down`. Empty when all of them run. */
+export function downAmong(ids: readonly string[], nodes: readonly SeenNode[]): string {
+  const down = ids.filter((id) => nodes.some((node) => node.id === id && !node.up));
+  return down.length === 0 ? '' : `${linked(down)} ${down.length === 1 ? 'is' : 'are'} down`;
+}
+
+/** A length of time: `200 ms`, `1.8 s`. */
+export function lasting(us: number): string {
+  if (us < US_PER_S) return `${String(Math.round(us / US_PER_MS))} ms`;
+  return `${String(Math.round((10 * us) / US_PER_S) / 10)} s`;
 }

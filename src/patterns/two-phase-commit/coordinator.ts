@@ -124,6 +124,11 @@ function majorityOf({ participants }: CommitRules): number {
   return (participants >> 1) + 1;
 }
 
+/** The number of yes votes with which the coordinator commits. */
+export function votesNeeded(rules: CommitRules): number {
+  return rules.majority ? majorityOf(rules) : rules.participants;
+}
+
 /** [TC2] Tells whether all have voted yes. */
 function isEnough(yes: number, rules: CommitRules): boolean {
   return rules.majority ? countOf(yes) >= majorityOf(rules) : yes === everyone(rules);

@@ -7,6 +7,7 @@ export {
   coordinate,
   decisionOf,
   recoverCoordination,
+  votesNeeded,
   type Coordination,
   type CoordinatorResult,
   type CoordinatorInput,
@@ -28,6 +29,7 @@ export { compiledParticipant, type ParticipantMode } from './participant-machine
 export {
   beginnerOf,
   COORDINATOR,
+  countOf,
   numberBegunBy,
   twoPhase,
   type CommitEffect,

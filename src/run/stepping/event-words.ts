@@ -25,7 +25,9 @@ const EFFECTS: readonly TraceEntry['kind'][] = ['mode', 'node', 'drop', 'log', '
 export function eventWords(model: Model, heard: Heard): string[] {
   const { trigger, steps, entries } = heard;
   const broken = entries.filter(({ kind }) => kind === 'invariant').map((one) => entryWords(model, one));
-  const own = steps.map(({ says }) => says);
+  // A restart has steps for many cases. The first case stands for all.
+  const first = steps.find(({ of }) => of !== undefined)?.of;
+  const own = steps.flatMap(({ says, of }) => (of === undefined || of === first ? [says] : []));
   if (trigger.kind === 'input') return [deedOf(model, trigger), ...own, ...broken];
   if (own.length > 0) return [...own, ...broken];
   // A lost message did not arrive.

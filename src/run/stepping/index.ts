@@ -62,11 +62,24 @@ export function tellStep(session: Session, size: StepSize, follows: string | nul
 function landingAt(session: Session, stop: Stop | null): Landing {
   const { model } = session;
   const [event, follows] = [stop?.event ?? 0, stop?.follows ?? null];
-  const next = stopAfter(session, event, follows)?.trigger ?? null;
+  const after = stopAfter(session, event, follows);
+  const next = after?.trigger ?? null;
+  const told = { size: 'protocol', event, parts: partsOf(model, stop), of: caseOf(stop), follows } as const;
   return {
-    told: { size: 'protocol', event, parts: partsOf(model, stop), follows, next: nextOf(model, next) },
+    told: { ...told, next: inCase(nextOf(model, next), caseOf(after), follows) },
     events: next?.kind === 'deliver' ? Math.max(event, next.cause) : event,
   };
+}
+
+function caseOf(stop: Stop | null): string | undefined {
+  return stop?.steps.find(({ of }) => of !== undefined)?.of;
+}
+
+/** The next step with its case. It says so when the followed case is left before its end. */
+function inCase(next: NextStep | null, of: string | undefined, follows: string | null): NextStep | null {
+  if (next === null || of === undefined) return next;
+  const leaves = follows === null || follows === of ? [] : [{ text: `${follows} stands still. For ${of}, ` }];
+  return { ...next, of, parts: [...leaves, ...next.parts] };
 }
 
 function land(session: Session, { events, told }: Landing): ToldStep {

@@ -23,6 +23,8 @@ export interface NextStep {
   parts: readonly ToldPart[];
   /** The message that will arrive; null for a timer, work or a fault. */
   letter: ShownLetter | null;
+  /** The case that it belongs to. */
+  of?: string;
 }
 
 export interface ToldStep {
@@ -30,6 +32,8 @@ export interface ToldStep {
   /** The event that it tells; 0 at the start of the run. The playhead may be later, where the next message has left. */
   event: number;
   parts: readonly ToldPart[];
+  /** The case that it tells, also at the last step of that case. */
+  of?: string;
   /** The case that the next steps follow, such as `trip 42`; null for the next one that begins. */
   follows: string | null;
   /** Null when nothing more will happen. */

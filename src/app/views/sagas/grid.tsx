@@ -2,6 +2,7 @@ import { useEffect, useRef, useState, type CSSProperties, type KeyboardEvent } f
 import type { ShownStep } from '../../../nodes/saga/shown';
 import { useSize } from '../../charts/use-size';
 import { controller } from '../../run/controller';
+import { useFollowedInSight, type Followed } from '../rows/use-followed';
 import { Row } from './row';
 import { momentOf, type SagaRow } from './rows';
 import styles from './sagas.module.css';
@@ -27,15 +28,18 @@ export function Grid({
   label,
   plan,
   rows,
+  followed,
   onHold,
 }: {
   label: string;
   plan: readonly ShownStep[];
   rows: readonly SagaRow[];
+  followed: Followed;
   /** No rows may be added while the user aims at one, has the focus in them, or has scrolled down. */
   onHold: (held: boolean) => void;
 }) {
   const box = useRef<HTMLDivElement>(null);
+  useFollowedInSight(box, followed.id);
   const height = useSize(box)?.height ?? 0;
   const rowHeight = Math.max(LEAST_ROW, Math.floor(height / Math.max(1, Math.floor(height / LEAST_ROW))));
   const [scrollTop, setScrollTop] = useState(0);
@@ -117,6 +121,7 @@ export function Grid({
             index={first + i + 1}
             top={(first + i) * rowHeight}
             column={row.id === focus.saga ? focus.column : -1}
+            followed={row.id === followed.id ? followed : null}
           />
         ))}
       </div>

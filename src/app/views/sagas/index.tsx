@@ -4,6 +4,7 @@ import { NONE, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
+import { useFollowed } from '../rows/use-followed';
 import { Grid } from './grid';
 import { isStuck, sagasOf, shownRows, type Filter, type Sagas } from './rows';
 import styles from './sagas.module.css';
@@ -116,8 +117,11 @@ function Orders({
 }: Sagas & { filter: Filter; isChoreographed: boolean }) {
   const [pinned, setPinned] = useState<ReadonlySet<number> | null>(null);
   const title = `Orders from ${useClientsOf(isChoreographed ? 'saga-participant' : 'saga-orchestrator')}`;
-  const shown = shownRows(rows, filter, pinned);
-  const hidden = shownRows(rows, filter, null).length - shown.length;
+  const followed = useFollowed('order');
+  const others = rows.filter(({ id }) => id !== followed.id);
+  const listed = shownRows(others, filter, pinned);
+  const shown = [...rows.filter(({ id }) => id === followed.id), ...listed];
+  const hidden = shownRows(others, filter, null).length - listed.length;
   const stuck = rows.filter(isStuck).length;
   return (
     <>
@@ -145,6 +149,7 @@ function Orders({
           label={title}
           plan={plan}
           rows={shown}
+          followed={followed}
           onHold={(held) => {
             setPinned(held ? (pinned ?? new Set(rows.map(({ id }) => id))) : null);
           }}

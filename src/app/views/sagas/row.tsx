@@ -1,9 +1,10 @@
 import { memo } from 'react';
 import type { ShownStep } from '../../../nodes/saga/shown';
 import { formatMoment } from '../../format';
+import type { Followed } from '../rows/use-followed';
 import { Waited } from '../rows/waited';
 import { CellMark } from './cell-mark';
-import { isStuck, momentOf, sayCell, sayRow, type SagaRow } from './rows';
+import { isStuck, momentOf, nextColumn, sayCell, sayRow, type SagaRow } from './rows';
 import styles from './sagas.module.css';
 
 /** One saga: its number, its steps, and its state. */
@@ -14,6 +15,7 @@ export const Row = memo(
     index,
     top,
     column,
+    followed,
   }: {
     row: SagaRow;
     plan: readonly ShownStep[];
@@ -22,6 +24,8 @@ export const Row = memo(
     top: number;
     /** The column with the focus; −1 when the focus is in another row. */
     column: number;
+    /** Null unless the user steps through this saga. */
+    followed: Followed | null;
   }) {
     const at = (one: number) => ({
       role: 'gridcell',
@@ -30,12 +34,14 @@ export const Row = memo(
       'data-nowhere': momentOf(row, one) < 0 || undefined,
     });
     const name = `order ${String(row.id)}`;
+    const nextStep = followed?.nextNode ? nextColumn(row, plan, followed.nextNode) : -1;
     return (
       <div
         role="row"
         aria-rowindex={index}
         className={styles.row}
         style={{ transform: `translateY(${String(top)}px)` }}
+        aria-current={followed !== null || undefined}
         data-saga={row.id}
         data-state={row.state}
         data-stuck={isStuck(row) || undefined}
@@ -53,6 +59,7 @@ export const Row = memo(
               {...at(step + 1)}
               className={styles.cell}
               data-nature={nature}
+              data-next={step === nextStep || undefined}
               aria-label={words}
               title={words}
             >
@@ -77,6 +84,7 @@ export const Row = memo(
     before.index === after.index &&
     before.top === after.top &&
     before.column === after.column &&
+    before.followed === after.followed &&
     before.plan.length === after.plan.length &&
     JSON.stringify(before.row) === JSON.stringify(after.row),
 );

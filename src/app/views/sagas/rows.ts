@@ -178,6 +178,18 @@ const FILTERS: Readonly<Record<Filter, (state: RowState) => boolean>> = {
   person: (state) => state === 'person',
 };
 
+/** The step of a saga that a node will work on next; −1 for none. An orchestrator waits for the step under way. */
+export function nextColumn({ cells, state }: SagaRow, plan: readonly ShownStep[], node: string): number {
+  const own = plan.flatMap(({ at }, step) => (at === node ? [step] : []));
+  if (own.length === 0)
+    return cells.findIndex((cell) => cell.state === 'running' || cell.state === 'undoing');
+  const step =
+    state === 'compensating'
+      ? own.find((one) => cells[one]?.state !== 'waiting')
+      : own.find((one) => cells[one]?.state !== 'done');
+  return step ?? -1;
+}
+
 /** The rows that match a filter. While the user reads older rows, no new rows are added. */
 export function shownRows(
   rows: readonly SagaRow[],

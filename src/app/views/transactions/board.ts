@@ -76,8 +76,8 @@ const GUEST = 'guest';
 /** The maximum number of transactions on the board. */
 const SHOWN = 40;
 
-/** The board; null when no node has data about transactions. */
-export function boardOf(glances: readonly Glance<Transactions>[]): Board | null {
+/** The board; null when no node has data about transactions. @param first the transaction that stands on top */
+export function boardOf(glances: readonly Glance<Transactions>[], first: number | null = null): Board | null {
   const told = glances.flatMap(({ id, up, picture }): Told[] =>
     picture === null ? [] : [{ ...picture, id, up }],
   );
@@ -89,12 +89,12 @@ export function boardOf(glances: readonly Glance<Transactions>[]): Board | null 
   return {
     nodes: told.map(named),
     participants: participants.map(named),
-    transactions: transactionsOf(told),
+    transactions: transactionsOf(told, first),
     locks: locksOf(participants),
   };
 }
 
-function transactionsOf(told: readonly Told[]): TransactionRow[] {
+function transactionsOf(told: readonly Told[], first: number | null): TransactionRow[] {
   const rows = new Map<number, { row: number; atUs: number }>();
   const note = (id: number, row: number, atUs: number): void => {
     const known = rows.get(id);
@@ -123,7 +123,8 @@ function transactionsOf(told: readonly Told[]): TransactionRow[] {
       cells: cells.map((cell, i) => (cell === NONE && told[i]?.role === 'coordinator' ? UNDECIDED : cell)),
     };
   });
-  const rank = ({ blockedSinceUs }: TransactionRow): number => (blockedSinceUs === undefined ? 1 : 0);
+  const rank = ({ id, blockedSinceUs }: TransactionRow): number =>
+    id === first ? 0 : blockedSinceUs === undefined ? 2 : 1;
   return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, SHOWN);
 }
 

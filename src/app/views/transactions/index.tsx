@@ -1,5 +1,5 @@
 import { Lock } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/shown';
 import { formatMoment } from '../../format';
 import { controller } from '../../run/controller';
@@ -7,6 +7,7 @@ import { NONE, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
+import { useFollowed, useFollowedInSight, type Followed } from '../rows/use-followed';
 import { Waited } from '../rows/waited';
 import { boardOf, endOf, sayWaiting, type Board, type Claimant, type TransactionRow } from './board';
 import styles from './transactions.module.css';
@@ -21,7 +22,11 @@ export function View() {
     [opened],
   );
   const glances = usePictures<Shown>('transactions', null, nodes);
-  const board = useMemo(() => (glances === null ? null : boardOf(glances)), [glances]);
+  const followed = useFollowed('trip');
+  const board = useMemo(
+    () => (glances === null ? null : boardOf(glances, followed.id)),
+    [glances, followed.id],
+  );
   if (opened && nodes.length === 0) {
     return (
       <Empty label="Transactions">
@@ -32,14 +37,14 @@ export function View() {
   if (board === null) return <Loading />;
   return (
     <section className={styles.view} aria-label="Transactions">
-      <Transactions board={board} />
-      <Locks board={board} />
+      <Transactions board={board} followed={followed} />
+      <Locks board={board} followed={followed.id} />
     </section>
   );
 }
 
 /** The rows of each participant's database. */
-function Locks({ board: { participants, locks } }: { board: Board }) {
+function Locks({ board: { participants, locks }, followed }: { board: Board; followed: number | null }) {
   return (
     <table className={styles.locks} aria-label="Locks">
       <caption>
@@ -62,7 +67,11 @@ function Locks({ board: { participants, locks } }: { board: Board }) {
             <th scope="row">{id}</th>
             {locks.map(({ row, cells }) => (
               <td key={row}>
-                {up ? <Queue claimants={cells[i] ?? []} /> : <span className={styles.pill}>down</span>}
+                {up ? (
+                  <Queue claimants={cells[i] ?? []} followed={followed} />
+                ) : (
+                  <span className={styles.pill}>down</span>
+                )}
               </td>
             ))}
           </tr>
@@ -73,7 +82,7 @@ function Locks({ board: { participants, locks } }: { board: Board }) {
 }
 
 /** The owner of a lock, and how many wait for it. */
-function Queue({ claimants }: { claimants: readonly Claimant[] }) {
+function Queue({ claimants, followed }: { claimants: readonly Claimant[]; followed: number | null }) {
   const [holder, ...waiting] = claimants;
   if (holder === undefined) return <span className={styles.pill}>free</span>;
   const [count, who, wait] = sayWaiting(waiting).split(' ');
@@ -81,6 +90,7 @@ function Queue({ claimants }: { claimants: readonly Claimant[] }) {
     <span
       className={styles.pill}
       data-standing={holder.standing}
+      data-followed={holder.name === `trip ${String(followed)}` || undefined}
       title={claimants.map(({ name }) => name).join(', then ')}
     >
       <Lock size={12} aria-hidden="true" />
@@ -96,9 +106,11 @@ function Queue({ claimants }: { claimants: readonly Claimant[] }) {
   );
 }
 
-function Transactions({ board: { nodes, transactions } }: { board: Board }) {
+function Transactions({ board: { nodes, transactions }, followed }: { board: Board; followed: Followed }) {
+  const scroller = useRef<HTMLDivElement>(null);
+  useFollowedInSight(scroller, followed.id);
   return (
-    <div className={styles.scroller}>
+    <div ref={scroller} className={styles.scroller}>
       <table className={styles.transactions} aria-label="Transactions">
         <thead>
           <tr>
@@ -113,7 +125,7 @@ function Transactions({ board: { nodes, transactions } }: { board: Board }) {
         </thead>
         <tbody>
           {transactions.map((one) => (
-            <Row key={one.id} transaction={one} nodes={nodes} />
+            <Row key={one.id} transaction={one} nodes={nodes} followed={followed} />
           ))}
         </tbody>
       </table>
@@ -121,11 +133,23 @@ function Transactions({ board: { nodes, transactions } }: { board: Board }) {
   );
 }
 
-function Row({ transaction, nodes }: { transaction: TransactionRow; nodes: Board['nodes'] }) {
+function Row({
+  transaction,
+  nodes,
+  followed,
+}: {
+  transaction: TransactionRow;
+  nodes: Board['nodes'];
+  followed: Followed;
+}) {
   const { id, row, atUs, cells, blockedSinceUs } = transaction;
   const end = endOf(transaction);
+  const isFollowed = id === followed.id;
   return (
-    <tr data-bad={blockedSinceUs !== undefined || end === 'partly booked' || undefined}>
+    <tr
+      aria-current={isFollowed || undefined}
+      data-bad={blockedSinceUs !== undefined || end === 'partly booked' || undefined}
+    >
       <th scope="row">
         <button
           type="button"
@@ -137,7 +161,11 @@ function Row({ transaction, nodes }: { transaction: TransactionRow; nodes: Board
       </th>
       {cells.map(({ standing, says }, i) => (
         <td key={nodes[i]?.id}>
-          <span className={styles.pill} data-standing={standing}>
+          <span
+            className={styles.pill}
+            data-standing={standing}
+            data-next={(isFollowed && nodes[i]?.id === followed.nextNode) || undefined}
+          >
             {says}
           </span>
         </td>

@@ -36,10 +36,12 @@ import {
   type LogEntry,
 } from '../committing';
 import { COMMIT_COORDINATOR } from '../kinds';
+import { coordinatorSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
 import { coordinatorMetrics, face, inspect, isDecided, machines, picture, undecidedCount } from './face';
 import { coordinatorParams, crashPoints } from './params';
 import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
+import { sayBack, sayBegun, sayReaction, sayRecovered, sayUnknown } from './steps';
 import { coordinatorBack, withoutCoordinator } from '../absence';
 
 function boot(): CoordinatorState {
@@ -54,12 +56,16 @@ function stateWith(durable: CoordinatorState['durable']): CoordinatorState {
 function restart(ctx: CoordinatorContext, durable: Plain): CoordinatorState {
   const state = stateWith(durable as CoordinatorState['durable']);
   rearm(state, ctx.params.crashAt);
+  ctx.step(sayBack, null);
   for (const { transaction: id, record, terms } of lastEntries(state.durable).values()) {
     const rules = rulesOf(ctx, terms);
     const recovered = recoverCoordination(record, rules);
     if (recovered === null) continue;
     const one = openTransaction(ctx, state, id, terms, rules, recovered.coordination, null);
-    if (!after(ctx, state, one, recovered.effects)) return state;
+    const { effects } = recovered;
+    const alive = after(ctx, state, one, effects);
+    ctx.step(sayRecovered, { ctx, one, effects, alive });
+    if (!alive) return state;
   }
   say(ctx, state, `Back, with ${String(state.open.size)} to tell from the log`);
   showOpen(ctx, state);
@@ -124,7 +130,8 @@ function begin(ctx: CoordinatorContext, state: CoordinatorState, message: Client
   const { coordination, effects } = beginCoordination(rules);
   const one = openTransaction(ctx, state, id, terms, rules, coordination, message);
   ctx.count('begun');
-  after(ctx, state, one, effects);
+  const alive = after(ctx, state, one, effects);
+  if (ctx.isHeard) ctx.step(sayBegun, { ctx, one, effects, alive });
   showOpen(ctx, state);
 }
 
@@ -144,6 +151,8 @@ function hear(ctx: CoordinatorContext, state: CoordinatorState, message: Told<Co
   const none = terms ?? { $shared: true, row: 0, threePhase: false, presumesAbort: true };
   const effects = answerOfUnknown(from, says);
   carryOut(ctx, state, crashPoints, transaction, none, effects, sender(ctx, transaction, null));
+  if (ctx.isHeard)
+    ctx.step(sayUnknown, { id: transaction, from: message.from, says, answers: effects.length > 0 });
 }
 
 /**
@@ -169,7 +178,9 @@ function beginFor(
   const { coordination, effects } = beginCoordination(rules, from);
   const one = openTransaction(ctx, state, id, terms, rules, coordination, null);
   ctx.count('begun');
-  if (after(ctx, state, one, effects)) happen(ctx, state, one, { type: 'hears', from, says: 'yes' });
+  const alive = after(ctx, state, one, effects);
+  if (ctx.isHeard) ctx.step(sayBegun, { ctx, one, effects, alive });
+  if (alive) happen(ctx, state, one, { type: 'hears', from, says: 'yes' });
 }
 
 /** Handles an input of a transaction, and carries out the effects. */
@@ -192,6 +203,7 @@ function happen(
     ctx.cancelTimer(one.patience);
     state.open.delete(one.id);
   }
+  if (ctx.isHeard) ctx.step(sayReaction, { ...result, ctx, state, one, input, alive });
   showOpen(ctx, state);
 }
 
@@ -297,6 +309,7 @@ export const kind = defineNodeKind({
   pictures: [picture],
   machines,
   noteMeaning,
+  steps: coordinatorSteps,
   tells: { whileGone: withoutCoordinator, whenBack: coordinatorBack },
   unaffectedBy: { skew: 'compares no clocks' },
 });

@@ -31,7 +31,6 @@ import {
   emptyCommitDisk,
   flush,
   follow,
-  followNothing,
   isCommitNote,
   lastEntries,
   noteMeaning,
@@ -41,34 +40,26 @@ import {
   type LogEntry,
 } from '../committing';
 import { COMMIT_PARTICIPANT } from '../kinds';
+import { participantSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
 import { countsOf, face, inspect, machines, participantMetrics, picture } from './face';
 import { claim, release, seeOff, welcome } from './locking';
 import { crashPoints, participantParams } from './params';
-import type { ParticipantContext, ParticipantState, Part } from './state';
+import {
+  holderOf,
+  remember,
+  stateWith,
+  type ParticipantContext,
+  type ParticipantState,
+  type Part,
+} from './state';
+import { sayAnswer, sayGranted, sayMet, sayReaction } from './steps';
 import { withoutParticipant } from '../absence';
-
-/** Number of ended transactions whose result the participant still knows. */
-const REMEMBERED = 300;
 
 const UNKNOWN: CommitTerms & Shared = { $shared: true, row: -1, threePhase: false, presumesAbort: true };
 
 function boot(): ParticipantState {
   return stateWith({ ...emptyCommitDisk(), begun: 0 });
-}
-
-function stateWith(durable: ParticipantState['durable']): ParticipantState {
-  return {
-    durable,
-    lazy: [],
-    parts: new Map(),
-    known: new Map(),
-    locks: new Map(),
-    guests: new Map(),
-    lastGuest: 0,
-    followed: followNothing(),
-    note: '',
-  };
 }
 
 /**
@@ -140,12 +131,6 @@ function takeIn(
   return part;
 }
 
-function remember({ known }: ParticipantState, id: number, committed: boolean): void {
-  known.set(id, committed);
-  const oldest = known.keys().next();
-  if (known.size > REMEMBERED && oldest.done !== true) known.delete(oldest.value);
-}
-
 function showCounts(ctx: ParticipantContext, state: ParticipantState): void {
   const { inDoubt, blocked, waiting } = countsOf(state);
   ctx.gauge('inDoubt', inDoubt);
@@ -186,7 +171,10 @@ function hear(ctx: ParticipantContext, state: ParticipantState, message: Told<Co
     // The transaction has ended here, so its last record is enough for an answer.
     const rules = rulesOf(ctx, terms ?? UNKNOWN);
     const over = recoverParticipation(committed ? 'committed' : 'aborted', rules);
-    if (over !== null) act(ctx, state, id, terms ?? UNKNOWN, takePart(over, rules, 0, input).effects);
+    if (over === null) return;
+    const { effects } = takePart(over, rules, 0, input);
+    const alive = act(ctx, state, id, terms ?? UNKNOWN, effects);
+    if (ctx.isHeard) ctx.step(sayAnswer, { ctx, id, effects, alive });
   } else meet(ctx, state, id, from, says, terms ?? UNKNOWN);
 }
 
@@ -202,7 +190,9 @@ function meet(
   if (met === null) return;
   const part = takeIn(ctx, state, id, terms, met.participation);
   if (says === 'prepare') claim(ctx, state, part.terms.row, id);
-  if (act(ctx, state, id, part.terms, met.effects)) settle(ctx, state, part, 'working');
+  const alive = act(ctx, state, id, part.terms, met.effects);
+  if (alive) settle(ctx, state, part, 'working');
+  if (ctx.isHeard) ctx.step(sayMet, { ctx, state, part, from, says, effects: met.effects, alive });
 }
 
 /** Handles an input of a transaction, and carries out the effects. */
@@ -214,8 +204,11 @@ function happen(ctx: ParticipantContext, state: ParticipantState, part: Part, in
   part.last = changeBy(result, ctx.nowUs) ?? part.last;
   if (input.type === 'timeout') part.asked++;
   if (state.followed.transaction === id) showResult(ctx, state.followed, result, isNews(before, part));
-  if (!act(ctx, state, id, terms, result.effects)) return;
-  if (result.step?.taken === true) settle(ctx, state, part, before);
+  const held = ctx.isHeard && holderOf(state, part) === id;
+  const alive = act(ctx, state, id, terms, result.effects);
+  if (alive && result.step?.taken === true) settle(ctx, state, part, before);
+  if (ctx.isHeard) ctx.step(sayReaction, { ...result, ctx, state, part, input, alive, held });
+  if (held && holderOf(state, part) !== id) ctx.step(sayGranted, { state, row: terms.row });
 }
 
 /** Tells whether a step is unusual. A normal course is not worth a mark. */
@@ -388,6 +381,7 @@ export const kind = defineNodeKind({
   pictures: [picture],
   machines,
   noteMeaning,
+  steps: participantSteps,
   tells: {
     whileGone: withoutParticipant,
     harm: [{ metric: 'blocked', one: 'transaction is blocked', many: 'transactions are blocked' }],

@@ -4,6 +4,7 @@ import { NO_EVENT } from '../../../kernel/queue';
 import { lock, unlock } from '../../../patterns/two-phase-commit/index';
 import type { ClientRequest } from '../messages';
 import type { ParticipantContext, ParticipantState } from './state';
+import { sayGranted } from './steps';
 
 /** A transaction or another request needs the lock of a row. */
 export function claim(ctx: ParticipantContext, state: ParticipantState, row: number, who: number): void {
@@ -45,5 +46,6 @@ export function seeOff(ctx: ParticipantContext, state: ParticipantState, who: nu
   if (guest === undefined) return;
   state.guests.delete(who);
   release(ctx, state, guest.row, who);
+  if (served && ctx.isHeard) ctx.step(sayGranted, { state, row: guest.row });
   ctx.reply(guest.message, served ? 'completed' : 'rejected');
 }

@@ -6,7 +6,7 @@ import type { Context, ModeChange } from '../../../kernel/contract';
 import type { Shared } from '../../../kernel/plain';
 import type { EventHandle } from '../../../kernel/queue';
 import type { Locks, Participation } from '../../../patterns/two-phase-commit/index';
-import type { CommitDisk, Committer, Followed } from '../committing';
+import { followNothing, type CommitDisk, type Committer, type Followed } from '../committing';
 import type { ClientRequest, CommitMessages, CommitTerms } from '../messages';
 import type { participantParams } from './params';
 
@@ -55,3 +55,31 @@ export type ParticipantState = Committer & {
   followed: Followed;
   note: string;
 };
+
+/** Number of ended transactions whose result the participant still knows. */
+const REMEMBERED = 300;
+
+export function stateWith(durable: ParticipantState['durable']): ParticipantState {
+  return {
+    durable,
+    lazy: [],
+    parts: new Map(),
+    known: new Map(),
+    locks: new Map(),
+    guests: new Map(),
+    lastGuest: 0,
+    followed: followNothing(),
+    note: '',
+  };
+}
+
+export function remember({ known }: ParticipantState, id: number, committed: boolean): void {
+  known.set(id, committed);
+  const oldest = known.keys().next();
+  if (known.size > REMEMBERED && oldest.done !== true) known.delete(oldest.value);
+}
+
+/** Who has the lock of a transaction's row; 0 for nobody. */
+export function holderOf({ locks }: ParticipantState, { terms }: Part): number {
+  return locks.get(terms.row)?.holder ?? 0;
+}

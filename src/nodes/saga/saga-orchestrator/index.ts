@@ -35,7 +35,9 @@ import {
   type OrchestratorContext,
   type OrchestratorState,
 } from './state';
+import { sayAgain, sayAnswered, sayEntered, sayFailed, sayOrdered, sayResumed, steps } from './steps';
 import { orchestratorIsBack, withoutOrchestrator } from '../absence';
+import { placeOf } from '../wording';
 
 /** Key of the policies of requests to participants. */
 const STEP = 'step';
@@ -60,7 +62,10 @@ function restart(ctx: OrchestratorContext, durable: Plain): OrchestratorState {
     ctx.count('sagasResumed', resumed.length);
     say(ctx, state, `${counted(resumed.length, 'saga')} continued from the log`);
   }
-  for (const saga of resumed) ask(ctx, state, saga);
+  for (const saga of resumed) {
+    ctx.step(sayResumed, { params: ctx.params, state, saga });
+    ask(ctx, state, saga);
+  }
   showSagas(ctx, state);
   return state;
 }
@@ -95,6 +100,7 @@ function onMessage(
   else if (before !== undefined) before.push(message);
   else {
     state.beginning.set(id, [message]);
+    if (ctx.isHeard && !ctx.params.memoryOnly) ctx.step(sayOrdered, { saga: id, from: message.from });
     write(ctx, state, id, 'begun', -1, orderOf(message));
   }
 }
@@ -138,6 +144,8 @@ function written(ctx: OrchestratorContext, state: OrchestratorState, entry: Saga
     showChange(ctx, state, saga, change);
     countEnd(ctx, state, saga, change.from);
   }
+  if (ctx.isHeard)
+    ctx.step(sayEntered, { params: ctx.params, state, saga, entry, from: change?.from ?? null });
   ask(ctx, state, saga);
   showSagas(ctx, state);
 }
@@ -204,7 +212,7 @@ function ask(ctx: OrchestratorContext, state: OrchestratorState, saga: Saga): vo
 function send(ctx: OrchestratorContext, saga: Saga, one: Ask): void {
   const { step, undo } = one;
   noteAsked(saga, one, ctx.nowUs);
-  const to = ctx.params[ORDER_SAGA[step].at as 'orders' | 'payments' | 'inventory' | 'shipping'];
+  const to = placeOf(ctx.params, step);
   const told: Told = { saga: saga.id, step, undo, order: orderIn(saga) };
   const data: AskData = { saga: saga.id, step, undo };
   ctx.call(to, 'command', told, { policies: STEP, request: saga.id, data });
@@ -216,7 +224,10 @@ function onOutcome(ctx: OrchestratorContext, state: OrchestratorState, end: Call
   const saga = state.sagas.get(id);
   if (saga === undefined || end.status === 'cancelled' || (undo && ctx.params.fireAndForget)) return;
   const event = eventOf(end, undo);
-  if (!isGood(end.status) && mayTryAgain(ctx, state, saga, step, event)) {
+  const isAnswer = isGood(end.status) || (event === 'stepRefused' && ORDER_SAGA[step].nature !== 'retriable');
+  if (isAnswer && ctx.isHeard && !ctx.params.memoryOnly)
+    ctx.step(sayAnswered, { saga: id, step, event, from: end.to });
+  if (!isAnswer && mayTryAgain(ctx, state, saga, end, event)) {
     const change = happen(saga, ORDER_SAGA, event, step, ctx.nowUs, true);
     showChange(ctx, state, saga, change);
     return;
@@ -235,15 +246,16 @@ function mayTryAgain(
   ctx: OrchestratorContext,
   { underway }: OrchestratorState,
   saga: Saga,
-  step: number,
+  end: CallEnd,
   event: SagaEventType,
 ): boolean {
+  const { step } = end.data as AskData;
   const { nature } = ORDER_SAGA[step];
-  if (event === 'stepRefused' && nature !== 'retriable') return false;
   const { attempts, patience } = ctx.params;
   const most = event === 'stepUnanswered' && nature === 'compensable' ? attempts : patience;
   const key = underwayKey(saga, step);
   const made = (underway.get(key) ?? 0) + 1;
+  if (ctx.isHeard) ctx.step(sayFailed, { end, saga: saga.id, made, most, params: ctx.params });
   if (made >= most) return false;
   underway.set(key, made);
   ctx.count('retries');
@@ -255,7 +267,9 @@ function mayTryAgain(
 function onTimer(ctx: OrchestratorContext, { sagas }: OrchestratorState, timer: Timer): void {
   const { saga: id, step, undo } = timer.data as AskData;
   const saga = sagas.get(id);
-  if (saga !== undefined) send(ctx, saga, { step, undo });
+  if (saga === undefined) return;
+  if (ctx.isHeard) ctx.step(sayAgain, { saga: id, ask: { step, undo }, params: ctx.params });
+  send(ctx, saga, { step, undo });
 }
 
 export const policies = [timeoutPolicy];
@@ -288,6 +302,7 @@ export const kind = defineNodeKind({
   inspect,
   pictures: [picture],
   machines,
+  steps,
   tells: {
     whileGone: withoutOrchestrator,
     whenBack: orchestratorIsBack,

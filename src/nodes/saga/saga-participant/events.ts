@@ -7,7 +7,9 @@ import { US_PER_MS } from '../../../kernel/time';
 import { leftAfter, ORDER_SAGA, type SagaNews } from '../../../patterns/saga/index';
 import type { Order, Told } from '../messages';
 import { waitUs } from '../ordering';
+import { placeOf } from '../wording';
 import { showBooks, type Outbound, type ParticipantContext, type ParticipantState } from './state';
+import { sayResent, sayUndelivered } from './steps';
 
 /** Key of the policies of events. */
 const EVENT = 'event';
@@ -32,20 +34,25 @@ export function tell(ctx: ParticipantContext, state: ParticipantState, news: Sag
 
 function send(ctx: ParticipantContext, { id, news, order }: Outbound): void {
   const { saga, step, undo } = news;
-  const to = ctx.params[ORDER_SAGA[step].at as 'orders' | 'payments' | 'inventory' | 'shipping'];
+  const to = placeOf(ctx.params, step);
   const told: Told = { saga, step, undo, order };
   ctx.call(to, 'event', told, { policies: EVENT, request: saga, data: id });
 }
 
+function resend(ctx: ParticipantContext, out: Outbound, isMinor = false): void {
+  if (ctx.isHeard) ctx.step(sayResent, { params: ctx.params, news: out.news, isMinor });
+  send(ctx, out);
+}
+
 /** Sends all events without an acknowledgement, after a restart. */
 export function sendAll(ctx: ParticipantContext, { durable }: ParticipantState): void {
-  for (const out of durable.outbox.values()) send(ctx, out);
+  for (const out of durable.outbox.values()) resend(ctx, out);
 }
 
 /** Sends an event again after its wait. */
 export function sendAgain(ctx: ParticipantContext, { durable }: ParticipantState, id: number): void {
   const out = durable.outbox.get(id);
-  if (out !== undefined) send(ctx, out);
+  if (out !== undefined) resend(ctx, out, true);
 }
 
 /** An event was acknowledged, or was not. */
@@ -58,6 +65,10 @@ export function onEventEnd(ctx: ParticipantContext, state: ParticipantState, end
     ctx.count('retries');
     ctx.setTimer('again', waitUs(ctx.params, out.attempts), out.id);
   } else park(ctx, state, out);
+  if (ctx.isHeard && !isGood(end.status)) {
+    const { params } = ctx;
+    ctx.step(sayUndelivered, { end, saga: out.news.saga, made: out.attempts, most: params.patience, params });
+  }
   showBooks(ctx, state);
 }
 
@@ -74,7 +85,7 @@ export function sendParked(ctx: ParticipantContext, state: ParticipantState): vo
   for (const out of state.durable.parked.splice(0)) {
     out.attempts = 0;
     state.durable.outbox.set(out.id, out);
-    send(ctx, out);
+    resend(ctx, out);
   }
   showBooks(ctx, state);
 }

@@ -5,7 +5,7 @@
 import { defineNodeKind } from '../../../kernel/contract';
 import { murmur3 } from '../../../kernel/hash';
 import type { Asked, Received } from '../../../kernel/exchange';
-import type { Timer, Work } from '../../../kernel/message';
+import type { NodeId, Timer, Work } from '../../../kernel/message';
 import type { Plain } from '../../../kernel/plain';
 import {
   isDirty,
@@ -35,6 +35,7 @@ import { SAGA_PARTICIPANT } from '../kinds';
 import { face, inspect, participantMetrics, picture } from './face';
 import { participantParams } from './params';
 import { createState, showBooks, withDurable, type ParticipantContext, type ParticipantState } from './state';
+import { sayArrived, sayBooked, sayFails, sayRead, steps } from './steps';
 import { withoutService } from '../absence';
 
 function boot(ctx: ParticipantContext): ParticipantState {
@@ -61,6 +62,7 @@ function onMessage(ctx: ParticipantContext, state: ParticipantState, message: Re
   const fits = admit(ctx, station, message, ctx.params.queueCapacity, (_, worker) => {
     serve(ctx, worker);
   });
+  if (ctx.isHeard) ctx.step(sayArrived, { message, fits });
   // A refusal would mean that the order is rejected, but it has not even been checked.
   if (!fits) ctx.reply(message, 'failed');
 }
@@ -93,7 +95,10 @@ function goOn(ctx: ParticipantContext, state: ParticipantState): void {
 /** Answers with the state of a customer's last order. */
 function read(ctx: ParticipantContext, state: ParticipantState, message: Asked<SagaMessages, 'read'>): void {
   const { customer } = orderOf(message);
-  const shown = readLatest(state.durable.books, customer, ctx.params.semanticLock);
+  const { books } = state.durable;
+  const shown = readLatest(books, customer, ctx.params.semanticLock);
+  if (ctx.isHeard)
+    ctx.step(sayRead, { holding: books.holdings.get(books.latest.get(customer) ?? -1), shown });
   if (shown === 'pending') ctx.count('shownPending');
   ctx.reply(message, 'completed', { shown });
 }
@@ -102,7 +107,7 @@ function read(ctx: ParticipantContext, state: ParticipantState, message: Asked<S
 function begin(ctx: ParticipantContext, state: ParticipantState, message: OrderRequest): void {
   const told: Told = { saga: message.request, step: 0, undo: false, order: orderOf(message) };
   const isNew = !state.durable.books.holdings.has(told.saga);
-  const { answer } = book(ctx, state, told, true);
+  const { answer } = book(ctx, state, told, null);
   if (isNew) ctx.count('sagasBegun');
   ctx.reply(message, answer === 'done' ? 'completed' : 'rejected');
 }
@@ -116,11 +121,12 @@ function carryOut(
   const told = message.body;
   if (fails(ctx, told)) {
     ctx.count('failures');
+    ctx.step(sayFails, told);
     ctx.reply(message, 'failed');
     return;
   }
   const choreographed = message.type === 'event';
-  const { answer } = book(ctx, state, told, choreographed);
+  const { answer } = book(ctx, state, told, choreographed ? null : message.from);
   ctx.reply(message, choreographed || answer === 'done' ? 'completed' : 'rejected');
 }
 
@@ -131,27 +137,32 @@ function fails(ctx: ParticipantContext, { saga, undo }: Told): boolean {
   return failureRatio > 0 && ctx.uniform('failures') < failureRatio;
 }
 
-/** Does or undoes a step, and writes the resulting event in the same transaction. */
+/**
+ * Does or undoes a step, and writes the resulting event in the same transaction.
+ * @param orchestrator null for an order without one
+ */
 function book(
   ctx: ParticipantContext,
   state: ParticipantState,
   told: Told,
-  choreographed: boolean,
+  orchestrator: NodeId | null,
 ): Performed {
   const { params } = ctx;
   const { books } = state.durable;
-  const isNew = !books.holdings.has(told.saga);
+  const choreographed = orchestrator === null;
+  const before = books.holdings.get(told.saga)?.state;
+  const isNew = before === undefined;
   const command = commandOf(ctx, told, choreographed);
   const canRefuse =
     (isNew || !params.idempotent) && params.refusalRatio > 0 && ORDER_SAGA[told.step].nature !== 'retriable';
   const refuses = canRefuse && !told.undo && ctx.uniform('refusals') < params.refusalRatio;
   const performed = perform(books, params, command, refuses, ctx.nowUs);
   note(ctx, state, told, performed, isNew, choreographed);
-  if (choreographed && (performed.effect || isNew)) {
-    const news = newsAfter(ORDER_SAGA, told, performed.answer);
-    if (news !== null) tell(ctx, state, news, told.order);
-    else observeEnd(ctx, state, told.saga);
-  }
+  const goesOn = choreographed && (performed.effect || isNew);
+  const news = goesOn ? newsAfter(ORDER_SAGA, told, performed.answer) : undefined;
+  if (news) tell(ctx, state, news, told.order);
+  else if (goesOn) observeEnd(ctx, state, told.saga);
+  if (ctx.isHeard) ctx.step(sayBooked, { ...performed, params, told, before, refuses, orchestrator, news });
   return performed;
 }
 
@@ -239,6 +250,7 @@ export const kind = defineNodeKind({
   face,
   inspect,
   pictures: [picture],
+  steps,
   tells: {
     whileGone: withoutService,
     harm: [{ metric: 'needPerson', one: 'order needs a person', many: 'orders need a person' }],

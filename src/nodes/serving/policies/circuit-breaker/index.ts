@@ -24,6 +24,7 @@ import {
 import type { Change } from '../../../../patterns/machine/index';
 import { CIRCUIT_BREAKER } from '../../kinds';
 import { breakerParams, breakerSettings } from './params';
+import { sayAdmission, sayChanged, sayResult, TIMER_EVENTS } from './steps';
 
 type BreakerContext = PolicyContext<typeof breakerParams>;
 
@@ -41,6 +42,12 @@ function show(ctx: BreakerContext, state: BreakerPolicyState, change: Change | n
   if (change.from !== change.to) setModeTimer(ctx, state);
 }
 
+/** A timer or the user changes the mode. */
+function showOwn(ctx: BreakerContext, state: BreakerPolicyState, change: Change | null): void {
+  if (change !== null) ctx.step(sayChanged, { breaker: state.breaker, change });
+  show(ctx, state, change);
+}
+
 function setModeTimer(ctx: BreakerContext, state: BreakerPolicyState): void {
   ctx.cancelTimer(state.modeTimer);
   const leftUs = modeTimeLeftUs(state.breaker, ctx.nowUs);
@@ -54,7 +61,7 @@ function byHand(title: string, help: string, act: typeof forceOpen) {
     help,
     run: (ctx: BreakerContext, state: BreakerPolicyState): string | null => {
       const change = act(state.breaker, ctx.nowUs);
-      show(ctx, state, change);
+      showOwn(ctx, state, change);
       return change === null ? `The circuit breaker is ${titleOf(state.breaker.mode)} already.` : null;
     },
   };
@@ -72,10 +79,12 @@ export const policy = definePolicy({
     breaker: createBreaker(breakerSettings(ctx.params), ctx.nowUs),
     modeTimer: NO_EVENT,
   }),
-  before: (ctx, state) => {
-    const { letThrough, change } = admitCall(state.breaker, ctx.nowUs);
+  before: (ctx, state, { to }) => {
+    const { breaker } = state;
+    const { letThrough, change } = admitCall(breaker, ctx.nowUs);
+    if (ctx.isHeard) ctx.step(sayAdmission, { breaker, letThrough, change, to, last: ctx.lastChange });
     show(ctx, state, change);
-    return letThrough ? { do: 'pass', memo: state.breaker.generation } : REFUSE;
+    return letThrough ? { do: 'pass', memo: breaker.generation } : REFUSE;
   },
   after: (ctx, state, attempt, status) => {
     const { breaker } = state;
@@ -84,7 +93,9 @@ export const policy = definePolicy({
       return null;
     }
     const tookUs = ctx.nowUs - attempt.attemptAtUs;
+    const before = ctx.isHeard ? viewBreaker(breaker) : null;
     const { ignored, change } = countResult(breaker, attempt.memo, !isGood(status), tookUs, ctx.nowUs);
+    if (before) ctx.step(sayResult, { breaker, before, ignored, change, to: attempt.to, status, tookUs });
     if (ignored)
       ctx.log(`call ${String(attempt.call)} does not count: sent before the last mode change`, {
         detail: true,
@@ -93,7 +104,7 @@ export const policy = definePolicy({
     return null;
   },
   onTimer: (ctx, state) => {
-    show(ctx, state, endMode(state.breaker, ctx.nowUs));
+    showOwn(ctx, state, endMode(state.breaker, ctx.nowUs));
   },
   onParams: (ctx, state) => {
     if (changeSettings(state.breaker, breakerSettings(ctx.params), ctx.nowUs)) setModeTimer(ctx, state);
@@ -116,5 +127,6 @@ export const policy = definePolicy({
     closed: '{me} asks {it} again: its breaker has closed',
   },
   until: { mode: 'closed', says: '{me} has not closed its breaker yet' },
+  events: TIMER_EVENTS,
   inspect: ({ breaker }) => ({ ...viewBreaker(breaker) }),
 });

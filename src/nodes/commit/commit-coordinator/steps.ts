@@ -1,0 +1,199 @@
+/** The events of a coordinator in words, from the results that the algorithm has returned. */
+import type { SeenNode } from '../../../kernel/kinds';
+import type { NodeId } from '../../../kernel/message';
+import type { Step, Wording } from '../../../kernel/steps';
+import { US_PER_MS } from '../../../kernel/time';
+import {
+  beginnerOf,
+  COORDINATOR,
+  countOf,
+  votesNeeded,
+  type CommitEffect,
+  type CommitMessage,
+  type CoordinatorInput,
+  type CoordinatorResult,
+} from '../../../patterns/two-phase-commit/index';
+import { downAmong, linked } from '../../serving/phrases';
+import { crashStep, firstSent, isOver, isReminder, receivers, tripName } from '../trips';
+import { crashPoints } from './params';
+import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
+
+/** A transaction after an event, with the effects of that event. */
+interface Turn {
+  ctx: CoordinatorContext;
+  one: OpenTransaction;
+  effects: readonly CommitEffect[];
+  /** False when the node has died at a crash point among the effects. */
+  alive: boolean;
+}
+
+interface Reaction extends Turn, Omit<CoordinatorResult, 'effects'> {
+  state: CoordinatorState;
+  input: CoordinatorInput;
+}
+
+function placesOf(ctx: CoordinatorContext): readonly NodeId[] {
+  return ctx.places(ctx.params.participants);
+}
+
+/** The participants that are not in a set of bits. */
+function without(ctx: CoordinatorContext, set: number): NodeId[] {
+  return placesOf(ctx).filter((_, i) => (set & (1 << i)) === 0);
+}
+
+function toldOf({ ctx, effects }: Turn): string {
+  return receivers(effects, (place) => placesOf(ctx)[place]);
+}
+
+function crashed({ ctx, one, effects }: Turn): Step {
+  return crashStep(ctx.id, one.id, effects, crashPoints[ctx.params.crashAt], (place) => placesOf(ctx)[place]);
+}
+
+export const sayBegun: Wording<Turn> = (turn, me, nodes) => {
+  const { ctx, one, alive } = turn;
+  const opens = beginnerOf(one.id) === COORDINATOR;
+  if (!alive) return { ...crashed(turn), opens };
+  const of = tripName(one.id);
+  const asks = `Phase 1 of ${of}: {${me}} asks ${toldOf(turn) || 'nobody else'} to prepare.`;
+  if (!opens) return { says: asks, of };
+  const needed = votesNeeded(one.rules);
+  const needs = `It needs a yes from ${needed === one.rules.participants ? 'all ' : ''}${String(needed)}.`;
+  const down = downAmong(placesOf(ctx), nodes);
+  return { says: `${asks} ${needs}${down && ` But ${down}.`}`, of, opens, notices: down !== '' };
+};
+
+export const sayBack: Wording<null> = (_, me) => ({
+  says: `{${me}} recovers from its log: a trip with no record counts as aborted.`,
+});
+
+export const sayRecovered: Wording<Turn> = (turn) => {
+  if (!turn.alive) return crashed(turn);
+  const of = tripName(turn.one.id);
+  const sent = firstSent(turn.effects);
+  const says =
+    sent === 'ask'
+      ? `It finds ${of} pre-committed, and asks ${toldOf(turn)}.`
+      : `It finds the ${sent ?? 'end'} of ${of}, and tells ${toldOf(turn)}.`;
+  return { says, of, notices: true };
+};
+
+/** A message about a transaction that the coordinator does not know, and whether it has answered. */
+export const sayUnknown: Wording<{ id: number; from: NodeId; says: CommitMessage; answers: boolean }> = (
+  { id, from, says, answers },
+  me,
+) => {
+  const of = tripName(id);
+  if (!answers) return { says: `{${me}} needs nothing more from {${from}} for ${of}.`, of, isMinor: true };
+  const hears = says === 'ask' ? `is asked by {${from}} about` : `gets a yes from {${from}} for`;
+  return {
+    says: `{${me}} ${hears} ${of}, but has no record of it. No record means abort, so it tells {${from}} to abort.`,
+    of,
+    notices: says === 'ask',
+  };
+};
+
+export const sayReaction: Wording<Reaction> = (turn, me, nodes) => {
+  const { one, event, step, alive } = turn;
+  const of = tripName(one.id);
+  if (!alive) {
+    const crash = crashed(turn);
+    const known = event?.type === 'written' ? `The decision on ${of} is on disk.` : cause(turn, `{${me}}`);
+    return { ...crash, says: `${known} ${crash.says}` };
+  }
+  if (!step?.taken) return { ...unmoved(turn, `{${me}}`), of };
+  if (event?.type === 'unanswered' && step.to === turn.from) return { ...repeated(turn, nodes), of };
+  return {
+    says: `${cause(turn, `{${me}}`)} ${consequence(turn, `{${me}}`)}`,
+    of,
+    notices: event?.type === 'noVote' || event?.type === 'unanswered',
+    ends: one.coordination.mode === 'forgotten' && isOver(one.id, nodes),
+  };
+};
+
+function senderOf({ ctx, input }: Reaction): string {
+  return input.type === 'hears' ? `{${placesOf(ctx)[input.from]}}` : '';
+}
+
+/** A message that has left the machine in its mode. */
+function unmoved(turn: Reaction, me: string): Step {
+  const { one, input, effects } = turn;
+  const [trip, from] = [tripName(one.id), senderOf(turn)];
+  const [heard, answer] = [input.type === 'hears' ? input.says : null, firstSent(effects)];
+  if (answer) return { says: `${me} is asked about ${trip}, and tells ${from} the decision: ${answer}.` };
+  if (heard === 'ask') return { says: `${me} has no decision on ${trip} for ${from} yet.`, isMinor: true };
+  if (heard === 'no' && one.coordination.mode === 'asking')
+    return {
+      says: `${me} gets a no from ${from} for ${trip}. It goes on, since a majority is enough for it.`,
+    };
+  return { says: `${me} learns nothing that changes its course in ${trip}.`, isMinor: true };
+}
+
+/** The same message once more. Only the first repetition is a step, and a reminder now and then. */
+function repeated(turn: Reaction, nodes: readonly SeenNode[]): Step {
+  const { ctx, state, one, effects } = turn;
+  const { items, length } = state.durable.ended;
+  const decided = items.findLast(({ transaction }, i) => i < length && transaction === one.id);
+  const waitedUs = ctx.nowUs - Math.max(one.beganAtUs, decided?.atUs ?? 0);
+  const retryUs = ctx.params.retryMs * US_PER_MS;
+  const isFirst = waitedUs < 2 * retryUs;
+  const down = downAmong(without(ctx, one.coordination.answered), nodes);
+  const sent = firstSent(effects);
+  const repeats = `It repeats ${sent === 'ask' ? 'its question' : `the ${sent ?? 'decision'}`} until it has one.`;
+  return {
+    says: `{${ctx.id}} lacks an answer from ${toldOf(turn)} for ${tripName(one.id)}. ${repeats}${down && ` ${down}: only a restart helps.`}`,
+    isMinor: !isFirst && !isReminder(waitedUs, retryUs),
+    notices: isFirst,
+  };
+}
+
+/** What has happened to the coordinator. */
+function cause(turn: Reaction, me: string): string {
+  const { ctx, one, event } = turn;
+  const { yes, mode } = one.coordination;
+  const [trip, from] = [tripName(one.id), senderOf(turn)];
+  switch (event?.type) {
+    case 'votedYes':
+      return `${me} gets a yes from ${from} for ${trip}, and has ${String(countOf(yes))} of the ${String(votesNeeded(one.rules))} votes it needs.`;
+    case 'votedNo':
+      return `${me} gets a no from ${from} for ${trip}.`;
+    case 'noVote':
+      return `${me} has waited too long for ${linked(without(ctx, yes | one.coordination.no))} to vote on ${trip}.`;
+    case 'ready':
+      return `${me} hears that ${from} is ready to commit ${trip}.`;
+    case 'acknowledged':
+      return `${me} hears that ${from} is done with ${trip}.`;
+    case 'unanswered':
+      return `${me} has waited long enough for all to get ready for ${trip}.`;
+    case 'heardCommit':
+    case 'heardAbort':
+      return `${me} learns from ${from} that ${trip} is ${event.type === 'heardCommit' ? 'committed' : 'aborted'}.`;
+    case 'heardLost':
+      return `${me} hears that ${from} has crashed too, and knows no decision on ${trip}.`;
+    default:
+      if (mode === 'preCommitting') return `The pre-commit of ${trip} is on disk.`;
+      return `The ${mode === 'committed' ? 'commit' : 'abort'} of ${trip} is on disk, so the decision is final.`;
+  }
+}
+
+/** What the coordinator does about it. */
+function consequence(turn: Reaction, me: string): string {
+  const { ctx, one, event, effects } = turn;
+  const { mode, answered, yes, no } = one.coordination;
+  const [sent, told] = [firstSent(effects), toldOf(turn)];
+  if (mode === 'asking') return `It waits for ${linked(without(ctx, yes | no))}.`;
+  if (mode === 'committing' || mode === 'aborting')
+    return `It decides to ${mode === 'committing' ? 'commit' : 'abort'}, and writes this to disk first.`;
+  if (mode === 'forgotten')
+    return event?.type === 'acknowledged'
+      ? 'All have acknowledged, so it forgets the trip.'
+      : `It decides to abort${told && `, and tells ${told}`}.`;
+  if (event?.type === 'written') {
+    if (sent === 'preCommit') return `Phase 2: ${me} tells ${told} to get ready. Nobody commits yet.`;
+    const phase = one.terms.threePhase && sent === 'commit' ? 3 : 2;
+    return sent ? `Phase ${String(phase)}: ${me} tells ${told} to ${sent}.` : 'Nobody is left to tell.';
+  }
+  if (sent) return `It tells ${told} to ${sent === 'preCommit' ? 'get ready' : sent} before this is on disk.`;
+  if (effects.length > 0)
+    return `It writes the ${mode === 'preCommitting' ? 'pre-commit' : 'abort'} to disk.`;
+  return `It waits for ${linked(without(ctx, answered))}.`;
+}

@@ -1,0 +1,146 @@
+/** The events of an orchestrator in words, from the changes that the algorithm has returned. */
+import type { Sent } from '../../../kernel/exchange';
+import type { NodeId } from '../../../kernel/message';
+import type { Step, StepWords, Wording } from '../../../kernel/steps';
+import {
+  asksOf,
+  hasEnded,
+  leftOf,
+  ORDER_SAGA,
+  type Ask,
+  type Saga,
+  type SagaEntry,
+  type SagaEventType,
+} from '../../../patterns/saga/index';
+import { counted, lasting, linked } from '../../serving/phrases';
+import type { SagaMessages } from '../messages';
+import { waitUs } from '../ordering';
+import { failureWords, orderName, placeOf, sagaLetter, stepName, taskOf, type Failure } from '../wording';
+import { underwayKey, type OrchestratorContext, type OrchestratorState } from './state';
+
+type Params = OrchestratorContext['params'];
+
+export const steps: StepWords<Sent<SagaMessages>> = {
+  isProtocol: true,
+  events: {
+    logging: '{me} finishes a write to its log',
+    again: '{me} has waited long enough for another attempt',
+  },
+  letter: sagaLetter,
+};
+
+export const sayOrdered: Wording<{ saga: number; from: NodeId }> = ({ saga, from }, me) => ({
+  says: `{${me}} gets ${orderName(saga)} from {${from}}. It writes the order to its log before it does anything else.`,
+  of: orderName(saga),
+  opens: true,
+});
+
+/** A participant has done, undone or refused a step. */
+export const sayAnswered: Wording<{ saga: number; step: number; event: SagaEventType; from: NodeId }> = (
+  { saga, step, event, from },
+  me,
+) => {
+  const did = event === 'stepDone' ? 'done' : event === 'undone' ? 'undone' : 'refused';
+  const of = orderName(saga);
+  return {
+    says: `{${me}} learns that {${from}} has ${did} ${stepName(step)} for ${of}. It writes this to its log before it goes on.`,
+    of,
+  };
+};
+
+export const sayFailed: Wording<Failure & { params: Params }> = (failure, me, nodes) => {
+  const { saga, made, most, params } = failure;
+  const again = made < most ? ` It tries again in ${lasting(waitUs(params, made))}.` : '';
+  return { says: failureWords(failure, me, nodes) + again, of: orderName(saga), notices: true };
+};
+
+export const sayAgain: Wording<{ saga: number; ask: Ask; params: Params }> = ({ saga, ask, params }, me) => ({
+  says: `{${me}} asks {${placeOf(params, ask.step)}} again to ${taskOf(ask, saga)}.`,
+  of: orderName(saga),
+  isMinor: true,
+});
+
+export const sayResumed: Wording<Turn> = (turn, me) => {
+  const of = orderName(turn.saga.id);
+  return {
+    says: `{${me}} recovers ${of} from its log, which lacks the last result. ${asking(turn, ' again')}`,
+    of,
+    notices: true,
+  };
+};
+
+/** A saga just before the orchestrator sends its next requests. */
+interface Turn {
+  params: Params;
+  state: OrchestratorState;
+  saga: Saga;
+}
+
+function asking({ params, state, saga }: Turn, again = ''): string {
+  const asks = asksOf(saga, ORDER_SAGA, params.undoOrder).filter(
+    ({ step }) => !state.underway.has(underwayKey(saga, step)),
+  );
+  if (asks.length === 0) return 'Other compensations are still open.';
+  const asked = linked(asks.map(({ step }) => placeOf(params, step)));
+  return `It asks ${asked}${again} to ${asks.length === 1 ? taskOf(asks[0]) : 'undo their steps at once'}.`;
+}
+
+interface Entered extends Turn {
+  entry: SagaEntry;
+  /** The mode before the entry; null for the first one. */
+  from: string | null;
+}
+
+/** An entry has taken effect. It is a step when the saga changes its course, or when no step has told the answer. */
+export const sayEntered: Wording<Entered> = (turn, me) => {
+  const { saga, params, entry } = turn;
+  const isAssumed = entry.event === 'undone' && params.fireAndForget;
+  // Without a log, all compensations that are not waited for leave in the event that began them.
+  if (isAssumed && params.memoryOnly && !hasEnded(saga)) return null;
+  return { ...entered(turn, `{${me}}`, isAssumed), of: orderName(saga.id) };
+};
+
+function entered(turn: Entered, me: string, isAssumed: boolean): Step {
+  const { saga, params, entry, from } = turn;
+  const order = orderName(saga.id);
+  if (from === null)
+    return {
+      says: `${me} accepts ${order}, and will lead it through ${String(ORDER_SAGA.length)} steps. ${asking(turn)}`,
+      opens: params.memoryOnly,
+    };
+  if (entry.event === 'personRetries')
+    return { says: `${me} takes ${order} up again, as a person has asked. ${asking(turn)}`, notices: true };
+  if (saga.mode === 'needsPerson') {
+    const left = counted(leftOf(saga, ORDER_SAGA).length, 'step');
+    return { says: `${me} leaves ${order} to a person, with ${left} to settle.`, ends: true };
+  }
+  if (hasEnded(saga)) return { says: ending(turn, me, isAssumed), ends: true };
+  if (saga.mode === from) {
+    const did = isAssumed ? 'undone without an answer' : entry.event === 'undone' ? 'undone' : 'done';
+    return {
+      says: `${me} marks ${stepName(entry.step)} for ${order} as ${did}. ${asking(turn)}`,
+      isMinor: !params.memoryOnly && !isAssumed,
+    };
+  }
+  if (saga.mode === 'committed')
+    return {
+      says: `${me} has taken ${order} past the point of no return: from now on it only goes forward. ${asking(turn)}`,
+    };
+  const how = { reverse: ', the last step first', inOrder: ', the first step first', atOnce: '' }[
+    params.undoOrder
+  ];
+  const says =
+    entry.event === 'stepRefused'
+      ? `${me} must undo what is done of ${order}${how}.`
+      : `${me} must undo ${order}, even the step that it is not sure of.`;
+  return { says: `${says} ${asking(turn)}` };
+}
+
+function ending({ saga, entry }: Entered, me: string, isAssumed: boolean): string {
+  const order = orderName(saga.id);
+  if (saga.mode === 'done') return `${me} ends ${order}: all ${String(ORDER_SAGA.length)} steps are done.`;
+  if (entry.event !== 'undone')
+    return `${me} ends ${order}: its first step was refused, so there is nothing to undo.`;
+  if (isAssumed) return `${me} ends ${order} without waiting for any compensation.`;
+  return `${me} ends ${order}: all that was done is undone, and the order is cancelled.`;
+}

@@ -1,0 +1,156 @@
+/** The events of a participant in words, from the results that the algorithm has returned. */
+import type { Sent } from '../../../kernel/exchange';
+import type { SeenNode } from '../../../kernel/kinds';
+import type { NodeId } from '../../../kernel/message';
+import type { Step, StepWords, Wording } from '../../../kernel/steps';
+import {
+  ORDER_SAGA,
+  type Holding,
+  type HoldingState,
+  type Performed,
+  type Reading,
+  type SagaNews,
+} from '../../../patterns/saga/index';
+import { lasting } from '../../serving/phrases';
+import { SAGA_ORCHESTRATOR } from '../kinds';
+import type { SagaMessages, Told } from '../messages';
+import { waitUs } from '../ordering';
+import { failureWords, orderName, placeOf, sagaLetter, stepName, taskOf, type Failure } from '../wording';
+import type { ParticipantContext, ParticipantRequest } from './state';
+
+type Params = ParticipantContext['params'];
+
+export const steps: StepWords<Sent<SagaMessages>> = {
+  isProtocol: true,
+  events: {
+    step: '{me} finishes its local transaction',
+    again: '{me} has waited long enough to send an event again',
+  },
+  letter: sagaLetter,
+};
+
+export const sayArrived: Wording<{ message: ParticipantRequest; fits: boolean }> = (
+  { message, fits },
+  me,
+) => {
+  if (message.type === 'read') return null;
+  const of = orderName(message.type === 'write' ? message.request : message.body.saga);
+  if (!fits) return { says: `{${me}} is too busy for ${of}, and reports an error.`, of, notices: true };
+  if (message.type === 'write')
+    return {
+      says: `{${me}} gets ${of} from {${message.from}}. No orchestrator leads this order: each service tells the next.`,
+      of,
+      opens: true,
+    };
+  const { step, undo } = message.body;
+  return {
+    says: `{${me}} gets ${undo ? 'the compensation of ' : ''}${stepName(step)} for ${of}: ${taskOf(message.body)}. It will use a local transaction.`,
+    of,
+  };
+};
+
+export const sayFails: Wording<Told> = (told, me) => ({
+  says: `{${me}} fails to ${taskOf(told, told.saga)}. It changes nothing, and reports an error.`,
+  of: orderName(told.saga),
+  notices: true,
+});
+
+interface Booked extends Performed {
+  params: Params;
+  told: Told;
+  /** The state of the order here before the step; undefined for none. */
+  before: HoldingState | undefined;
+  /** It was refused by chance, and not for lack of money or goods. */
+  refuses: boolean;
+  /** Who gets the answer; null for an order without an orchestrator. */
+  orchestrator: NodeId | null;
+  /** The event that is sent. Null at the end of an order, undefined when this step has none. */
+  news: SagaNews | null | undefined;
+}
+
+export const sayBooked: Wording<Booked> = (booked, me, nodes) => {
+  const { params, told, news, orchestrator, effect } = booked;
+  const of = orderName(told.saga);
+  const did = `{${me}} ${outcomeOf(booked)}.`;
+  const stuck = stuckWithout(nodes.find(({ id }) => id === orchestrator));
+  if (stuck) return { ...stuck, says: `${did} ${stuck.says}`, of };
+  const step = { of, notices: !effect };
+  if (news) return { ...step, says: `${did} It tells {${placeOf(params, news.step)}} to ${taskOf(news)}.` };
+  if (news === undefined)
+    return { ...step, says: orchestrator ? `${did} It answers {${orchestrator}}.` : did };
+  const isDone = booked.answer === 'done' && !told.undo;
+  return {
+    ...step,
+    says: `${did} ${isDone ? 'This was the last step.' : 'Nothing is left to undo.'}`,
+    ends: true,
+  };
+};
+
+function outcomeOf({ told, before, answer, effect, refuses }: Booked): string {
+  const { saga, step, undo } = told;
+  const { nature, does } = ORDER_SAGA[step];
+  const task = taskOf(told, saga);
+  if (answer === 'refused') {
+    if (before === 'never') return `refuses to ${task}: the compensation came first`;
+    if (before !== undefined) return `refuses to ${task}: it holds nothing for it`;
+    return `refuses to ${task}${refuses ? '' : ': too little is left'}`;
+  }
+  if (!effect)
+    return undo
+      ? `has nothing to undo for ${orderName(saga)}`
+      : `has done ${stepName(step)} for ${orderName(saga)} before, so it changes nothing`;
+  const done = task.replace(' ', 's ');
+  const isRepeat = undo ? before === 'back' : before === 'taken' || (before === 'held' && does !== 'settle');
+  if (isRepeat) return `${done} once more: it has no idempotency key`;
+  if (undo) return `${done}, which undoes step ${String(step + 1)}`;
+  const then = { compensable: ', and commits at once', pivot: ', which cannot be undone', retriable: '' };
+  return done + then[nature];
+}
+
+/** What becomes of an order whose orchestrator is down; null while it runs. */
+function stuckWithout(orchestrator: SeenNode | undefined): Step | null {
+  if (orchestrator === undefined || orchestrator.up) return null;
+  const isLost = orchestrator.params.memoryOnly === true;
+  const then = isLost
+    ? ' and has no log: nobody will ever drive the order on'
+    : ': nobody drives the order until you restart it';
+  return { says: `But {${orchestrator.id}} is down${then}.`, notices: true, ends: isLost };
+}
+
+/** A customer looks at an order. That is a step only for an open order that nobody drives. */
+export const sayRead: Wording<{ holding: Holding | undefined; shown: Reading }> = (
+  { holding, shown },
+  me,
+  nodes,
+) => {
+  if (holding?.state !== 'held' || holding.choreographed) return null;
+  const orchestrators = nodes.filter(({ kind }) => kind === SAGA_ORCHESTRATOR);
+  const stuck = orchestrators.length === 1 ? stuckWithout(orchestrators[0]) : null;
+  const of = orderName(holding.saga);
+  return stuck && { ...stuck, says: `{${me}} shows ${of} to its customer as ${shown}. ${stuck.says}`, of };
+};
+
+export const sayUndelivered: Wording<Failure & { params: Params }> = (failure, me, nodes) => {
+  const { saga, made, most, params } = failure;
+  const then =
+    made < most
+      ? `It sends its event again in ${lasting(waitUs(params, made))}.`
+      : 'It leaves the order to a person.';
+  return {
+    says: `${failureWords(failure, me, nodes)} ${then}`,
+    of: orderName(saga),
+    notices: true,
+    ends: made >= most,
+  };
+};
+
+/** An event from the outbox is sent once more: after its wait, after a restart, or because a person has asked. */
+export const sayResent: Wording<{ params: Params; news: SagaNews; isMinor: boolean }> = (
+  { params, news, isMinor },
+  me,
+) => ({
+  says: `{${me}} still has its event on disk, and tells {${placeOf(params, news.step)}} again to ${taskOf(news, news.saga)}.`,
+  of: orderName(news.saga),
+  isMinor,
+  notices: !isMinor,
+});

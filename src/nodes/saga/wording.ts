@@ -1,0 +1,109 @@
+/** The steps and messages of an order in words. Each order is a case of its own. */
+import type { Sent } from '../../kernel/exchange';
+import type { SeenNode } from '../../kernel/kinds';
+import { isClosed, isGood, type CallEnd, type NodeId } from '../../kernel/message';
+import type { Letter } from '../../kernel/steps';
+import { ORDER_SAGA, type Ask } from '../../patterns/saga/index';
+import { downAmong } from '../serving/phrases';
+import type { SagaMessages } from './messages';
+import { orderOf } from './ordering';
+
+const OBJECTS: Readonly<Record<string, string>> = {
+  orders: 'the order',
+  payments: 'the money',
+  inventory: 'the goods',
+  shipping: 'the delivery',
+};
+
+export function orderName(saga: number): string {
+  return `order ${String(saga)}`;
+}
+
+/** `step 2 of 7`. */
+export function stepName(step: number): string {
+  return `step ${String(step + 1)} of ${String(ORDER_SAGA.length)}`;
+}
+
+/** What a step or its compensation does: `hold the money`, `release the money`. With a saga: `… of order 12`. */
+export function taskOf({ step, undo }: Ask, saga?: number): string {
+  const { id, at } = ORDER_SAGA[step];
+  const verb = !undo ? id : at === 'orders' ? 'cancel' : 'release';
+  if (saga === undefined) return `${verb} ${OBJECTS[at]}`;
+  return `${verb} ${at === 'orders' ? '' : `${OBJECTS[at]} of `}${orderName(saga)}`;
+}
+
+/** The node that does a step. */
+export function placeOf(
+  places: Readonly<Record<'orders' | 'payments' | 'inventory' | 'shipping', NodeId>>,
+  step: number,
+): NodeId {
+  return places[ORDER_SAGA[step].at as keyof typeof places];
+}
+
+/** An attempt that has failed. */
+export interface Failure {
+  end: CallEnd;
+  saga: number;
+  /** Attempts so far, and all that are allowed. */
+  made: number;
+  most: number;
+}
+
+export function failureWords(
+  { end, saga, made, most }: Failure,
+  me: NodeId,
+  nodes: readonly SeenNode[],
+): string {
+  const got = isClosed(end)
+    ? 'no connection to'
+    : end.status === 'timedOut'
+      ? 'no answer from'
+      : end.status === 'rejected'
+        ? 'a refusal from'
+        : 'an error from';
+  const down = downAmong([end.to], nodes);
+  return `{${me}} gets ${got} {${end.to}} for ${orderName(saga)}, in attempt ${String(made)} of ${String(most)}.${down && ` ${down}.`}`;
+}
+
+export function sagaLetter(message: Sent<SagaMessages>): Letter | null {
+  const [from, to] = [`{${message.from}}`, `{${message.to}}`];
+  if (message.role === 'reply') return message.connection ? null : answerLetter(message, from, to);
+  if (message.type === 'write') {
+    const { customer, item, price } = orderOf(message);
+    return {
+      title: 'Order',
+      says: `${from} sends ${orderName(message.request)} to ${to}`,
+      fields: Object.entries({ order: message.request, customer, item, price }),
+    };
+  }
+  if (message.type !== 'command' && message.type !== 'event') return null;
+  const { saga, step, undo } = message.body;
+  const isEvent = message.type === 'event';
+  return {
+    title: isEvent ? 'Event' : undo ? 'Compensation' : 'Command',
+    says: `${from} ${isEvent ? 'tells' : 'asks'} ${to} to ${taskOf(message.body, saga)}`,
+    fields: [
+      ['order', saga],
+      ['step', step + 1],
+      [undo ? 'undo' : 'do', ORDER_SAGA[step].id],
+    ],
+  };
+}
+
+function answerLetter(
+  { type, status = 'completed', request }: Sent<SagaMessages>,
+  from: string,
+  to: string,
+): Letter | null {
+  if (type === 'read' || status === null) return null;
+  const good = type === 'command' ? 'done' : type === 'event' ? 'received' : 'accepted';
+  const result = isGood(status) ? good : status === 'rejected' ? 'refused' : 'error';
+  return {
+    title: 'Answer',
+    says: `${from} answers ${to} about ${orderName(request)}`,
+    fields: [
+      ['order', request],
+      ['result', result],
+    ],
+  };
+}
