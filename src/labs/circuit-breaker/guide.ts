@@ -64,15 +64,22 @@ export const guide: Guide = {
       ],
     },
     {
-      atSec: 16.35,
+      atSec: 16.45,
+      step: true,
       caption: 'After a wait the breaker is half-open. It lets a few trial calls through.',
-      text: 'If they fail, it opens again.',
-      pace: 2,
+      text: 'Deliver their answers one by one. If one fails, it opens again.',
+      pace: 0.03,
       shows: [{ node: 'caller', mode: 'halfOpen' }],
     },
     {
-      atSec: 28,
+      atSec: 16.541312,
       caption: 'The trial calls succeeded, so the breaker closed.',
+      pace: 3,
+      shows: [{ node: 'caller', mode: 'closed' }],
+    },
+    {
+      atSec: 28,
+      caption: 'Requests succeed again, and nobody had to reset the breaker.',
       text: 'The price: it refused 58 calls while dependency was already healthy.',
       shows: [
         { node: 'caller', mode: 'closed' },

@@ -106,7 +106,7 @@ export const guide: Guide = {
     {
       atSec: 24,
       caption: 'dependency is healthy, but the breaker has refused 147 more calls.',
-      pace: 2,
+      pace: 0.2,
       notes:
         'This is the price. The breaker acts on old news until its next trial. A long wait protects better and makes each outage longer.',
       shows: [
@@ -115,8 +115,24 @@ export const guide: Guide = {
       ],
     },
     {
+      atSec: 24.65,
+      step: true,
+      caption: 'The next trial, step by step. The answers are on their way.',
+      pace: 0.04,
+      notes:
+        'Deliver one answer at a time, and let the audience count. A single failure would open the breaker again.',
+      shows: [{ node: 'caller', mode: 'halfOpen' }],
+    },
+    {
+      atSec: 24.772028,
+      caption: 'The trial succeeded. The breaker closed by itself.',
+      pace: 3,
+      notes: 'It forgets the old failures, and counts from zero.',
+      shows: [{ node: 'caller', mode: 'closed' }],
+    },
+    {
       atSec: 36,
-      caption: 'The next trial succeeded. The breaker closed by itself.',
+      caption: 'All requests are answered again.',
       notes:
         'Closed, open, half-open, closed: that is the whole machine. The hard part is to choose when it opens.',
       shows: [

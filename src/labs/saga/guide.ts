@@ -31,11 +31,18 @@ export const guide: Guide = {
       shows: [{ metric: 'payments.effects', stat: 'count', atLeast: 10 }],
     },
     {
-      atSec: 16,
-      caption: '14 orders from web were undone, step by step, in reverse.',
+      atSec: 15.53,
+      step: 'order 136',
+      caption: 'shipping has refused this order. Step on, and see how it is undone.',
+      pace: 0.15,
+      shows: [{ metric: 'shipping.refusals', stat: 'count', fromSec: 15, atLeast: 1 }],
+    },
+    {
+      atSec: 16.121559,
+      caption: '15 orders from web were undone, step by step, in reverse.',
       text: 'Each early step has a second step that undoes it: its compensation. No request fails: the orders were accepted first, and cancelled later.',
       shows: [
-        { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 14, atLeast: 14 },
+        { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 15, atLeast: 15 },
         { promise: 'undone-in-reverse', held: true },
       ],
     },

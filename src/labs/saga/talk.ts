@@ -5,11 +5,20 @@ export const guide: Guide = {
   title: 'Sagas: one order across four services',
   stops: [
     {
-      atSec: 6,
+      atSec: 5.5,
       caption: 'One order needs four services. No transaction covers them all.',
       notes:
         'Orders, payments, inventory and shipping each have their own database. Each row is one order, and each box is a small local transaction. Such a chain is a saga. Follow one row from left to right.',
       shows: [{ metric: 'orchestrator.sagasDone', stat: 'count', atLeast: 5 }],
+    },
+    {
+      atSec: 8.63,
+      step: 'order 81',
+      caption: 'One order, step by step. Each service commits on its own.',
+      pace: 0.3,
+      notes:
+        'Deliver the command, let the service work, and deliver its answer. Stop when the delivery is booked: from there on the order only goes forward.',
+      shows: [{ metric: 'orchestrator.underway', stat: 'now', atLeast: 1 }],
     },
     {
       atSec: 10,
@@ -41,12 +50,21 @@ export const guide: Guide = {
       shows: [{ metric: 'payments.effects', stat: 'count', atLeast: 10 }],
     },
     {
-      atSec: 16,
-      caption: '14 orders from web were undone, step by step, in reverse.',
+      atSec: 15.53,
+      step: 'order 136',
+      caption: 'shipping has refused this order. Step on, and see how it is undone.',
+      pace: 0.15,
+      notes:
+        'Deliver one message at a time. Before each, ask who must act next. The goods are released first, then the money, and the order is cancelled last.',
+      shows: [{ metric: 'shipping.refusals', stat: 'count', fromSec: 15, atLeast: 1 }],
+    },
+    {
+      atSec: 16.121559,
+      caption: '15 orders from web were undone, step by step, in reverse.',
       notes:
         'Each early step has a compensation: release the goods, return the money, cancel the order. You write these yourself. Booking the delivery is the point of no return, the pivot. Steps after it are retried, never undone.',
       shows: [
-        { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 14, atLeast: 14 },
+        { metric: 'orchestrator.sagasCompensated', stat: 'count', fromSec: 10, atMost: 15, atLeast: 15 },
         { promise: 'undone-in-reverse', held: true },
       ],
     },

@@ -5,9 +5,16 @@ export const guide: Guide = {
   title: 'All or none, and everybody waits',
   stops: [
     {
+      atSec: 5.3,
+      step: 'trip 14',
+      caption: 'A trip books flight, hotel and car: all or none. Step through one trip.',
+      pace: 0.2,
+      shows: [{ metric: 'coordinator.undecided', stat: 'now', atLeast: 1 }],
+    },
+    {
       atSec: 6,
-      caption: 'Each row is a trip. It books flight, hotel and car: all of them or none.',
-      text: 'First each database locks a row and votes. Then the coordinator decides. These are the two phases.',
+      caption: 'First each database locks a row and votes. Then the coordinator decides.',
+      text: 'These are the two phases. Each row of the table is one trip.',
       task: { says: 'Make hotel vote no.', does: 'set hotel.refusalRatio 1' },
       shows: [{ metric: 'coordinator.committed', stat: 'count', atLeast: 5 }],
     },

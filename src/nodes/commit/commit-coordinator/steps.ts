@@ -13,7 +13,7 @@ import {
   type CoordinatorInput,
   type CoordinatorResult,
 } from '../../../patterns/two-phase-commit/index';
-import { downAmong, linked } from '../../serving/phrases';
+import { downAmong, linked, ofNeeded } from '../../serving/phrases';
 import { crashStep, firstSent, isOver, isReminder, receivers, tripName } from '../trips';
 import { crashPoints } from './params';
 import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
@@ -153,7 +153,7 @@ function cause(turn: Reaction, me: string): string {
   const [trip, from] = [tripName(one.id), senderOf(turn)];
   switch (event?.type) {
     case 'votedYes':
-      return `${me} gets a yes from ${from} for ${trip}, and has ${String(countOf(yes))} of the ${String(votesNeeded(one.rules))} votes it needs.`;
+      return `${me} gets a yes from ${from} for ${trip}, and has ${ofNeeded(countOf(yes), votesNeeded(one.rules), 'vote')}.`;
     case 'votedNo':
       return `${me} gets a no from ${from} for ${trip}.`;
     case 'noVote':
