@@ -26,9 +26,9 @@ const EVENTS = isLong ? 50_000 : 2_500;
 const OF_THE_ENGINE =
   /\b[a-z]+[A-Z]\w*|\w+ done\b(?! with)|is done with its|: \w+ timer|undefined|NaN|\[object|\{me\}|→/;
 
-/** The run of a lab just before its first break, which is healed after four seconds. */
+/** The run of a lab just before its first break, which is healed after four seconds. A breaker needs longer. */
 function broken(lab: Lab): Session {
-  const session = runFor(lab, 2, { inputs: ['6s heal'], lookMs: 1 });
+  const session = runFor(lab, 2, { inputs: [lab.hasProtocol ? '12s heal' : '6s heal'], lookMs: 1 });
   session.act(breaksOf(lab)[0]);
   return session;
 }

@@ -73,7 +73,7 @@ const AFTER: Readonly<Record<string, string>> = {
   cancel: 'back',
 };
 const RESULTS: Readonly<Record<string, string>> = {
-  done: 'completed',
+  completed: 'completed',
   undone: 'completed',
   refused: 'rejected',
 };
@@ -107,16 +107,19 @@ const claims: Claim<Facts>[] = [
     (told, from, did, step) =>
       told.got?.from === from && told.got.status === RESULTS[did] && ORDER_SAGA[Number(step) - 1].at === from,
   ],
-  [/marks step (\d) .* as (done|undone)/, (told, step, did) => sagaOf(told)?.steps[Number(step) - 1] === did],
+  [
+    /marks step (\d) .* as (completed|undone)/,
+    (told, step, did) => sagaOf(told)?.steps[Number(step) - 1] === did.replace('completed', 'done'),
+  ],
   [/point of no return/, (told) => sagaOf(told)?.mode === 'committed' && sagaOf(told)?.steps[3] === 'done'],
-  [/must undo what is done/, (told) => sagaOf(told)?.steps.includes('refused') === true],
+  [/must undo the earlier steps/, (told) => sagaOf(told)?.steps.includes('refused') === true],
   [
     /not sure of/,
     (told) =>
       sagaOf(told)?.steps.includes('refused') === false &&
       sagaOf(told)?.mode.startsWith('compensat') === true,
   ],
-  [/all 7 steps are done/, (told) => sagaOf(told)?.steps.every((state) => state === 'done') === true],
+  [/all 7 steps are complete/, (told) => sagaOf(told)?.steps.every((state) => state === 'done') === true],
   [/the order is cancelled|without waiting for any/, (told) => sagaOf(told)?.mode === 'compensated'],
   [/leaves order \d+ to a person/, (told) => sagaOf(told)?.mode === 'needsPerson'],
   [
@@ -178,7 +181,7 @@ describe('the steps of sagas', { timeout: 120_000 }, () => {
 
   it('lead from a crash of the orchestrator to an order that nobody drives, and on after the restart', () => {
     expect(throughOrder('6s..9s crash orchestrator')).toMatch(
-      /^[^.]+\. But orchestrator is down.*recovers order.*all 7 steps are done\.$/,
+      /^[^.]+\. But orchestrator is down.*recovers order.*all 7 steps are complete\.$/,
     );
   });
 });

@@ -86,6 +86,8 @@ const around = (before: string, after = ''): RegExp => new RegExp(before + LINKS
 const heard = ({ got }: One, says: string, from: string): boolean =>
   got?.type === says && `{${got.from}}` === from;
 
+const NOTES: Readonly<Record<string, string>> = { 'has finished': 'done', 'is ready': 'ready' };
+
 const OF_COORDINATOR: Claim<Facts>[] = [
   [around('asks ', ' to prepare'), (told, links) => sent(told, 'prepare', links)],
   [
@@ -119,7 +121,7 @@ const OF_COORDINATOR: Claim<Facts>[] = [
   ],
   [around('decides to abort, and tells '), (told, links) => sent(told, 'abort', links)],
   [/before this is on disk/, (told) => recordOf(told) === 'none' || recordOf(told) === 'preCommitted'],
-  [/hears that (\{\w+\}) is (done|ready)/, (told, from, what) => heard(told, what, from)],
+  [/hears that (\{\w+\}) (has finished|is ready)/, (told, from, what) => heard(told, NOTES[what], from)],
   [/hears that (\{\w+\}) has crashed too/, (told, from) => heard(told, 'lost', from)],
   [/forgets the trip/, (told) => modeOf(told) === 'none' && modeOf(told, told.before) !== 'none'],
   [/has no record of it/, (told) => modeOf(told, told.before) === 'none'],
@@ -162,7 +164,7 @@ const OF_PARTICIPANTS: Claim<Facts>[] = [
   [/frees row (\d)/, (told, row) => holds(told, row, told.before) && !holds(told, row)],
   [/(?:\}|It) (commit|abort)s\b/, (told, what) => modeOf(told) === 'none' && endOf(told) === what],
   [/votes no/, (told) => sent(told, 'no', '{coordinator}')],
-  [/tells (\{\w+\}) that it is (done|ready)/, (told, to, what) => sent(told, what, to)],
+  [/tells (\{\w+\}) that it (has finished|is ready)/, (told, to, what) => sent(told, NOTES[what], to)],
   [
     /learns from (\{\w+\}) that the decision on trip \S+ is (\w+)/,
     (told, from, what) => heard(told, what, from),

@@ -22,21 +22,22 @@ export const TITLES: Readonly<Record<CommitMessage, string>> = {
   lost: 'In doubt',
 };
 
-const DISK_EVENTS = {
+const EVENTS = {
+  'comes back': '{me} restarts',
   log: '{me} finishes a write to its disk',
   flush: '{me} saves the log records that nobody waits for',
 };
 
 export const coordinatorSteps: StepWords<Said> = {
   isProtocol: true,
-  events: { ...DISK_EVENTS, patience: 'the wait of {me} for an answer runs out' },
+  events: { ...EVENTS, patience: 'the wait of {me} for an answer runs out' },
   letter: (message) => letterOf(message, 'a trip'),
 };
 
 export const participantSteps: StepWords<Said> = {
   isProtocol: true,
   events: {
-    ...DISK_EVENTS,
+    ...EVENTS,
     part: '{me} finishes its work on a locked row',
     lock: 'a wait for a lock at {me} runs out',
     patience: 'the wait of {me} for the decision runs out',
@@ -81,7 +82,7 @@ function noteLetter({ transaction, says, terms }: CommitNote, from: string, to: 
     ready: `tells ${to} that it is ready to commit ${trip}`,
     commit: `tells ${to} to commit ${trip}`,
     abort: `tells ${to} to abort ${trip}`,
-    done: `tells ${to} that it is done with ${trip}`,
+    done: `tells ${to} that it has finished ${trip}`,
     ask: `asks ${to} for the decision on ${trip}`,
     unsure: `tells ${to} that it does not know the decision on ${trip}`,
     lost: `tells ${to} that it has crashed, and does not know the decision on ${trip}`,

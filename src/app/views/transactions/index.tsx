@@ -48,8 +48,8 @@ function Locks({ board: { participants, locks }, followed }: { board: Board; fol
   return (
     <table className={styles.locks} aria-label="Locks">
       <caption>
-        <strong>Locks</strong> A trip locks one row in each database until the decision. Guests need the same
-        rows at the hotel.
+        <strong>Locks</strong> A trip locks one row in each database until the decision.{' '}
+        <span>Guests need the same rows at the hotel.</span>
       </caption>
       <thead>
         <tr>

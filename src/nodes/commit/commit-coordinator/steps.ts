@@ -161,7 +161,7 @@ function cause(turn: Reaction, me: string): string {
     case 'ready':
       return `${me} hears that ${from} is ready to commit ${trip}.`;
     case 'acknowledged':
-      return `${me} hears that ${from} is done with ${trip}.`;
+      return `${me} hears that ${from} has finished ${trip}.`;
     case 'unanswered':
       return `${me} has waited long enough for all to get ready for ${trip}.`;
     case 'heardCommit':

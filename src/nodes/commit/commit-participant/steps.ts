@@ -103,7 +103,7 @@ export const sayAnswer: Wording<Answer> = (answer, me) => {
     return { says: `{${me}} knows how ${of} has ended, and tells ${to}: ${sent}.`, of };
   if (sent === 'no') return { says: `{${me}} has aborted ${of} already, so it votes no.`, of };
   if (sent === 'done')
-    return { says: `{${me}} has ended ${of} already, and tells ${to} that it is done.`, of };
+    return { says: `{${me}} has ended ${of} already, and tells ${to} that it has finished.`, of };
   if (sent === 'ready') return { says: `{${me}} tells ${to} that it is ready to commit ${of}.`, of };
   const says = sent ? `tells ${to} that it does not know the decision on` : 'learns no decision on';
   return { says: `{${me}} ${says} ${of}.`, of, isMinor: true };
@@ -123,7 +123,10 @@ function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Step {
   switch (part.participation.mode) {
     case 'working':
     case 'preparing':
-      return { says: `${me} has done its part of ${trip}. It writes its yes to disk first.`, isMinor: true };
+      return {
+        says: `${me} has finished its part of ${trip}. It writes its yes to disk first.`,
+        isMinor: true,
+      };
     case 'prepared':
       return input.type === 'timeout' ? asked(turn, me, nodes) : voted(turn, me, nodes);
     case 'ready':
@@ -223,5 +226,5 @@ function ended(turn: Reaction, me: string): string {
       : `${decided(turn, me, decision)} It ${decision}s${frees}.`;
   const [sent, told] = [firstSent(effects), receivers(effects, namer(ctx))];
   if (sent === 'no') return `${does} It votes no.`;
-  return sent ? `${does} It tells ${told}${sent === 'done' ? ' that it is done' : ''}.` : does;
+  return sent ? `${does} It tells ${told}${sent === 'done' ? ' that it has finished' : ''}.` : does;
 }

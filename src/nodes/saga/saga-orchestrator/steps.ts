@@ -40,7 +40,7 @@ export const sayAnswered: Wording<{ saga: number; step: number; event: SagaEvent
   { saga, step, event, from },
   me,
 ) => {
-  const did = event === 'stepDone' ? 'done' : event === 'undone' ? 'undone' : 'refused';
+  const did = event === 'stepDone' ? 'completed' : event === 'undone' ? 'undone' : 'refused';
   const of = orderName(saga);
   return {
     says: `{${me}} learns that {${from}} has ${did} ${stepName(step)} for ${of}. It writes this to its log before it goes on.`,
@@ -116,7 +116,7 @@ function entered(turn: Entered, me: string, isAssumed: boolean): Step {
   }
   if (hasEnded(saga)) return { says: ending(turn, me, isAssumed), ends: true };
   if (saga.mode === from) {
-    const did = isAssumed ? 'undone without an answer' : entry.event === 'undone' ? 'undone' : 'done';
+    const did = isAssumed ? 'undone without an answer' : entry.event === 'undone' ? 'undone' : 'completed';
     return {
       says: `${me} marks ${stepName(entry.step)} for ${order} as ${did}. ${asking(turn)}`,
       isMinor: !params.memoryOnly && !isAssumed,
@@ -131,16 +131,17 @@ function entered(turn: Entered, me: string, isAssumed: boolean): Step {
   ];
   const says =
     entry.event === 'stepRefused'
-      ? `${me} must undo what is done of ${order}${how}.`
+      ? `${me} must undo the earlier steps of ${order}${how}.`
       : `${me} must undo ${order}, even the step that it is not sure of.`;
   return { says: `${says} ${asking(turn)}` };
 }
 
 function ending({ saga, entry }: Entered, me: string, isAssumed: boolean): string {
   const order = orderName(saga.id);
-  if (saga.mode === 'done') return `${me} ends ${order}: all ${String(ORDER_SAGA.length)} steps are done.`;
+  if (saga.mode === 'done')
+    return `${me} ends ${order}: all ${String(ORDER_SAGA.length)} steps are complete.`;
   if (entry.event !== 'undone')
     return `${me} ends ${order}: its first step was refused, so there is nothing to undo.`;
   if (isAssumed) return `${me} ends ${order} without waiting for any compensation.`;
-  return `${me} ends ${order}: all that was done is undone, and the order is cancelled.`;
+  return `${me} ends ${order}: every step that it took is undone, and the order is cancelled.`;
 }

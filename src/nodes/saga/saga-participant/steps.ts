@@ -98,7 +98,7 @@ function outcomeOf({ told, before, answer, effect, refuses }: Booked): string {
   if (!effect)
     return undo
       ? `has nothing to undo for ${orderName(saga)}`
-      : `has done ${stepName(step)} for ${orderName(saga)} before, so it changes nothing`;
+      : `has completed ${stepName(step)} for ${orderName(saga)} before, so it changes nothing`;
   const done = task.replace(' ', 's ');
   const isRepeat = undo ? before === 'back' : before === 'taken' || (before === 'held' && does !== 'settle');
   if (isRepeat) return `${done} once more: it has no idempotency key`;
