@@ -27,3 +27,28 @@ test('where no line can be drawn, a partition is chosen from a list', async ({ p
   await sides.getByRole('button', { name: 'Partition' }).click();
   await expect(page.getByRole('button', { name: /^Heal the/ })).toBeVisible();
 });
+
+test('after the crash of the leader, the steps show both phases of Paxos with their counts', async ({
+  page,
+}) => {
+  await page.goto('/#/paxos');
+  await isAlive(page);
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await page.getByRole('button', { name: 'Step through it' }).click();
+  const board = page.getByRole('region', { name: 'Board' });
+  const count = board.locator('footer');
+  await expect(count).toContainText('has 1 promise and needs 3');
+  await expect(board.locator('[data-next]')).toHaveCount(1);
+
+  const line = page.locator('[aria-live]').filter({ hasText: 'Next' });
+  const said: string[] = [];
+  for (let presses = 0; presses < 25; presses++) {
+    const now = (await line.textContent()) ?? '';
+    said.push(now);
+    if (now.includes('is chosen for slot')) break;
+    await page.getByRole('button', { name: /^(Deliver it|Let time pass)$/ }).click();
+    await expect(line).not.toHaveText(now);
+  }
+  expect(said.join('\n')).toMatch(/Phase 1[^]*promises s\d[^]*Phase 2[^]*accepts[^]*is chosen for slot/);
+  await expect(count).toContainText(/has \d votes: enough/);
+});

@@ -28,13 +28,13 @@ export const guide: Guide = {
       ],
     },
     {
-      run: { knobs: BY_HAND },
-      atSec: 0.1,
-      caption: 'We start again, with three servers and one empty slot.',
-      text: 'A ballot is a numbered attempt to fill it. First the servers promise to ignore lower ballots. Then they vote.',
+      run: { knobs: BY_HAND, inputs: ['100ms do s1 propose', '350ms do s3 propose'] },
+      atSec: 0.11,
+      step: true,
+      caption: 'We start again, with three servers. s1 wants “apple” in the first slot.',
+      text: 'A ballot is a numbered attempt to fill a slot. First the servers promise, then they vote. Deliver each message.',
       pace: 0.025,
-      task: { says: 'Let s1 start a ballot for “apple”.', does: 'do s1 propose' },
-      shows: [exactly('ballotsStarted', 0)],
+      shows: [exactly('ballotsStarted', 1)],
     },
     {
       atSec: 0.2,
@@ -47,16 +47,9 @@ export const guide: Guide = {
     {
       atSec: 0.36,
       caption: 's1 is gone. Now s3 wants “plum” in the same slot.',
+      text: 'Its ballot is higher. Deliver each message, and see which value it proposes.',
+      step: true,
       pace: 0.03,
-      task: { says: 'Let s3 start a ballot.', does: 'do s3 propose' },
-      question: {
-        asks: 'Its ballot will be higher. Which value does it propose?',
-        answers: [
-          { text: 'plum', when: [exactly('wishesChosen', 1)] },
-          { text: 'apple', when: [exactly('wishesLost', 1)] },
-          { text: 'None: it is refused', when: [exactly('s3.ballotsWon', 0)] },
-        ],
-      },
       shows: [{ node: 's1', up: false }, learnt('s3', 0)],
     },
     {

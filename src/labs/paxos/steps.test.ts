@@ -6,7 +6,7 @@ import { PAXOS_SERVER } from '../../nodes/paxos/kinds';
 import { valueText } from '../../nodes/paxos/words';
 import { isHigher, isSame, quorumOf, type Ballot, type PaxosMessage } from '../../patterns/paxos/index';
 import { scheduledRuns } from '../testing/random-faults';
-import { expectTrueSteps, namesIn, stepsAfter, type Around, type Law } from '../testing/sentences';
+import { calmSteps, expectTrueSteps, namesIn, stepsAfter, type Around, type Law } from '../testing/sentences';
 import { lab } from './lab';
 
 function copyOf(node: SeenNode) {
@@ -128,12 +128,9 @@ const PHASE_1: readonly Law<Server>[] = [
     ({ after }) => after.reported.size > 0 && !after.settings.takesAnyValue,
   ],
   [
-    '@ has the # promises it needs, the last from %, and leads',
-    ({ before, after }, n, id) =>
-      before.role === 'candidate' &&
-      after.role === 'leader' &&
-      after.promisers.at(-1) === id &&
-      after.promisers.length === +n,
+    '@ has the # promises it needs, and leads',
+    ({ before, after }, n) =>
+      before.role === 'candidate' && after.role === 'leader' && after.promisers.length === +n,
   ],
   ['No reported vote is open, so it is free to propose any value', ({ after }) => after.proposals.size === 0],
   [
@@ -171,7 +168,7 @@ const PHASE_2: readonly Law<Server>[] = [
     (event, text, slot) => proposes(event, text, slot) && reportsOf(event, slot).length === 0,
   ],
   [
-    'Phase 2: it must propose ~ for slot #: % voted for that in ballot #, so it may be chosen',
+    'Phase 2: it must propose ~ for slot #: % voted for that in ballot #, so it may be chosen already',
     (event, text, slot, id, n) =>
       proposes(event, text, slot) &&
       reportsOf(event, slot).every(({ vote }) => vote.ballot.round <= +n) &&
@@ -312,3 +309,9 @@ it.each([1, 2, 3, 4, 5])(
     );
   },
 );
+
+it('a calm leader needs only the second phase, and says why', () => {
+  expect(calmSteps(lab, 10, /is chosen for slot/).join('\n')).toMatch(
+    /^s4 has done phase 1 for all slots[^]*accepts[^]*2 of the 3 votes[^]*is chosen for slot \d+\.$/,
+  );
+});

@@ -28,21 +28,13 @@ export const guide: Guide = {
       shows: [{ node: 'r1', mode: 'primary' }, executed('r4', 8)],
     },
     {
-      run: { knobs: BY_HAND, inputs: BOTH_ASK },
-      atSec: 0.1,
-      caption: 'We start again. One request of each client is on its way to r1.',
-      text: 'r1 will tell r2 and r3 that the request of c1 is the first. It will tell r4 that of c2.',
+      run: { knobs: BY_HAND, inputs: [...BOTH_ASK, '100ms do r1 lie'] },
+      atSec: 0.13,
+      step: true,
+      caption: 'We start again. r1 lies: it gives the same number to the requests of c1 and c2.',
+      text: 'Deliver each message, and see which request gets enough signatures.',
       pace: 0.04,
-      task: { says: 'Let r1 lie.', does: 'do r1 lie' },
-      question: {
-        asks: 'Which request is executed as number 1?',
-        answers: [
-          { text: 'Both', when: [agree(false)] },
-          { text: 'That of c1', when: [agree(true), executed('r2', 1)] },
-          { text: 'Neither', when: [executed('r2', 0, 0)] },
-        ],
-      },
-      shows: [executed('r1', 0, 0)],
+      shows: [exactly('equivocations', 1), executed('r1', 0, 0)],
     },
     {
       atSec: 0.3,

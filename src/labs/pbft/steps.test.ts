@@ -180,7 +180,7 @@ const REQUESTS: readonly Law<Replica>[] = [
       isAbout(event, text),
   ],
   [
-    'With the (\\w+) of %, @ has # of the # (\\w+)s it needs for ~',
+    '@ gets the (\\w+) of %, and has # of the # (\\w+)s it needs for ~',
     (event, type, id, has, needs, noun, text) =>
       isFrom(event, type, id) &&
       countOf(event, noun) === +has &&
@@ -189,7 +189,7 @@ const REQUESTS: readonly Law<Replica>[] = [
       isAbout(event, text),
   ],
   [
-    'With the (\\w+) of %, @ has the # (\\w+)s it needs',
+    '@ gets the (\\w+) of %, and has the # (\\w+)s it needs',
     (event, type, id, needs, noun) =>
       isFrom(event, type, id) &&
       event.after.needs === +needs &&

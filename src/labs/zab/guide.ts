@@ -13,8 +13,15 @@ export const guide: Guide = {
       shows: [{ node: 's5', mode: 'leader' }],
     },
     {
+      atSec: 11.04,
+      step: true,
+      caption: 'The followers notice the silence, and each votes for itself.',
+      text: 'Deliver each message, and see why they change their votes.',
+      shows: [{ node: 's4', mode: 'looking' }],
+    },
+    {
       atSec: 12,
-      caption: 'The followers noticed the silence and elected s4. It leads epoch 2.',
+      caption: 'They have elected s4. It leads epoch 2.',
       text: 'An epoch is the time of one leader. The newest log wins the election; among equal logs, the highest server number.',
       look: { nodes: ['s4'] },
       shows: [

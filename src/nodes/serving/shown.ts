@@ -206,6 +206,25 @@ export type BoardPicture = {
   frame?: BoardFrame;
   /** From the top. */
   rows: readonly BoardRow[];
+  /** Rows without room. They come back while the steps follow their case. */
+  older?: readonly BoardRow[];
+};
+
+/** The answers that a node collects for its election, or else for the case that is asked for. It stands under a board. */
+export type Answers = { name: 'answers'; ask: string | null; picture: AnswersPicture };
+
+export type AnswersPicture = {
+  /** What the node collects them for: `Phase 1`. */
+  title: string;
+  /** `promise`, `promises`. */
+  noun: readonly [one: string, many: string];
+  from: readonly string[];
+  needs: number;
+  voters: number;
+  /** The title of the letter that brings one more. */
+  letter: string;
+  /** Of several nodes that collect, the one with the highest rank is shown. */
+  rank: number;
 };
 
 export type BoardFrame = {
@@ -242,6 +261,8 @@ export type BoardTone = 'calm' | 'good' | 'warn' | 'bad' | 'muted';
 export type BoardRow = {
   /** A number, or the id of a node. */
   name: string;
+  /** The case of the steps that are about this row: `slot 7`. */
+  of?: string;
   /** A few words beside the name: `by s3`. */
   by?: string;
   /** What the row is about. Colours are numbered from 1, as those of terms. */

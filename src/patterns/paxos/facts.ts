@@ -13,7 +13,7 @@ export type Fact =
   /** The slot is null in phase 1. */
   | { type: 'refused'; ballot: Ballot; promised: Ballot; slot: number | null }
   /** `isBound`: a vote has been reported. */
-  | { type: 'gotPromise'; voter: string; has: number; needs: number; isBound: boolean }
+  | { type: 'gotPromise'; has: number; needs: number; isBound: boolean }
   | { type: 'gotVote'; voter: string; slot: number; value: Value; voters: readonly string[]; needs: number }
   /** An answer that comes too late, or again. */
   | { type: 'needless'; from: string }

@@ -20,7 +20,9 @@ function learn(server: PaxosServer, value: Value, turn: Turn): void {
   if (log.items.length !== log.length) log.items = log.items.slice(0, log.length);
   log.items.push(value);
   const slot = ++log.length;
-  const token = proposals.get(slot)?.token ?? null;
+  const proposal = proposals.get(slot);
+  const token = proposal?.token ?? null;
+  server.lastVoters[slot % server.lastVoters.length] = proposal?.voters ?? null;
   durable.votes.delete(slot);
   proposals.delete(slot);
   turn.effects.push({ $shared: true, type: 'learnt', slot, value });

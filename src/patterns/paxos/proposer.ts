@@ -48,7 +48,7 @@ export function onPromise(server: PaxosServer, voter: string, promise: Said<'pro
       reported.set(vote.slot, { voter, vote });
   }
   const needs = quorumOf(server, 'promiseQuorum');
-  turn.facts?.push({ type: 'gotPromise', voter, has: promisers.length, needs, isBound: reported.size > 0 });
+  turn.facts?.push({ type: 'gotPromise', has: promisers.length, needs, isBound: reported.size > 0 });
   const hasQuorum = promisers.length >= needs;
   changeRole(server, { type: 'promiseArrives', hasQuorum }, turn);
   if (hasQuorum) takeOver(server, turn);

@@ -56,9 +56,13 @@ export type PaxosServer = {
   reported: Map<number, { voter: string; vote: Vote }>;
   proposals: Map<number, Proposal>;
   nextSlot: number;
+  /** The votes that it had counted for the last slots that it has learnt, as a ring. Only views use them. */
+  lastVoters: (string[] | null)[];
   /** A value of its own, which it tries to get into this slot until the slot is learnt. */
   wish: { slot: number; name: string } | null;
 };
+
+const VOTERS_KEPT = 16;
 
 export function emptyDisk(members: readonly string[]): Durable {
   return {
@@ -84,6 +88,7 @@ export function createServer(id: string, settings: PaxosSettings, durable: Durab
     reported: new Map(),
     proposals: new Map(),
     nextSlot: 1,
+    lastVoters: Array.from({ length: VOTERS_KEPT }, () => null),
     wish: null,
   };
 }

@@ -6,8 +6,18 @@ import { select, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, KeyList, Loading } from '../frame';
+import { AnswerRow } from './answer-row';
 import styles from './board.module.css';
-import { isDense, layoutOf, sayCell, tableOf, wantedHeight, type Layout, type Table } from './layout';
+import {
+  isDense,
+  layoutOf,
+  sayCell,
+  tableOf,
+  wantedHeight,
+  withCase,
+  type Layout,
+  type Table,
+} from './layout';
 import { paintBoard, paintMark } from './paint';
 import { Painted } from './painted';
 import { Words } from './words';
@@ -19,12 +29,19 @@ const EVERY_MS = 10;
 export function View() {
   const promised = usePromisePicture<Board>('board');
   const glances = usePictures<Board>('board', null, promised ? [] : null, EVERY_MS);
+  // The last step of a case follows none any more.
+  const of = useLab(({ step }) => step?.follows ?? step?.before?.follows ?? null);
   if (!promised && !glances) return <Loading />;
   const table = tableOf(promised ? [{ id: '', up: true, picture: promised }] : (glances ?? []));
-  return table ? <Drawn table={table} /> : <Empty label="Board">No running node has marks to show.</Empty>;
+  return table ? (
+    <Drawn table={withCase(table, promised?.older ?? [], of)} of={of} />
+  ) : (
+    <Empty label="Board">No running node has marks to show.</Empty>
+  );
 }
 
-function Drawn({ table }: { table: Table }) {
+/** @param of the case that the steps follow */
+function Drawn({ table, of }: { table: Table; of: string | null }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
   const layout = size && size.width > 0 ? layoutOf(table, size.width, size.height) : null;
@@ -49,6 +66,7 @@ function Drawn({ table }: { table: Table }) {
         )}
       </header>
       <div ref={stage} className={styles.stage}>
+        {layout && <Focus table={table} layout={layout} of={of} />}
         {layout && <Marks table={table} layout={layout} />}
         {layout && <Words table={table} layout={layout} />}
       </div>
@@ -61,7 +79,31 @@ function Drawn({ table }: { table: Table }) {
         {table.rows.some(({ framed }) => framed !== undefined) && <li>frame: a quorum</li>}
         {table.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
       </KeyList>
+      <AnswerRow of={of} isNarrow={layout?.isNarrow === true} />
     </section>
+  );
+}
+
+/** While one steps: the rows of the case are tinted, and the column in which the next step happens is outlined. */
+function Focus({ table: { frame, rows }, layout, of }: { table: Table; layout: Layout; of: string | null }) {
+  const { left, top, cellW, cellH } = layout;
+  const column = useLab(({ step }) => frame.columns.indexOf(step?.next?.node ?? ''));
+  return (
+    <>
+      {rows.map(
+        (row, i) =>
+          row.of === of && (
+            <i key={i} className={styles.followed} style={{ top: top + i * cellH, height: cellH }} />
+          ),
+      )}
+      {column >= 0 && (
+        <i
+          className={styles.next}
+          data-next={frame.columns[column]}
+          style={{ left: left + column * cellW, width: cellW, height: top + rows.length * cellH }}
+        />
+      )}
+    </>
   );
 }
 

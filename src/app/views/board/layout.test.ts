@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Board, BoardFrame } from '../../../nodes/serving/shown';
 import { glance } from '../cluster/testing/glance';
-import { countsOf, layoutOf, runsOf, sayCell, spaced, stretchesOf, tableOf } from './layout';
+import { countsOf, layoutOf, runsOf, sayCell, spaced, stretchesOf, tableOf, withCase } from './layout';
 
 function frameOf(columns: readonly string[]): BoardFrame {
   const looks = { a: { shape: 'block', says: 'alive' }, d: { shape: 'cross', says: 'dead' } } as const;
@@ -68,4 +68,24 @@ describe('the layout', () => {
       [4, 4],
     ]);
   });
+});
+
+it('gives the rows of a followed case the room of the first ones', () => {
+  const row = (of: string, bound?: number) => ({
+    name: of,
+    of,
+    marks: [],
+    ...(bound !== undefined && { boundBy: { row: bound, column: 0 } }),
+  });
+  const table = {
+    frame: { title: '', rowsAre: '', columns: [], looks: {} },
+    rows: [row('c'), row('b', 0), row('b', 1)],
+  };
+  const { rows } = withCase(table, [row('a'), row('z')], 'a');
+  expect(rows.map(({ of, boundBy }) => [of, boundBy?.row])).toEqual([
+    ['a', undefined],
+    ['b', undefined],
+    ['b', 1],
+  ]);
+  for (const of of ['b', 'unknown', null]) expect(withCase(table, [row('a')], of)).toBe(table);
 });

@@ -24,6 +24,16 @@ export function tableOf(glances: readonly Pick<Glance<Board>, 'id' | 'up' | 'pic
   return { frame: { ...frame, looks: { ...looks, [DOWN]: { shape: 'hatch', says: 'down' } } }, rows };
 }
 
+/** The table with the rows of a case. Where they have no room, they take that of the first rows. */
+export function withCase(table: Table, older: readonly BoardRow[], of: string | null): Table {
+  const own = older.filter((row) => row.of === of);
+  if (own.length === 0 || table.rows.some((row) => row.of === of)) return table;
+  const rest = table.rows
+    .slice(own.length)
+    .map((row) => (row.boundBy && row.boundBy.row < own.length ? { ...row, boundBy: undefined } : row));
+  return { ...table, rows: [...own, ...rest] };
+}
+
 /** For each column, the number of rows that have one of the letters there. */
 export function countsOf({ frame, rows }: Table, letters: string): number[] {
   return frame.columns.map(
@@ -55,7 +65,9 @@ export interface Layout {
 /** The height of a line of the smallest type. */
 export const LINE_PX = 15;
 const LARGEST = { cellW: 118, cellH: 104 };
-const NARROW_PX = 600;
+const NARROW_PX = 560;
+/** Below this width the edge gives room to the cells. */
+const MEDIUM_PX = 720;
 /** From so many rows on, a board is laid out as a dense one, however much room it has. */
 const DENSE_ROWS = 13;
 
@@ -72,8 +84,15 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
   const { frame, rows } = table;
   const [dense, isNarrow] = [isDense(table), width < NARROW_PX];
   const nameW = dense ? 60 : isNarrow ? 42 : 88;
-  const valueW = frame.valuesAre === undefined ? 0 : isNarrow ? 66 : Math.min(190, 0.18 * width);
-  const edgeW = dense ? (isNarrow ? 8 : 84) : isNarrow ? 66 : Math.min(200, 0.2 * width);
+  const valueW =
+    frame.valuesAre === undefined ? 0 : isNarrow ? 66 : Math.min(190, Math.max(140, 0.18 * width));
+  const edgeW = dense
+    ? isNarrow
+      ? 8
+      : 84
+    : isNarrow
+      ? 66
+      : Math.min(200, width < MEDIUM_PX ? 100 : 0.2 * width);
   const left = nameW + valueW;
   const top = dense ? 22 : 44;
   const foot = frame.counts ? 20 : 0;

@@ -3,9 +3,9 @@ import type { ClusterWords } from '../../../kernel/cluster-words';
 import type { Face, MachineView, Picture, Tone } from '../../../kernel/contract';
 import { logItem, type Plain } from '../../../kernel/plain';
 import { quorumOf, roleMachine, type Role } from '../../../patterns/paxos/index';
-import type { LogEntry, Membership, ReplicatedLog } from '../../serving/shown';
+import type { Answers, LogEntry, Membership, ReplicatedLog } from '../../serving/shown';
 import { stretchOf } from '../../serving/stretch';
-import { ballotText, valueText } from '../words';
+import { ballotText, slotsText, valueText } from '../words';
 import type { PaxosNodeState } from './state';
 
 const CHIPS: Readonly<Record<Role, { text: string; tone: Tone }>> = {
@@ -90,6 +90,39 @@ export const log: Picture<ReplicatedLog, UpOrDown> = {
     }
     const epoch = durable.promised.round;
     return { snapshotIndex: 0, lastIndex, commitIndex: durable.log.length, epoch, entries, followers: [] };
+  },
+};
+
+export const answers: Picture<Answers, UpOrDown> = {
+  name: 'answers',
+  draw({ role, settings, durable, promisers = [], proposals = [], lastVoters = [] }, _params, of) {
+    if (!settings || (role !== 'candidate' && role !== 'leader')) return null;
+    const { members, own, log } = durable;
+    const all = {
+      voters: members.length,
+      rank: own.round + members.toSorted().indexOf(own.by) / members.length,
+    };
+    const open = [...proposals].find(([slot]) => slotsText(slot) === of)?.[1].voters;
+    const learnt = lastVoters.map((_, back) => log.length - back).find((slot) => slotsText(slot) === of);
+    const from = role === 'leader' && (learnt ? lastVoters[learnt % lastVoters.length] : open);
+    const needs = quorumOf({ settings, durable }, from ? 'voteQuorum' : 'promiseQuorum');
+    return from
+      ? {
+          ...all,
+          title: `Phase 2, ${of ?? ''}`,
+          noun: ['vote', 'votes'],
+          from: [...from],
+          needs,
+          letter: 'Accepted',
+        }
+      : {
+          ...all,
+          title: `Phase 1, ballot ${String(own.round)}`,
+          noun: ['promise', 'promises'],
+          from: [...promisers],
+          needs,
+          letter: 'Promise',
+        };
   },
 };
 

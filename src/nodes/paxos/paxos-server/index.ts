@@ -17,7 +17,7 @@ import { createDisk, onWritten } from '../../serving/disk';
 import { PAXOS_SERVER } from '../kinds';
 import type { PaxosMessages } from '../messages';
 import { carryOut, happen, isFromServer } from './effects';
-import { cluster, face, inspect, log, machines, member } from './face';
+import { answers, cluster, face, inspect, log, machines, member } from './face';
 import { steps } from './letters';
 import { params, settingsOf } from './params';
 import type { PaxosContext, PaxosNodeState } from './state';
@@ -142,7 +142,7 @@ export const kind = defineNodeKind({
   noteMeaning: (note) => (isFromServer(note) ? MEANINGS[note.body.type] : 'news'),
   dial: ({ role, timers }) =>
     role === 'stopped' ? null : timers[role === 'leader' ? 'heartbeat' : 'patience'],
-  pictures: [log, member],
+  pictures: [log, member, answers],
   steps,
   tells,
   unaffectedBy: ({ diskMs }) => ({

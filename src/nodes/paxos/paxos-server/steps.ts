@@ -84,11 +84,7 @@ function votesText(votes: readonly Vote[], hasRoom: boolean): string {
   return `its vote for ${quoted(value)} in ${slotsText(slot)}${hasRoom ? `, from ballot ${String(ballot.round)}` : ''}`;
 }
 
-function promisesCounted(
-  happened: Happened,
-  { voter, has, needs, isBound }: Of<'gotPromise'>,
-  me: string,
-): string {
+function promisesCounted(happened: Happened, { has, needs, isBound }: Of<'gotPromise'>, me: string): string {
   if (has < needs) {
     const rule =
       isBound && !happened.server.settings.takesAnyValue
@@ -100,7 +96,7 @@ function promisesCounted(
     newsOf(happened, 'proposed').length > 0
       ? ''
       : ' No reported vote is open, so it is free to propose any value.';
-  return `${me} has the ${counted(needs, 'promise')} it needs, the last from {${voter}}, and leads.${waits}`;
+  return `${me} has the ${counted(needs, 'promise')} it needs, and leads.${waits}`;
 }
 
 function refuses({ ballot, promised, slot }: Of<'refused'>, me: string): string {
@@ -184,7 +180,7 @@ function proposes(
   const voter = `{${boundBy.voter}}`;
   if (server.settings.takesAnyValue)
     return `Phase 2: it proposes ${what}, only because ${voter} reported that first.`;
-  return `Phase 2: it must propose ${what}: ${voter} voted for that in ballot ${String(boundBy.ballot.round)}, so it may be chosen.`;
+  return `Phase 2: it must propose ${what}: ${voter} voted for that in ballot ${String(boundBy.ballot.round)}, so it may be chosen already.`;
 }
 
 function votes(

@@ -1,5 +1,5 @@
 /** A client of a PBFT cluster. It asks the primary, after a timeout everybody, and believes f + 1 equal replies. */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
+import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
 import type { Received } from '../../../kernel/exchange';
 import { isAnswered, type Status, type Timer } from '../../../kernel/message';
 import type { Shared } from '../../../kernel/plain';
@@ -15,10 +15,11 @@ import {
 } from '../../../patterns/pbft/index';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import type { Answers } from '../../serving/shown';
 import { beginAsking, callUsers, endAsking, goOn, type Users } from '../../serving/thinking-users';
 import { PBFT_CLIENT } from '../kinds';
 import type { PbftMessages } from '../messages';
-import { requestText } from '../words';
+import { caseOf, requestText } from '../words';
 import { params } from './params';
 import { sayAsked, sayGaveUp, sayReply, sayRetry, steps } from './steps';
 
@@ -105,7 +106,7 @@ function onTimer(ctx: ClientContext, state: ClientState, timer: Timer): void {
   open.timer = ctx.setTimer('timeout', ctx.params.timeoutMs * US_PER_MS, timer.data);
 }
 
-function neededOf({ durable }: ClientState, believesFirst: boolean): number {
+function neededOf({ durable }: Pick<ClientState, 'durable'>, believesFirst: boolean): number {
   return believesFirst ? 1 : Math.max(1, repliesNeeded(durable.replicas.length));
 }
 
@@ -155,6 +156,36 @@ function face(state: ClientState, { believesFirst }: ClientContext['params']): F
     ],
   };
 }
+
+/** The largest group of equal replies. */
+const answers: Picture<
+  Answers,
+  Pick<ClientState, 'durable'> & Partial<ClientState>,
+  ClientContext['params']
+> = {
+  name: 'answers',
+  draw({ durable, open, last }, { believesFirst }, of) {
+    const replies = [
+      ...([...(open?.values() ?? [])].find(({ request }) => caseOf(request) === of)?.replies ?? []),
+    ];
+    const groups = replies.map(([, { sum }]) =>
+      replies.flatMap(([id, other]) => (other.sum === sum ? [id] : [])),
+    );
+    const from =
+      last && caseOf(last.request) === of ? last.from : groups.sort((a, b) => b.length - a.length).at(0);
+    if (!from) return null;
+    const [voters, needs] = [durable.replicas.length, neededOf({ durable }, believesFirst)];
+    return {
+      title: 'Reply',
+      noun: ['equal reply', 'equal replies'],
+      from: [...from],
+      needs,
+      voters,
+      letter: 'Reply',
+      rank: 2,
+    };
+  },
+};
 
 const REQUESTS_LISTED = 8;
 
@@ -224,6 +255,7 @@ export const kind = defineNodeKind({
         ? `clients wait for ${counted(neededOf(state, false), 'equal reply', 'equal replies')}`
         : null,
   },
+  pictures: [answers],
   steps,
   noteMeaning: () => 'news',
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },

@@ -1,6 +1,7 @@
 /** The display of a replica. */
 import type { ClusterWords } from '../../../kernel/cluster-words';
 import type { Face, MachineView, Picture } from '../../../kernel/contract';
+import { diskOf } from '../../../kernel/kinds';
 import type { Plain } from '../../../kernel/plain';
 import {
   isOutvoted,
@@ -11,8 +12,9 @@ import {
   roleMachine,
 } from '../../../patterns/pbft/index';
 import type { Behaviour, Phase, Role } from '../../../patterns/pbft/index';
-import type { Membership } from '../../serving/shown';
-import { requestText } from '../words';
+import type { Answers, Membership } from '../../serving/shown';
+import { PBFT_REPLICA } from '../kinds';
+import { caseOf, requestText } from '../words';
 import type { ReplicaState } from './state';
 
 type Chip = NonNullable<Face['chip']>;
@@ -113,6 +115,51 @@ export function inspect(state: ReplicaState): Plain {
     })),
   };
 }
+
+export const answers: Picture<Answers, ReplicaState | Pick<ReplicaState, 'durable'>> = {
+  name: 'answers',
+  draw(state, _params, of, world) {
+    if (!('role' in state) || state.role === 'stopped') return null;
+    const { members, view, slots } = state.durable;
+    const primary = primaryOf(members, view);
+    const all = { voters: members.length, needs: quorumOf(state), rank: Number(state.id === primary) };
+    if (state.role === 'changing') {
+      const from = [...state.changes.values()].filter((one) => one.view === view).map(({ by }) => by);
+      return {
+        ...all,
+        title: `View ${String(view)}`,
+        noun: ['view change', 'view changes'],
+        from,
+        letter: 'View-change',
+      };
+    }
+    // A backup that was lied to has another request under the number that the primary has given to the case.
+    const source = world?.nodes.find(({ id }) => id === primary);
+    const numbers = [...((source && diskOf(source, PBFT_REPLICA)?.slots) ?? []), ...slots];
+    const [number = 0] =
+      numbers.find(([, { proposal }]) => proposal?.view === view && caseOf(proposal.request) === of) ?? [];
+    const slot = slots.get(number);
+    if (!slot?.proposal) return null;
+    const { request } = slot.proposal;
+    const { prepare = [], commit = [] } = slot.tallies.find(({ id }) => id === request.id) ?? {};
+    const what = `${requestText(request)}, as number ${String(number)}`;
+    return slot.phase === 'proposed'
+      ? {
+          ...all,
+          title: `Prepare: ${what}`,
+          noun: ['signature', 'signatures'],
+          from: [primary, ...prepare],
+          letter: 'Prepare',
+        }
+      : {
+          ...all,
+          title: `Commit: ${what}`,
+          noun: ['commit', 'commits'],
+          from: [...commit],
+          letter: 'Commit',
+        };
+  },
+};
 
 /** Of a replica that is down, only the disk is there. */
 export const member: Picture<Membership, Pick<ReplicaState, 'durable'> & Partial<ReplicaState>> = {

@@ -6,7 +6,7 @@ import { createReplica, emptyDisk, type Durable, type TimerName } from '../../..
 import { PBFT_REPLICA } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { happen } from './effects';
-import { cluster, face, inspect, machines, member } from './face';
+import { answers, cluster, face, inspect, machines, member } from './face';
 import { FIELDS, steps } from './letters';
 import { params, settingsOf } from './params';
 import type { ReplicaContext, ReplicaState } from './state';
@@ -116,7 +116,7 @@ export const kind = defineNodeKind({
   cluster,
   noteMeaning: ({ type }) => MEANINGS[type] ?? 'news',
   dial: ({ running, timers }) => (running.view ? timers.view : null),
-  pictures: [member],
+  pictures: [member, answers],
   steps,
   tells,
   unaffectedBy: { skew: 'compares no clocks', slow: 'has no processing that takes time' },

@@ -140,8 +140,9 @@ function counts(
   const needs = quorumOf(happened.replica);
   const { signatures = 0, commits = 0 } = factsOf(happened, 'counted').at(-1) ?? {};
   const [noun, has] = vote === 'prepare' ? ['signature', signatures] : ['commit', commits];
-  if (has < needs) return { says: `With ${theirs}, ${me} has ${ofNeeded(has, needs, noun)} for ${what}.` };
-  const enough = `With ${theirs}, ${me} has the ${counted(needs, noun)} it needs`;
+  if (has < needs)
+    return { says: `${me} gets ${theirs}, and has ${ofNeeded(has, needs, noun)} for ${what}.` };
+  const enough = `${me} gets ${theirs}, and has the ${counted(needs, noun)} it needs`;
   const then = outcome(happened, proposal);
   if (vote === 'commit') return { says: `${enough}.${then}` };
   return {

@@ -47,6 +47,16 @@ function letterOf(said: ZabMessage, from: string, to: string): Letter {
         says: `${from} connects to ${to}`,
         fields: [['acceptedEpoch', said.acceptedEpoch]],
       };
+    case 'close':
+      return { title: 'Close', says: `${from} closes its connection to ${to}`, fields: [] };
+    default:
+      return packetLetter(said, from, to);
+  }
+}
+
+/** A message on the connection between a leader and a follower. */
+function packetLetter(said: Extract<ZabMessage, { number: number }>, from: string, to: string): Letter {
+  switch (said.kind) {
     case 'leaderInfo':
       return {
         title: 'LeaderInfo',
@@ -89,8 +99,6 @@ function letterOf(said: ZabMessage, from: string, to: string): Letter {
         says: `${from} passes a client’s write on to ${to}`,
         fields: [['session', said.request.session]],
       };
-    case 'close':
-      return { title: 'Close', says: `${from} closes its connection to ${to}`, fields: [] };
     case 'ping':
     case 'pong':
       return {

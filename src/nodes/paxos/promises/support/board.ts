@@ -2,11 +2,13 @@
 import { isHigher, isSame, type Ballot } from '../../../../patterns/paxos/index';
 import { counted } from '../../../serving/phrases';
 import type { BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
-import { valueText } from '../../words';
+import { slotsText, valueText } from '../../words';
 import { askingOf, pinnedSlot, type Asking, type Ballots } from './ballots';
 import { chosenIn, type Poll } from './tally';
 
 const ROWS = 4;
+/** So many of the newest slots have a row ready for somebody who steps. */
+const OLDER = 16;
 
 const LOOKS: Readonly<Record<string, BoardLook>> = {
   v: { shape: 'tick', says: 'vote for the value' },
@@ -44,7 +46,15 @@ export function drawBoard(ballots: Ballots): BoardPicture {
       leastRows: ROWS,
     },
     rows,
+    older: olderLines(ballots, lines).map((line) => rowOf(ballots, line, [line])),
   };
+}
+
+function olderLines(ballots: Ballots, shown: readonly Line[]): Line[] {
+  const slots = Array.from({ length: Math.min(OLDER, ballots.newestSlot) }, (_, i) => ballots.newestSlot - i);
+  return slots.flatMap((slot) =>
+    shown.some((line) => line.slot === slot) ? [] : linesIn(ballots, slot).slice(0, 1),
+  );
 }
 
 function linesIn(ballots: Ballots, slot: number): Line[] {
@@ -95,6 +105,7 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
   const why = wanted === '' ? (binding ? ', taken over' : '') : `, ${value ? 'wanted' : 'wants'} ${wanted}`;
   return {
     name: String(ballot.round),
+    of: slotsText(slot),
     by: `by ${ballot.by}`,
     values: value ? [{ text: valueText(value), colour: slot + 2 * names.indexOf(value.name) }] : [],
     remark: `slot ${String(slot)}${why}${isOld ? ', long ago' : ''}`,

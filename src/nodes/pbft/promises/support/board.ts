@@ -2,10 +2,12 @@
 import { primaryOf, type Phase } from '../../../../patterns/pbft/index';
 import { counted } from '../../../serving/phrases';
 import type { BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
-import { requestText } from '../../words';
+import { caseOf, requestText } from '../../words';
 import type { Certificate, Certificates } from './certificates';
 
 const ROWS = 4;
+/** So many of the newest numbers have their rows ready for somebody who steps. */
+const OLDER = 16;
 
 const LETTERS: Readonly<Record<Phase, string>> = { empty: ' ', proposed: 's', prepared: 'p', committed: 'c' };
 const LOOKS: Readonly<Record<string, BoardLook>> = {
@@ -16,7 +18,10 @@ const LOOKS: Readonly<Record<string, BoardLook>> = {
 const LIE: BoardLook = { shape: 'bar', tone: 'bad', says: 'lie: signed both' };
 
 export function drawBoard(all: Certificates): BoardPicture {
-  const rows = numbersShown(all).flatMap((rivals) => rivals.map((one) => rowOf(all, one, rivals)));
+  const rowsOf = (rivals: Certificate[]): BoardRow[] => rivals.map((one) => rowOf(all, one, rivals));
+  const shown = numbersShown(all);
+  const rows = shown.flatMap(rowsOf);
+  const newest = Array.from({ length: OLDER }, (_, i) => all.byNumber.get(all.newestSeq - i) ?? []);
   const hasLie = rows.some(({ marks }) => marks[0].includes('l'));
   return {
     frame: {
@@ -29,6 +34,7 @@ export function drawBoard(all: Certificates): BoardPicture {
       leastRows: ROWS,
     },
     rows,
+    older: newest.filter((rivals) => !shown.includes(rivals)).flatMap(rowsOf),
   };
 }
 
@@ -69,6 +75,7 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
   const remark = rivals.length > 1 ? 'rival' : isRepeated ? 'proposed again' : '';
   return {
     name: String(seq),
+    of: caseOf(request),
     by: `by ${primaryOf(members, view)}`,
     values: [{ text: requestText(request), colour: 1 + rivals.indexOf(own) }],
     ...(remark !== '' && { remark }),

@@ -1,0 +1,38 @@
+import type { Answers } from '../../../nodes/serving/shown';
+import { VoteRow } from '../../instruments/votes/index';
+import { useLab } from '../../run/store';
+import { usePictures } from '../cluster/use-pictures';
+import styles from './board.module.css';
+
+/** The room of all circles, in pixels. One with its gap takes 1.26 diameters. */
+const ROOM = { wide: 300, narrow: 180 };
+
+/** While one steps: the answers that a node has and needs. The marks above are what only an observer knows. */
+export function AnswerRow({ of, isNarrow }: { of: string | null; isNarrow: boolean }) {
+  const step = useLab((state) => state.step);
+  const glances = usePictures<Answers>('answers', of, step ? null : []);
+  if (!step || !glances?.length) return null;
+  const { node, letter } = step.next ?? {};
+  const all = glances.flatMap(({ id, picture }) => (picture ? [{ id, ...picture }] : []));
+  const shown = all.find(({ id }) => id === node) ?? all.toSorted((a, b) => b.rank - a.rank).at(0);
+  if (!shown) return <footer className={styles.answers} />;
+  const { id, title, noun, from, needs, voters } = shown;
+  const isAwaited = letter?.to === id && letter.title === shown.letter && !from.includes(letter.from);
+  const seats = [
+    ...from.map((voter) => ({ id: voter, state: 'counted' as const })),
+    ...(isAwaited ? [{ id: letter.from, state: 'awaited' as const }] : []),
+  ];
+  const size = Math.min(36, Math.floor(ROOM[isNarrow ? 'narrow' : 'wide'] / (1.26 * voters)));
+  return (
+    <footer className={styles.answers}>
+      <p>
+        <small>{title}</small>
+        <span>
+          <b>{id}</b> has {from.length} {noun[from.length === 1 ? 0 : 1]}
+          {from.length < needs ? ` and needs ${String(needs)}` : ': enough'}
+        </span>
+      </p>
+      {size >= 22 && <VoteRow seats={seats} voters={voters} needs={needs} colour="var(--acc)" size={size} />}
+    </footer>
+  );
+}
