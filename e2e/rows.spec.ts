@@ -20,6 +20,20 @@ test('the first break of two-phase commit blocks a trip', async ({ page }) => {
   expect(await barriers(page, 'main')).toEqual([]);
 });
 
+test('the table keeps the followed trip on top, from its first step to its last', async ({ page }) => {
+  await openAt(page, 'two-phase-commit', 5);
+  const first = page.getByRole('table', { name: 'Transactions' }).locator('tbody tr').first();
+  await page.keyboard.press('n');
+  await expect(page.getByText(/^Phase 1 of trip 14/)).toBeVisible();
+  await expect(first).toHaveAttribute('aria-current', 'true');
+  await expect(first.locator('td').nth(1).locator('[data-next]')).toBeVisible();
+  for (let i = 0; i < 20; i++) await page.keyboard.press('n');
+  await expect(page.getByText(/it forgets the trip/)).toBeVisible();
+  await expect(first).toHaveAttribute('aria-current', 'true');
+  await expect(first).toContainText(/trip 14.*all booked/);
+  expect(await barriers(page, 'main')).toEqual([]);
+});
+
 test('partitions show what was read twice, and lead to their owners', async ({ page }) => {
   await openAt(page, 'partitioned-log', 15, [10_800_000, 'crash', 'c2']);
   const view = page.getByRole('region', { name: 'Topic partitions' });

@@ -19,6 +19,8 @@ export interface Step {
   ends?: boolean;
   /** It is the first sign that the system has noticed a fault, such as a timeout. *Step through it* begins here. */
   notices?: boolean;
+  /** The earlier steps of its case explain it. When it notices a fault, *Step through it* begins with the first of them. */
+  needsPast?: boolean;
 }
 
 /**

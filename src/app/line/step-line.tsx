@@ -58,7 +58,7 @@ export function StepButton({ step: { next, size }, className }: { step: Step; cl
   return (
     <Button
       className={className}
-      refusal={next ? null : 'Nothing more will happen.'}
+      refusal={next ? null : 'Nothing more will change, until you do something.'}
       onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}
     >
       <StepForward size={16} aria-hidden="true" /> {next?.letter ? 'Deliver it' : 'Let time pass'}

@@ -7,7 +7,7 @@ import { notify, useLab, type LabState, type Step } from './store';
 export type Grain = 'step' | 'event' | 'meaningful';
 
 const NOTHING_MORE: Readonly<Record<Grain, string>> = {
-  step: 'The protocol takes no further step. The key “.” goes on by single events.',
+  step: 'From here on the protocol changes nothing. Break something, or press “.” for single events.',
   event: 'There are no more events.',
   meaningful: 'There is no meaningful event in the next ten minutes.',
 };

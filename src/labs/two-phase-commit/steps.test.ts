@@ -230,10 +230,11 @@ describe('the steps of two-phase commit', { timeout: 120_000 }, () => {
   it('lead from a crash of the coordinator to a blocked trip, which ends after the restart', () => {
     const session = runFor(lab, 9, { inputs: ['5s..13s crash coordinator'] });
     const first = stepThrough(session, 5 * US_PER_S);
-    const steps = pressNext(session, 25, ({ follows }) => follows === null, first);
+    expect(first && saysOf(first)).toMatch(/^Phase 1/);
+    const steps = pressNext(session, 30, ({ follows }) => follows === null, first);
     expect(new Set(steps.flatMap(({ of }) => of ?? []))).toEqual(new Set([first?.of]));
     expect(steps.map(saysOf).join(' ')).toMatch(
-      /is blocked.*restart it.*No record means abort(.*frees row \d\.){3}$/,
+      /votes yes.*is blocked.*restart it.*No record means abort(.*frees row \d\.){3}$/,
     );
   });
 });

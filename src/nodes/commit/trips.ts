@@ -58,5 +58,5 @@ export function crashStep(
     : next?.do === 'send'
       ? `just before it sends ${TITLES[next.says]} for ${of}`
       : `just before it writes ${record} of ${of} to disk`;
-  return { says: `{${me}} crashes ${when}.`, of, notices: true };
+  return { says: `{${me}} crashes ${when}.`, of, notices: true, needsPast: true };
 }

@@ -78,7 +78,7 @@ function caseOf(stop: Stop | null): string | undefined {
 /** The next step with its case. It says so when the followed case is left before its end. */
 function inCase(next: NextStep | null, of: string | undefined, follows: string | null): NextStep | null {
   if (next === null || of === undefined) return next;
-  const leaves = follows === null || follows === of ? [] : [{ text: `${follows} stands still. For ${of}, ` }];
+  const leaves = follows === null || follows === of ? [] : [{ text: `${follows} stands still. Meanwhile ` }];
   return { ...next, of, parts: [...leaves, ...next.parts] };
 }
 

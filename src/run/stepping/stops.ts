@@ -59,25 +59,32 @@ export function stopAfter(traced: Traced, events: number, follows: string | null
 
 /** The step in which the system first notices what was done after this many events, or else its first step. */
 export function stopOfNotice(traced: Traced, events: number): Stop | null {
-  return firstStop(traced, events, (heard) =>
+  const stop = firstStop(traced, events, (heard) =>
     heard.steps.some(({ notices }) => notices) ? stopTakingUp(heard, ({ notices }) => notices) : null,
   );
+  const of = stop?.steps.find(({ needsPast }) => needsPast)?.of;
+  if (!stop || of === undefined) return stop;
+  const opening = (heard: Heard): Stop | null =>
+    heard.steps.some((step) => step.opens && step.of === of) ? stopFor(heard, of) : null;
+  return lastStop(traced, stop.event, opening) ?? stop;
 }
 
 /** The last stop up to an event: one of this case, if it has one, and else any. */
 export function stopUpTo(traced: Traced, event: number, follows: string | null): Stop | null {
-  let other: Stop | null = null;
+  const own = follows === null ? null : lastStop(traced, event, (heard) => stopFor(heard, follows));
+  return own ?? lastStop(traced, event, anyStop);
+}
+
+/** The last event up to this one that is `wanted`. */
+function lastStop(traced: Traced, event: number, wanted: (heard: Heard) => Stop | null): Stop | null {
   for (let last = event; last > 0 && event - last < MOST_EVENTS;) {
     const from = checkpointAtEvent(traced.kept, last - 1).events;
     const scout = new Scout(traced, from);
-    let [found, any]: (Stop | null)[] = [null, null];
-    for (let left = last - from, heard; left > 0 && (heard = scout.next()); left--) {
-      any = anyStop(heard) ?? any;
-      found = follows === null ? any : (stopFor(heard, follows) ?? found);
-    }
+    let found: Stop | null = null;
+    for (let left = last - from, heard; left > 0 && (heard = scout.next()); left--)
+      found = wanted(heard) ?? found;
     if (found) return found;
-    other ??= any;
     last = from;
   }
-  return other;
+  return null;
 }

@@ -8,7 +8,7 @@ import type {
 } from '../../../nodes/saga/shown';
 import type { Glance } from '../../../protocol/messages';
 import { glance } from '../cluster/testing/glance';
-import { momentOf, sagasOf, sayRow, shownRows, type SagaRow } from './rows';
+import { momentOf, nextColumn, sagasOf, sayRow, shownRows, type SagaRow } from './rows';
 
 const plan: readonly ShownStep[] = [
   { id: 'open', at: 'orders', nature: 'compensable', does: 'reserve' },
@@ -63,6 +63,17 @@ describe('orchestrated sagas', () => {
     expect(sayRow(row)).toBe('needs a person: undo open, undo hold');
     expect([0, 1, 3, 4, 5].map((column) => momentOf(row, column))).toEqual([0, 1, 3, -1, -1]);
   });
+});
+
+it('finds the step that a node works on next', () => {
+  const columns = (state: SagaRow['state'], ...steps: ShownSaga['steps']): number[] => {
+    const cells = steps.map((step) => ({ state: step, atUs: 0 }));
+    const row = { id: 1, choreographed: false, state, beganAtUs: 0, endedAtUs: -1, cells, left: [] };
+    return ['orders', 'lead'].map((node) => nextColumn(row, plan, node));
+  };
+  expect(columns('running', 'running', 'waiting', 'waiting', 'waiting')).toEqual([0, 0]);
+  expect(columns('running', 'done', 'done', 'running', 'waiting')).toEqual([3, 2]);
+  expect(columns('compensating', 'done', 'undoing', 'refused', 'waiting')).toEqual([0, 1]);
 });
 
 describe('choreographed sagas', () => {

@@ -179,7 +179,11 @@ const FILTERS: Readonly<Record<Filter, (state: RowState) => boolean>> = {
 };
 
 /** The step of a saga that a node will work on next; −1 for none. An orchestrator waits for the step under way. */
-export function nextColumn({ cells, state }: SagaRow, plan: readonly ShownStep[], node: string): number {
+export function nextColumn(
+  { cells, state, still }: SagaRow,
+  plan: readonly ShownStep[],
+  node: string,
+): number {
   const own = plan.flatMap(({ at }, step) => (at === node ? [step] : []));
   if (own.length === 0)
     return cells.findIndex((cell) => cell.state === 'running' || cell.state === 'undoing');
@@ -187,7 +191,9 @@ export function nextColumn({ cells, state }: SagaRow, plan: readonly ShownStep[]
     state === 'compensating'
       ? own.find((one) => cells[one]?.state !== 'waiting')
       : own.find((one) => cells[one]?.state !== 'done');
-  return step ?? -1;
+  // A customer may look at an order that stands still. That moves none of its steps.
+  const isAhead = still !== undefined && cells[step ?? -1]?.state === 'waiting';
+  return step === undefined || isAhead ? -1 : step;
 }
 
 /** The rows that match a filter. While the user reads older rows, no new rows are added. */

@@ -55,6 +55,15 @@ describe('the board', () => {
     ]);
   });
 
+  it('has the followed transaction on top, however old it is', () => {
+    const transactions = Array.from({ length: 50 }, (_, i) => open(i + 1, 'prepared', i === 7));
+    const board = boardOf(
+      [glance<Transactions>('car', { ...nothing, role: 'participant', transactions })],
+      2,
+    );
+    expect(board?.transactions.slice(0, 3).map(({ id }) => id)).toEqual([2, 8, 50]);
+  });
+
   it('knows what a participant that is down has promised', () => {
     const ended = [{ transaction: 1, committed: true, row: 0, atUs: 50 }];
     const log = [

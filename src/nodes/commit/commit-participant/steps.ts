@@ -83,6 +83,7 @@ export const sayMet: Wording<Turn & { from: number; says: CommitMessage }> = (tu
     opens,
     // A trip that waits for a lock may never get to its vote.
     notices: down !== '' && holder === part.id,
+    needsPast: true,
   };
 };
 
@@ -137,6 +138,7 @@ function moved(turn: Reaction, me: string, nodes: readonly SeenNode[]): Step {
       return {
         says: `${me} has no decision on ${trip} after ${lasting(ctx.nowUs - part.doubtSinceUs)}. It takes over, and asks ${told || 'nobody'} how far they are.`,
         notices: true,
+        needsPast: true,
       };
     case 'pushing':
       return {
@@ -161,6 +163,7 @@ function voted({ ctx, state, part, input }: Reaction, me: string, nodes: readonl
   return {
     says: `${votes} It promises to commit if told to, and ${lock}. ${down ? `But ${down}.` : 'It is in doubt now.'}`,
     notices: down !== '',
+    needsPast: true,
   };
 }
 
@@ -178,6 +181,7 @@ function asked({ ctx, state, part, effects }: Reaction, me: string, nodes: reado
     return {
       says: `${me} ${lacks}. It voted yes, so it may not give up: others may have committed. It asks ${told}.`,
       notices: true,
+      needsPast: true,
     };
   const lock = holderOf(state, part) === part.id ? `, and ${rowOf(part)} stays locked` : '';
   const down = downAmong([ctx.params.coordinator], nodes);
@@ -204,7 +208,11 @@ function aborting(turn: Reaction, me: string): Step {
     const why = held
       ? `cannot book its part of ${trip}`
       : `has waited too long to lock ${rowOf(part)} for ${trip}`;
-    return { says: `${me} ${why}. It has promised nothing yet, so it may abort alone.`, notices: true };
+    return {
+      says: `${me} ${why}. It has promised nothing yet, so it may abort alone.`,
+      notices: true,
+      needsPast: true,
+    };
   }
   if (event?.type === 'asked')
     return { says: `${me} is asked about ${trip} before it has voted. So it may abort alone.` };
