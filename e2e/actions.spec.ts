@@ -84,7 +84,7 @@ test('on a message in flight, by a click on it', async ({ page }) => {
   const [a, b] = [await placeOf(node(page, 'clients')), await placeOf(node(page, 'lb'))];
   const [from, to] = [a.x + a.width, b.x];
   for (const [title, words] of [
-    ['Delay by 200 ms', 'delay +200 ms'],
+    ['Delay', 'delay +200 ms'],
     ['Duplicate', 'copy'],
     ['Deliver now', 'deliver'],
     ['Drop', 'drop'],

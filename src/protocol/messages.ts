@@ -17,7 +17,7 @@ import type { Searched, Seeds } from '../run/seeds';
 import type { HistoryQuery, ShownHistory } from '../run/operations';
 import type { Act, RunSpec } from '../run/session';
 import type { ShivizLog } from '../run/shiviz';
-import type { StepSize, ToldStep } from '../run/stepping/told-step';
+import type { ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
 import type { Told } from '../run/telling/told';
 import type { SweepPlan } from '../run/sweep-plan';
 import type { RunSummary } from '../run/view';
@@ -90,6 +90,11 @@ export interface Requests {
   /** Runs until a time without pacing, in slices. */
   runUntil: { ask: { us: number }; answer: Moved };
   act: { ask: Act; answer: Acted };
+  /** Acts on a message in flight, and runs until that is done. `told` is the step for somebody who steps. */
+  meddle: {
+    ask: { act: Act; step: Pick<ToldStep, 'size' | 'follows'> | null };
+    answer: Acted & { position: Position; hasInput: boolean; told: ToldStep | null };
+  };
   switchBranch: { ask: { branch: string }; answer: Moved };
   /** Runs without pacing until a condition is true, for at most this much simulated time. */
   runTo: { ask: { until: Until; withinUs: number }; answer: RanTo };
@@ -277,6 +282,7 @@ export interface Acted {
 export interface MessageDetails {
   name: string;
   type: string;
+  letter: Pick<ShownLetter, 'title' | 'fields'>;
   role: string;
   status: string;
   from: string;

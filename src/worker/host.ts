@@ -46,6 +46,7 @@ const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([
   'seek',
   'runUntil',
   'act',
+  'meddle',
   'switchBranch',
   'runTo',
   'editLog',
@@ -179,6 +180,8 @@ export class Host {
         return this.step(run, message);
       case 'protocolStep':
         return { told: PARTS.steps.code.takeStep(run, message), ...this.moved(run, true) };
+      case 'meddle':
+        return { ...PARTS.steps.code.meddleIn(run, message), ...this.moved(run, true) };
       case 'tellStep':
         return PARTS.steps.code.tellStep(session, message.size, message.follows);
       case 'seek':

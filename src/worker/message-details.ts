@@ -3,6 +3,7 @@ import { findInFlight, linkName } from '../kernel/network';
 import { entryAt, entryCount } from '../kernel/trace';
 import type { MessageDetails } from '../protocol/messages';
 import type { Session } from '../run/session';
+import { letterOf } from '../run/stepping/letters';
 
 /** The message with this number on a link; null when it is no longer in flight. */
 export function messageDetails(session: Session, linkIndex: number, number: number): MessageDetails | null {
@@ -11,9 +12,11 @@ export function messageDetails(session: Session, linkIndex: number, number: numb
   const found = link ? findInFlight(sim, link, number) : null;
   if (!link || !found) return null;
   const { message, arrivesAtUs } = found;
+  const { title, fields } = letterOf(session.model, message);
   return {
     name: `${linkName(sim, link)}#${String(number)}`,
     type: message.type,
+    letter: { title, fields },
     role: message.role,
     status: message.status ?? '',
     from: message.from,

@@ -104,6 +104,7 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       return message.grain === 'meaningful' && !message.back ? PARTS.longTasks.load() : null;
     case 'protocolStep':
     case 'tellStep':
+    case 'meddle':
       return PARTS.steps.load();
     case 'runTo':
     case 'switchBranch':

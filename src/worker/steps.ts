@@ -1,6 +1,8 @@
 /** Requests that step through the protocol of a run, or ask for the words of a step. */
-import type { RequestMessage, ToldStep } from '../protocol/messages';
+import type { Answer, RequestMessage, ToldStep } from '../protocol/messages';
+import { currentBranch } from '../run/log';
 import { stepBack, stepOn, stepThrough } from '../run/stepping/index';
+import { meddle } from '../run/stepping/meddling';
 import type { ShownRun } from './shown-run';
 
 export { tellStep } from '../run/stepping/index';
@@ -15,4 +17,16 @@ export function takeStep(
     if (to === 'next') return stepOn(session, follows);
     return to === 'previous' ? stepBack(session, follows) : stepThrough(session, to.afterUs);
   }, null);
+}
+
+export function meddleIn(
+  run: ShownRun,
+  { act, step }: RequestMessage & { type: 'meddle' },
+): Omit<Answer<'meddle'>, 'position'> {
+  const { session } = run;
+  const before = session.log;
+  const told = run.happen(() => meddle(session, act, step), null);
+  run.marksChanged();
+  const hasInput = session.branch.inputs !== currentBranch(before).inputs;
+  return { before, log: session.log, forked: session.log.current !== before.current, hasInput, told };
 }

@@ -158,6 +158,7 @@ function menuOf(about: Thing) {
 
 interface BarProps {
   about: string;
+  label?: string;
   choices: readonly Choice[];
   /** The question that the choices answer, in a few words. */
   asks?: string;
@@ -165,9 +166,9 @@ interface BarProps {
   onBack?: () => void;
 }
 
-function Bar({ about, choices, asks, onMore, onBack }: BarProps) {
+export function Bar({ about, label = about, choices, asks, onMore, onBack }: BarProps) {
   return (
-    <div className={styles.bar} data-action-bar role="toolbar" aria-label={about}>
+    <div className={styles.bar} data-action-bar role="toolbar" aria-label={label}>
       {onBack && (
         <button type="button" className={styles.icon} aria-label="Back" onClick={onBack}>
           <ChevronLeft size={16} aria-hidden="true" />

@@ -30,8 +30,9 @@ import { isLinkBetween } from './aimed';
 import { Backdrop } from './backdrop';
 import { useBlaming } from './blamed';
 import type { Point } from './geometry';
-import { isPointed, nearestMessage, placeOfMenu, thingAt } from './hit';
+import { isPointed, nearestMessage, placeOfMenu, pointIn, thingAt } from './hit';
 import { NextLetter, type LetterProps } from './letter';
+import { chooseMessage } from './letter/choose';
 import { LinkEdgeView, type LinkEdge } from './link-edge';
 import { MessageLayer } from './message-layer';
 import { NodeCard, type CardNode } from './node-card';
@@ -103,25 +104,18 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
     },
     [drag, drop, picture],
   );
-  const messageAt = useCallback(
-    (at: Point) =>
-      own ? nearestMessage(scene, flow.screenToFlowPosition(at), MESSAGE_REACH / flow.getZoom()) : null,
-    [scene, flow, own],
-  );
-  const onPaneClick = useCallback(
-    (event: MouseEvent) => {
-      select(messageAt({ x: event.clientX, y: event.clientY }));
-    },
-    [messageAt],
-  );
-  const onEdgeClick = useCallback(
-    (event: MouseEvent) => {
-      // Nobody can aim at a message that moves: while the run goes on, the link is meant.
-      const found = paused ? messageAt({ x: event.clientX, y: event.clientY }) : null;
-      if (found) select(found);
-    },
-    [messageAt, paused],
-  );
+  const messageAt = (at: Point) => {
+    if (!own || !whole.current) return null;
+    const [{ x, y }, view] = [pointIn(whole.current, at), flow.getViewport()];
+    const found = { x: (x - view.x) / view.zoom, y: (y - view.y) / view.zoom };
+    return nearestMessage(scene, found, MESSAGE_REACH / view.zoom);
+  };
+  const onClick = (event: MouseEvent): boolean => {
+    const at = { x: event.clientX, y: event.clientY };
+    const found = messageAt(at);
+    if (found) void chooseMessage(found, at);
+    return found !== null;
+  };
   const avoid = useMemo(
     () => [
       ...(picture.headings ?? []),
@@ -153,8 +147,10 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
           edgeTypes={edgeTypes}
           onNodesChange={onNodesChange}
           onEdgesChange={selectLink}
-          onEdgeClick={onEdgeClick}
-          onPaneClick={onPaneClick}
+          onEdgeClick={onClick}
+          onPaneClick={(event) => {
+            if (!onClick(event)) select(null);
+          }}
           minZoom={0.5}
           maxZoom={3}
           nodesConnectable={false}

@@ -2,7 +2,7 @@
 import type { MouseEvent } from 'react';
 import { LINK_FRAME_STRIDE, MESSAGE_STRIDE } from '../../protocol/messages';
 import { controller } from '../run/controller';
-import type { Selection } from '../run/store';
+import { useLab, type Selection } from '../run/store';
 import { shareOfWay } from './draw';
 import { placeOnTrack, type Point } from './geometry';
 import type { Scene } from './scene';
@@ -36,18 +36,35 @@ export function isPointed({ button, ctrlKey }: MouseEvent): boolean {
   return button === 2 || ctrlKey;
 }
 
-/** The message in flight that is nearest to a position of the canvas, within a distance. */
+/** A point of the window in the pixels of an element, which the stage and an embedded lab scale. */
+export function pointIn(element: HTMLElement, { x, y }: Point): Point {
+  const { left, top, width } = element.getBoundingClientRect();
+  const scale = width / element.offsetWidth;
+  return { x: (x - left) / scale, y: (y - top) / scale };
+}
+
+/** Nobody can aim at a message that crosses its wire in less real time. */
+const LEAST_SEEN_US = 150_000;
+
+/**
+ * The message in flight that is nearest to a position of the canvas, within a distance. While the run plays, only a
+ * message that is slow enough to be aimed at counts, at half the distance: a click beside it means its link.
+ */
 export function nearestMessage(scene: Scene, at: Point, reach: number) {
   const frame = controller.frames.latest;
   if (frame?.detail !== 'single' || frame.links.length / LINK_FRAME_STRIDE !== scene.tracks.length)
     return null;
   let found: MessageSelection | null = null;
-  let nearest = reach;
+  const { life, speed } = useLab.getState();
+  const isMoving = life === 'running';
+  let nearest = isMoving ? reach / 2 : reach;
   const place = { x: 0, y: 0 };
   for (let row = 0; row < frame.messages.length / MESSAGE_STRIDE; row++) {
     const link = frame.messages[row * MESSAGE_STRIDE] ?? 0;
     const track = scene.tracks[link];
-    if (!track) continue;
+    const spanUs =
+      (frame.messages[row * MESSAGE_STRIDE + 3] ?? 0) - (frame.messages[row * MESSAGE_STRIDE + 2] ?? 0);
+    if (!track || (isMoving && spanUs < LEAST_SEEN_US * speed)) continue;
     placeOnTrack(track, shareOfWay(frame, row), place);
     const distance = Math.hypot(place.x - at.x, place.y - at.y);
     if (distance >= nearest) continue;

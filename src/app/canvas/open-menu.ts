@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { controller } from '../run/controller';
 import { useLab, type Selection } from '../run/store';
 
 interface MenuState {
@@ -10,8 +11,9 @@ interface MenuState {
 
 export const useActionMenu = create<MenuState>(() => ({ about: null, x: 0, y: 0 }));
 
-/** Opens the menu of an element at a position of the screen. */
+/** Opens the menu of an element at a position of the screen. A message is stopped for it. */
 export function openActionMenu(about: Selection, x: number, y: number): void {
+  if (about.kind === 'message') controller.pause();
   useLab.setState({ selection: about });
   useActionMenu.setState({ about, x, y });
 }

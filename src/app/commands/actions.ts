@@ -4,6 +4,7 @@ import type { Act, NodeDetails, ShownFace } from '../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
 import { controller } from '../run/controller';
 import { healRefusal, openFaults } from '../run/open-clips';
+import { meddle } from '../run/steps';
 import { useLab, type LabState } from '../run/store';
 import { openPart } from '../share/parts';
 
@@ -182,17 +183,19 @@ export function linkActions(from: string, to: string): ActionGroup[] {
 /** The actions on a message in flight. */
 export function messageActions(from: string, to: string, number: number): ActionGroup[] {
   const target = `${from}->${to}#${String(number)}`;
-  return [
-    {
-      title: target,
-      actions: [
-        { id: `drop ${target}`, title: 'Drop', run: act('drop', target) },
-        { id: `delay ${target}`, title: 'Delay by 200 ms', run: act('delay', target, 200_000) },
-        { id: `copy ${target}`, title: 'Duplicate', run: act('copy', target) },
-        { id: `deliver ${target}`, title: 'Deliver now', run: act('deliver', target) },
-      ],
-    },
+  const on = (action: string, title: string, help: string, ...args: Act['args']): Action => ({
+    id: `${action} ${target}`,
+    title,
+    help,
+    run: () => void meddle({ action, target, args }),
+  });
+  const actions = [
+    on('drop', 'Drop', 'It never arrives.'),
+    on('delay', 'Delay', 'It arrives 200 ms later.', 200_000),
+    on('copy', 'Duplicate', 'It arrives twice.'),
+    on('deliver', 'Deliver now', 'It arrives at once.'),
   ];
+  return [{ title: `Message from ${from} to ${to}`, actions }];
 }
 
 /** Ends every open fault. */

@@ -1,4 +1,5 @@
 /** Commands for undo, bookmarks, branches and *Run until*. */
+import { chooseNextMessage } from '../canvas/letter/choose';
 import { controller } from '../run/controller';
 import { useHistory } from '../run/history';
 import { redo, undo } from '../run/log-changes';
@@ -30,6 +31,9 @@ export function timeToolCommands(state: LabState): Command[] {
       refusal: next === undefined ? 'There is nothing to redo.' : null,
     }),
     make('bookmark', 'Bookmark this moment', () => void addBookmark(), { keywords: ['mark', 'note'] }),
+    make('next message', 'Open the next message in flight', chooseNextMessage, {
+      keywords: ['drop', 'delay', 'duplicate', 'deliver'],
+    }),
     tool('bookmarks', 'Bookmarks…', ['marks', 'notes']),
     tool('branches', 'Branches…', ['futures', 'compare', 'rename', 'switch']),
     make(

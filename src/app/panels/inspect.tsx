@@ -1,12 +1,12 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { MessageDetails, NodeDetails } from '../../protocol/messages';
 import { Button } from '../../ui/button';
 import { Chip } from '../../ui/chip';
 import { GlyphMark } from '../../ui/glyph';
 import { headlineWords } from '../canvas/card-words';
+import { useMessage } from '../canvas/letter/use-message';
 import { linkActions, messageActions, nodeActions, type ActionGroup } from '../commands/actions';
 import { formatMoment, formatNumber, formatSpan, formatWithUnit } from '../format';
-import { controller } from '../run/controller';
 import { NONE, select, useLab } from '../run/store';
 import { WhyButton } from '../why/why-button';
 import { ExperimentItem } from './experiment-item';
@@ -230,21 +230,11 @@ function MessagePanel({
   link: number;
   number: number;
 }) {
-  const [details, setDetails] = useState<MessageDetails | null>(null);
-  const events = useLab((state) => state.position.events);
-  useEffect(() => {
-    let ended = false;
-    void controller.look('message', { link, number }).then((found) => {
-      if (!ended) setDetails(found);
-    });
-    return () => {
-      ended = true;
-    };
-  }, [link, number, events]);
+  const details = useMessage({ link, number });
   return (
     <div className={styles.body}>
       <header className={styles.title}>
-        <h2>{details ? details.type : 'Message'}</h2>
+        <h2>{details ? details.letter.title : 'Message'}</h2>
         <Chip>{`${from} → ${to} #${String(number)}`}</Chip>
         {details && <WhyButton ask={{ about: 'message', link, number }} about={`This ${details.type}`} />}
       </header>

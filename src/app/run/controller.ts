@@ -311,17 +311,21 @@ export class RunController {
     const from = this.frames.latest?.position;
     const answer = await this.ask('act', act);
     if (!answer) return;
-    useLab.setState({ log: answer.log });
-    remember({ words: inputWords(act), log: answer.before });
-    if (answer.forked && from) {
-      notify('You changed the past. The previous future is kept as a branch.', 'calm', {
-        title: 'Return to it',
-        run: () => void this.switchBranch(from.branch),
-      });
-    }
+    this.noteInput(act, answer);
     // It takes effect a microsecond after the playhead. A run that stands would not show it.
     if (from && this.life.value === 'paused') await this.ask('runUntil', { us: from.us + 1 });
     this.refresh();
+  }
+
+  /** Takes the log with a new input, which can be undone. */
+  noteInput(act: Act, { log, before, forked }: Answer<'act'>): void {
+    useLab.setState({ log });
+    remember({ words: inputWords(act), log: before });
+    if (!forked) return;
+    notify('You changed the past. The previous future is kept as a branch.', 'calm', {
+      title: 'Return to it',
+      run: () => void this.switchBranch(before.current),
+    });
   }
 
   /** Updates everything that shows a paused run. */

@@ -1,5 +1,5 @@
 /** Steps through the run on screen. The store keeps the step at which it stands, until the run plays or jumps. */
-import type { Position, StepSize, ToldStep } from '../../protocol/messages';
+import type { Act, Position, StepSize, ToldStep } from '../../protocol/messages';
 import { controller } from './controller';
 import { notify, useLab, type LabState, type Step } from './store';
 
@@ -52,6 +52,21 @@ export function stepThrough(afterUs: number): Promise<void> {
 /** Shows the last step up to the playhead, and the next one. @param follows the case, such as `trip 42` */
 export function showStep(size: StepSize, follows: string | null): Promise<void> {
   return inTurn(() => tell(size, follows));
+}
+
+/** Pauses the run, and acts on a message in flight. Somebody who steps gets the step that follows. */
+export function meddle(act: Act): Promise<void> {
+  controller.pause();
+  return inTurn(async () => {
+    const { step } = useLab.getState();
+    const answer = await controller.ask('meddle', {
+      act,
+      step: step && { size: step.size, follows: step.follows },
+    });
+    if (answer?.hasInput) controller.noteInput(act, answer);
+    if (answer?.told) stand(answer.told, answer.position, null);
+    useLab.setState({ selection: null });
+  });
 }
 
 async function stepByEvents(grain: 'event' | 'meaningful', back: boolean): Promise<void> {

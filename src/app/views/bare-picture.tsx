@@ -1,6 +1,7 @@
 import { useRef, type ReactNode } from 'react';
 import { ActionMenu } from '../canvas/action-menu';
 import { Canvas } from '../canvas/canvas';
+import { ChosenMessage } from '../canvas/letter';
 import { useSize, type Size } from '../charts/use-size';
 import { Missing } from '../loading/missing';
 import { useLab } from '../run/store';
@@ -72,6 +73,7 @@ export function BarePicture({ enlarges = false, below, instead }: BarePicturePro
         </div>
       )}
       <ActionMenu />
+      <ChosenMessage />
     </div>
   );
 }

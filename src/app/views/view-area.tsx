@@ -3,6 +3,7 @@ import { classes } from '../../ui/classes';
 import { Group, Panel, Separator } from '../../ui/panels';
 import { ActionMenu } from '../canvas/action-menu';
 import { Canvas } from '../canvas/canvas';
+import { ChosenMessage } from '../canvas/letter';
 import { Legend } from '../canvas/legend';
 import { QuietButtons } from '../canvas/quiet-buttons';
 import { Upcoming } from '../canvas/upcoming';
@@ -81,6 +82,7 @@ export function ViewArea() {
         <Legend />
       </div>
       <ActionMenu />
+      <ChosenMessage />
     </main>
   );
 }

@@ -45,6 +45,13 @@ export function stepThrough(session: Session, atUs: number): ToldStep | null {
   return stop && land(session, landingAt(session, stop));
 }
 
+/** Stands at the last step up to the playhead, with the next letter on its wire. The run does not go back for it. */
+export function stepHere(session: Session, follows: string | null): ToldStep {
+  const { events } = session.sim.world;
+  const landing = landingAt(session, stopUpTo(session, events, follows));
+  return land(session, { ...landing, events: Math.max(events, landing.events) });
+}
+
 /** Tells the last step up to the playhead. It does not move the run. */
 export function tellStep(session: Session, size: StepSize, follows: string | null): ToldStep {
   const { model, sim } = session;

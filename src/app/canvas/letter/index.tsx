@@ -2,6 +2,7 @@ import { part } from '../../loading/part';
 import { useLab } from '../../run/store';
 import type { Box } from '../geometry';
 import type { Scene } from '../scene';
+import { useChosen } from './choose';
 
 export interface LetterProps {
   scene: Pick<Scene, 'tracks'>;
@@ -18,4 +19,17 @@ const OnWire = part('The letter', async () => (await import('./on-wire')).OnWire
 export function NextLetter(props: LetterProps) {
   const letter = useLab(({ step }) => step?.next?.letter);
   return letter ? <OnWire letter={letter} {...props} /> : null;
+}
+
+const MessageBar = part('The bar of the message', async () => (await import('./message-bar')).MessageBar, {
+  waiting: null,
+});
+
+/** The bar of the message that was clicked, while it is selected. */
+export function ChosenMessage() {
+  const { message, at } = useChosen();
+  const isSelected = useLab(({ selection }) => selection === message);
+  return message && isSelected ? (
+    <MessageBar key={JSON.stringify(message)} message={message} at={at} />
+  ) : null;
 }

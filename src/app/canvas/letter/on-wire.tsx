@@ -1,8 +1,8 @@
 import { useMemo, useRef } from 'react';
 import type { ShownLetter } from '../../../protocol/messages';
 import { useSize } from '../../charts/use-size';
-import { select } from '../../run/store';
 import { placeOnTrack, type Box, type Point } from '../geometry';
+import { chooseMessage } from './choose';
 import type { LetterProps } from './index';
 import styles from './letter.module.css';
 import { centreOf, placeCard } from './place';
@@ -18,7 +18,7 @@ export function OnWire({ letter, ...picture }: LetterProps & { letter: ShownLett
   const layer = useRef<HTMLDivElement>(null);
   const card = useRef<HTMLDivElement>(null);
   const [room, size] = [useSize(layer), useSize(card)];
-  const { from, to, link, number } = letter;
+  const { from, to, link } = letter;
   const { wire, placed } = useMemo(() => {
     const [dx, dy, zoom] = transform;
     const point = ({ x, y }: Point): Point => ({ x: dx + x * zoom, y: dy + y * zoom });
@@ -49,7 +49,7 @@ export function OnWire({ letter, ...picture }: LetterProps & { letter: ShownLett
           data-letter
           onClick={(event) => {
             event.stopPropagation();
-            select({ kind: 'message', link, number });
+            void chooseMessage(letter);
           }}
         >
           <span className="visually-hidden">Next message: </span>

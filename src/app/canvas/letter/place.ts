@@ -10,6 +10,8 @@ export interface Surroundings {
   ends: readonly Box[];
   /** What else is better left free. */
   others: readonly Box[];
+  /** Unless this is false, the card leaves the first and the last point of the wire free. */
+  keepsTips?: boolean;
 }
 
 export interface Placed extends Box {
@@ -61,7 +63,10 @@ function steps(room: number, card: number): number[] {
 }
 
 /** The place inside the room that is nearest to the middle of the wire and covers least. */
-export function placeCard({ width, height }: Size, { room, wire, ends, others }: Surroundings): Placed {
+export function placeCard(
+  { width, height }: Size,
+  { room, wire, ends, others, keepsTips = true }: Surroundings,
+): Placed {
   const middle = wire[wire.length >> 1] ?? centreOf({ x: 0, y: 0, ...room });
   const [tail = middle, head = middle] = [wire.at(0), wire.at(-1)];
   const ys = steps(room.height, height);
@@ -72,7 +77,8 @@ export function placeCard({ width, height }: Size, { room, wire, ends, others }:
       const gap = (point: Point): number => apart(nearestIn(card, point), point);
       let cost = apart(centreOf(card), middle) + COST.tie * gap(middle);
       if (cost >= least) continue;
-      cost += COST.tip * (Math.max(0, 1 - gap(tail) / TAIL) / 2 + Math.max(0, 1 - gap(head) / HEAD));
+      if (keepsTips)
+        cost += COST.tip * (Math.max(0, 1 - gap(tail) / TAIL) / 2 + Math.max(0, 1 - gap(head) / HEAD));
       cost += COST.end * covered(card, ends) + COST.other * covered(card, others);
       if (cost < least) [best, least] = [card, cost];
     }

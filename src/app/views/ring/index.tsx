@@ -1,8 +1,9 @@
 import { useMemo, useRef, useState, type CSSProperties, type MouseEvent, type RefObject } from 'react';
 import type { Membership, OwnServer } from '../../../nodes/serving/shown';
 import type { Glance, OpenedNode } from '../../../protocol/messages';
-import { nearestMessage, placeOfMenu } from '../../canvas/hit';
+import { nearestMessage, placeOfMenu, pointIn } from '../../canvas/hit';
 import { NextLetter } from '../../canvas/letter';
+import { chooseMessage } from '../../canvas/letter/choose';
 import { openActionMenu } from '../../canvas/open-menu';
 import { useLongPress } from '../../canvas/use-long-press';
 import { useSize } from '../../charts/use-size';
@@ -177,12 +178,9 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
 /** Handles clicks on messages, on links and on the background, and opens the menu of the element under the pointer. */
 function useHands(stage: RefObject<HTMLDivElement | null>, { scene }: RingPicture) {
   const thingAt = (x: number, y: number) => {
-    const box = stage.current?.getBoundingClientRect();
-    if (!box) return null;
-    const at = { x: x - box.left, y: y - box.top };
-    // Nobody can aim at a message that moves: while the run goes on, its link is meant.
-    const message = useLab.getState().life === 'running' ? null : nearestMessage(scene, at, REACH_PX);
-    return message ?? linkAt(scene, at, REACH_PX);
+    if (!stage.current) return null;
+    const at = pointIn(stage.current, { x, y });
+    return nearestMessage(scene, at, REACH_PX) ?? linkAt(scene, at, REACH_PX);
   };
   const menuAt = (target: Element, x: number, y: number): boolean => {
     const id = target.closest('[data-id]')?.getAttribute('data-id');
@@ -196,7 +194,10 @@ function useHands(stage: RefObject<HTMLDivElement | null>, { scene }: RingPictur
   return {
     ...longPress,
     onClick: (event: MouseEvent) => {
-      select(thingAt(event.clientX, event.clientY));
+      const at = { x: event.clientX, y: event.clientY };
+      const thing = thingAt(at.x, at.y);
+      if (thing?.kind === 'message') void chooseMessage(thing, at);
+      else select(thing);
     },
     onContextMenu: (event: MouseEvent) => {
       event.preventDefault();

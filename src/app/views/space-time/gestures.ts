@@ -1,9 +1,12 @@
 /**
  * Handles the gestures of the diagram: dragging moves it, the wheel and pinching zoom, and a click goes to an event.
  */
+import { chooseMessage } from '../../canvas/letter/choose';
+import { controller } from '../../run/controller';
 import { select, useLab } from '../../run/store';
 import { HEAD_PX } from './geometry';
 import { laneAt, stopAt } from './hit';
+import { flightAt, type Stop } from './rows';
 import { goTo, lensNow, panBy, pictureNow, useStage, zoomBy } from './stage';
 
 const DRAG_PX = 4;
@@ -14,6 +17,27 @@ const LINE_PX = 16;
 interface Place {
   x: number;
   y: number;
+}
+
+/**
+ * Goes to an event. For a message it opens the bar, at a moment when the message is in flight: now, or else just
+ * after it was sent or just before it ends.
+ */
+async function openStop(stop: Stop, at: Place): Promise<void> {
+  const { data } = useStage.getState();
+  const { entry, row } = stop;
+  if (!data || !('link' in entry) || flightAt(data, row, 'sendEvent') === flightAt(data, row, 'endEvent')) {
+    goTo(stop);
+    return;
+  }
+  controller.pause();
+  useStage.setState({ chosen: stop });
+  if (!(await controller.look('message', entry))) {
+    await (entry.sent
+      ? controller.seek(stop.atUs, stop.event)
+      : controller.seek(stop.atUs - 1, stop.event - 1));
+  }
+  await chooseMessage(entry, at);
 }
 
 class Gestures {
@@ -69,7 +93,8 @@ class Gestures {
       return;
     }
     const stop = stopAt(lens, pictureNow(), at.x, at.y);
-    if (stop) goTo(stop);
+    if (stop) void openStop(stop, { x: event.clientX, y: event.clientY });
+    else if (useLab.getState().selection?.kind === 'message') select(null);
   };
 
   readonly onPointerLeave = (): void => {

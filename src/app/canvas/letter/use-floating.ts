@@ -1,0 +1,78 @@
+/** Places a card that floats over the page, among what the page shows at the moment. */
+import { useLayoutEffect, useState, type RefObject } from 'react';
+import type { Box, Point } from '../geometry';
+import { centreOf, placeCard, type Placed } from './place';
+
+/** Pan, zoom, scrolling and other layouts move things without a word. */
+const EVERY_MS = 120;
+const NODES = '.react-flow__node, [data-node]';
+
+export interface About {
+  /** Ids of the nodes that must stay free. */
+  nodes: readonly string[];
+  /** The point that the card belongs to; by default it is between the nodes. */
+  at?: Point | null;
+  /** The card may cover that point. */
+  liesOn?: boolean;
+  /** A selector of what else must stay free. */
+  keeps: string;
+  /** The card stays within the view of its nodes. Otherwise it has the window. */
+  isInView?: boolean;
+}
+
+export function boxOf(element: Element): Box {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return { x, y, width, height };
+}
+
+/** The element of a node in a picture, or else in a list. */
+function elementOf(id: string): Element | null {
+  const own = `:is(${NODES})[data-id="${CSS.escape(id)}"]`;
+  return document.querySelector(`[aria-label="Ring"] ${own}`) ?? document.querySelector(own);
+}
+
+function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: About) {
+  const elements = nodes.flatMap((id) => elementOf(id) ?? []);
+  const view = isInView ? elements[0]?.closest('section') : null;
+  const room = view ? boxOf(view) : { x: 0, y: 0, width: innerWidth, height: innerHeight };
+  const inRoom = <P extends Point>(one: P): P => ({ ...one, x: one.x - room.x, y: one.y - room.y });
+  const all = (selector: string): Box[] => [...document.querySelectorAll(selector)].map(boxOf).map(inRoom);
+  const ends = elements.map(boxOf).map(inRoom);
+  const mean = (axis: 'x' | 'y'): number =>
+    ends.reduce((sum, end) => sum + centreOf(end)[axis], 0) / ends.length;
+  const wire = at ? [inRoom(at)] : ends.length > 0 ? [{ x: mean('x'), y: mean('y') }] : [];
+  return {
+    size: { ...boxOf(card), x: 0, y: 0 },
+    room,
+    wire,
+    ends: [...ends, ...all(keeps)],
+    others: all(NODES),
+    keepsTips: !liesOn,
+  };
+}
+
+/** The place of the card in the window; null until it is measured. @param ask tells anew what the card is about */
+export function useFloating(card: RefObject<HTMLElement | null>, ask: () => About): Placed | null {
+  const [placed, setPlaced] = useState<Placed | null>(null);
+  useLayoutEffect(() => {
+    let known = '';
+    const place = (): void => {
+      const found = card.current && measure(card.current, ask());
+      if (!found || JSON.stringify(found) === known) return;
+      known = JSON.stringify(found);
+      const inWindow = <P extends Point>(one: P): P => ({
+        ...one,
+        x: one.x + found.room.x,
+        y: one.y + found.room.y,
+      });
+      const { tie, ...box } = placeCard(found.size, found);
+      setPlaced({ ...inWindow(box), tie: tie && [inWindow(tie[0]), inWindow(tie[1])] });
+    };
+    place();
+    const timer = setInterval(place, EVERY_MS);
+    return () => {
+      clearInterval(timer);
+    };
+  }, [card, ask]);
+  return placed;
+}

@@ -1,0 +1,100 @@
+/** Drops, delays, duplicates or delivers a message in flight, and goes on stepping from there. */
+import { parseMessageTarget, type Input } from '../../kernel/input';
+import type { Message } from '../../kernel/message';
+import { findInFlight, linkName, type InFlight } from '../../kernel/network';
+import { formatDuration } from '../../kernel/time';
+import { EditProblem } from '../edits';
+import { adopt } from '../inherit';
+import { addInput, freshInputId } from '../log';
+import type { Act, Session } from '../session';
+import { withLinks } from '../telling/parts';
+import { stepHere, tellStep } from './index';
+import { letterOf } from './letters';
+import type { ToldStep } from './told-step';
+
+/**
+ * Acts on a message. The run then stands just after the input, or after the delivery that was asked for.
+ * @param step the step at which the user stands; null for somebody who does not step
+ * @returns the step that follows for somebody who steps
+ * @throws EditProblem when the message is out of reach
+ */
+export function meddle(
+  session: Session,
+  act: Act,
+  step: Pick<ToldStep, 'size' | 'follows'> | null,
+): ToldStep | null {
+  const found = flightOf(session, act.target);
+  if (!found) throw new EditProblem('That message is no longer in flight.');
+  const { message, arrivesAtUs } = found;
+  const delivers = act.action === 'deliver';
+  let event = session.sim.world.events;
+  if (arrivesAtUs > session.playheadUs) event = goToInput(session, session.act(act).input);
+  else if (!delivers) event = actInThisMicrosecond(session, act, message);
+  const hasArrived = delivers && goToArrival(session, message);
+  if (!step) return null;
+  const last = tellStep(session, 'event', step.follows);
+  const told = step.size === 'event' ? last : stepHere(session, step.follows);
+  if (!hasArrived) return { ...told, event, parts: withLinks(sayAct(session, act, message)) };
+  return told.event === last.event ? told : { ...told, event: last.event, parts: last.parts };
+}
+
+function flightOf({ sim }: Session, target: string): InFlight | null {
+  const named = parseMessageTarget(target);
+  const link = named && sim.world.links.find((one) => linkName(sim, one) === `${named.from}->${named.to}`);
+  return link ? findInFlight(sim, link, named.number) : null;
+}
+
+/** Runs up to and including an input. @returns the number of its event */
+function goToInput(session: Session, { id }: Input): number {
+  for (let next; (next = session.sim.peek());) {
+    session.stepEvent();
+    if (next.kind === 'input' && next.input.id === id) break;
+  }
+  return session.sim.world.events;
+}
+
+/**
+ * An input in the next microsecond would come too late. So it is put at the start of this one, and the events that
+ * had happened in it happen again.
+ * @returns the number of its event
+ */
+function actInThisMicrosecond(
+  session: Session,
+  { action, target, args }: Act,
+  { sentAtUs }: Message,
+): number {
+  const atUs = session.playheadUs;
+  if (sentAtUs === atUs)
+    throw new EditProblem('That message arrives as soon as it is sent. Give its link some latency first.');
+  const { events } = session.sim.world;
+  const input = { id: freshInputId(session.log), atUs, untilUs: null, action, target, args, muted: false };
+  const { log } = addInput(session.log, input, atUs);
+  const branches = log.branches.map((one) =>
+    [one.id, one.parentId].includes(log.current)
+      ? { ...one, forkAtUs: Math.min(one.forkAtUs, atUs - 1) }
+      : one,
+  );
+  adopt(session, { ...log, branches });
+  session.seek(atUs - 1);
+  const event = goToInput(session, input);
+  session.seekEvent(Math.max(event, events + 1));
+  return event;
+}
+
+/** Runs until a message that is due has arrived. It does not arrive at a node that is paused. */
+function goToArrival(session: Session, { link, number }: Message): boolean {
+  for (let next; (next = session.sim.peek()) && next.atUs <= session.playheadUs;) {
+    const arriving = next.kind === 'deliver' ? (next.subject as Message) : null;
+    session.stepEvent();
+    if (arriving?.link === link && arriving.number === number) return true;
+  }
+  return false;
+}
+
+function sayAct({ model }: Session, { action, args }: Act, message: Message): string {
+  const what = `the message “${letterOf(model, message).title}” from {${message.from}} to {${message.to}}`;
+  if (action === 'drop') return `You drop ${what}.`;
+  if (action === 'delay') return `You delay ${what} by ${formatDuration(Number(args[0]))}.`;
+  if (action === 'copy') return `You duplicate ${what}: it will arrive twice.`;
+  return `{${message.to}} is paused, so ${what} has to wait.`;
+}
