@@ -113,6 +113,8 @@ export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   /** What happens when a timer fires, by its name, without a full stop: `the breaker of {me} has waited long enough`. */
   events?: Readonly<Record<string, string>>;
   inspect: (state: S, params: ParamsOf<P>) => Plain;
+  /** Fields of that data that take the place of the main fields of its node. */
+  mainFields?: readonly string[];
 }
 
 /** A policy kind without the types of its parameters and state. Only the policy itself knows them. */

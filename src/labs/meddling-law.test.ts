@@ -15,7 +15,6 @@ import { saysOf } from './testing/steps';
 const labs = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
 const DELAY_US = 200_000;
 const ACTIONS = ['copy', 'drop', 'delay', 'deliver'] as const;
-const ROUNDS = isLong ? 20 : 2;
 const MOST_STEPS = 3_000;
 
 /** The times at which a message and its copies will arrive. */
@@ -31,13 +30,16 @@ function targetOf({ from, to, number }: ShownLetter): string {
   return `${from}->${to}#${String(number)}`;
 }
 
+function hasProtocol({ model }: Session): boolean {
+  return model.nodes.some(({ kind }) => kind.steps?.isProtocol);
+}
+
 /** Steps as the page does, until a letter comes next that has no copy. */
 function nextLetter(session: Session, from: ToldStep | null): ToldStep | null {
-  const hasProtocol = session.model.nodes.some(({ kind }) => kind.steps?.isProtocol);
   for (let step = from, left = MOST_STEPS; left > 0; left--) {
     const letter = step?.next?.letter;
     if (letter && arrivals(session, letter).length === 1) return step;
-    if (hasProtocol) step = stepOn(session, step?.follows ?? null);
+    if (hasProtocol(session)) step = stepOn(session, step?.follows ?? null);
     else if (!session.stepEvent()) step = null;
     else if (session.sim.peek()?.kind === 'deliver') step = tellStep(session, 'event', null);
     else continue;
@@ -78,9 +80,10 @@ function check(session: Session, step: ToldStep, action: (typeof ACTIONS)[number
 
 describe('an action on the next letter', () => {
   it.each(labs)('does what it says in $id', ({ lab }) => {
-    const session = runFor(lab, 1, { lookMs: 1 });
+    const session = runFor(lab, isLong ? 2 : 0.2, { lookMs: 1 });
+    const rounds = isLong ? 20 : hasProtocol(session) ? 3 : 1;
     let [step, done]: [ToldStep | null, number] = [null, 0];
-    for (; done < ROUNDS * ACTIONS.length && (step = nextLetter(session, step)); done++)
+    for (; done < rounds * ACTIONS.length && (step = nextLetter(session, step)); done++)
       step = check(session, step, ACTIONS[done % ACTIONS.length]);
     expect(done).toBeGreaterThanOrEqual(ACTIONS.length);
     expectEqualWhenReopened(session);

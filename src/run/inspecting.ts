@@ -21,6 +21,8 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
   const kind = sim.kindOf(node);
   const { params: original } = sim.model.nodes[node.index];
   const { metrics } = sim.world;
+  const state = node.up ? insideOf(sim, node) : null;
+  const policies = policyDetails(sim, node);
   return {
     id: node.id,
     kind: kind.kind,
@@ -31,8 +33,9 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
       value: node.params[name],
       original: original[name],
     })),
-    state: node.up ? insideOf(sim, node) : null,
-    policies: policyDetails(sim, node),
+    state,
+    main: node.up ? mainValues(sim, node, state, policies) : [],
+    policies,
     machines: machinesOf(sim, node),
     counters: COUNTED.map((name) => {
       const { index } = placeOf(sim.model, `${node.id}.requests.${name}`);
@@ -50,6 +53,27 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
     })),
     unaffectedBy: unaffectedBy(kind, node.params),
   };
+}
+
+const MAIN_FIELDS = 5;
+
+function mainValues(
+  sim: Simulation,
+  node: SimNode,
+  own: Plain,
+  policies: NodeDetails['policies'],
+): NodeDetails['main'] {
+  const policy = policies.find(({ id }) => policyKind(sim, id).mainFields);
+  const { mainFields } = policy ? policyKind(sim, policy.id) : sim.kindOf(node);
+  const state = policy ? policy.state : own;
+  const fields = (typeof state === 'object' && !Array.isArray(state) ? { ...state } : {}) as Record<
+    string,
+    Plain
+  >;
+  if (mainFields) return mainFields.filter((name) => name in fields).map((name) => [name, fields[name]]);
+  return Object.entries(fields)
+    .filter(([name, value]) => !name.startsWith('$') && (typeof value !== 'object' || value === null))
+    .slice(0, MAIN_FIELDS);
 }
 
 function policyDetails(sim: Simulation, node: SimNode): NodeDetails['policies'] {

@@ -179,14 +179,12 @@ export class Host {
       case 'step':
         return this.step(run, message);
       case 'protocolStep':
-        return { told: PARTS.steps.code.takeStep(run, message), ...this.moved(run, true) };
       case 'meddle':
-        return { ...PARTS.steps.code.meddleIn(run, message), ...this.moved(run, true) };
+        return { ...PARTS.steps.code.move(run, message), ...this.moved(run, true) };
       case 'tellStep':
         return PARTS.steps.code.tellStep(session, message.size, message.follows);
       case 'seek':
-        run.seek(finite(message.us), message.events === undefined ? undefined : finite(message.events));
-        return this.moved(run, true);
+        return this.seek(run, message);
       case 'runUntil':
         return this.runUntil(run, finite(message.us));
       case 'act':
@@ -282,6 +280,11 @@ export class Host {
     const before = session.log;
     const { forked } = session.act(message);
     return { before, log: session.log, forked };
+  }
+
+  private seek(run: ShownRun, { us, events }: RequestMessage & { type: 'seek' }): Moved {
+    run.seek(finite(us), events === undefined ? undefined : finite(events));
+    return this.moved(run, true);
   }
 
   private moved(run: ShownRun, moved: boolean): Moved {

@@ -7,8 +7,12 @@ import type { ShownRun } from './shown-run';
 
 export { tellStep } from '../run/stepping/index';
 
+export function move(run: ShownRun, message: RequestMessage & { type: 'protocolStep' | 'meddle' }) {
+  return message.type === 'meddle' ? meddleIn(run, message) : { told: takeStep(run, message) };
+}
+
 /** Null when there is no such step. */
-export function takeStep(
+function takeStep(
   run: ShownRun,
   { to, follows }: RequestMessage & { type: 'protocolStep' },
 ): ToldStep | null {
@@ -19,7 +23,7 @@ export function takeStep(
   }, null);
 }
 
-export function meddleIn(
+function meddleIn(
   run: ShownRun,
   { act, step }: RequestMessage & { type: 'meddle' },
 ): Omit<Answer<'meddle'>, 'position'> {

@@ -5,18 +5,23 @@ import type { Picture } from '../picture/types';
 import { useLab } from '../run/store';
 import { THUMB } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
-import { ActionButtons } from './action-buttons';
+import { ActionButtons, showsState } from './action-buttons';
 import styles from './action-bar.module.css';
 import { useBarPlace } from './bar-place';
 import { middlePoint, touch } from './geometry';
 import type { Cable } from './scene';
 
+const LEAST_WIDTH = 560;
 const LINK_BAR = { width: 264, height: 36 };
 
 /** The actions for the selected thing, beside it. The bar never moves the picture. */
 export function ActionBar({ picture, cables }: { picture: Picture; cables: readonly Cable[] }) {
   const selection = useLab((state) => state.selection);
-  const place = useMedia(THUMB) ? null : placeFor(selection, picture, cables);
+  // The state of a server needs room beside its bar, and the letter needs the same room.
+  const isTight = useLab(
+    (state) => showsState(state) && (state.step !== null || picture.width < LEAST_WIDTH),
+  );
+  const place = useMedia(THUMB) || isTight ? null : placeFor(selection, picture, cables);
   const isAtThing = place !== null;
   useEffect(() => {
     useBarPlace.setState({ isAtThing });

@@ -14,14 +14,25 @@ import {
 import { useState, type MouseEvent } from 'react';
 import { Tip } from '../../ui/tip';
 import { classes } from '../../ui/classes';
-import { act } from '../commands/actions';
+import { act, isSource } from '../commands/actions';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
-import { useLab, type Selection } from '../run/store';
+import { part } from '../loading/part';
+import { hasProtocol } from '../run/steps';
+import { useLab, type LabState, type Selection } from '../run/store';
 import { askWhy } from '../why/why-store';
 import styles from './action-bar.module.css';
 import { openActionMenu } from './open-menu';
 
 type Thing = Exclude<Selection, { kind: 'message' }>;
+
+const MainValues = part('The state', async () => (await import('./main-values')).MainValues, {
+  waiting: null,
+});
+
+/** Tells whether a server of a protocol is selected, whose main values stand with its actions. */
+export function showsState(state: LabState): boolean {
+  return hasProtocol(state) && state.selection?.kind === 'node' && !isSource(state, state.selection.id);
+}
 
 interface Choice {
   title: string;
@@ -37,8 +48,12 @@ interface Choice {
 
 /** The actions of a node or a link, always in the same order. *Slow* and *Lose some* open their choices in place. */
 export function ActionButtons({ about }: { about: Thing }) {
+  const hasValues = useLab(showsState);
   return about.kind === 'node' ? (
-    <NodeButtons key={about.id} id={about.id} />
+    <>
+      {hasValues && <MainValues id={about.id} />}
+      <NodeButtons key={about.id} id={about.id} />
+    </>
   ) : (
     <LinkButtons key={`${about.from} ${about.to}`} from={about.from} to={about.to} />
   );

@@ -28,8 +28,9 @@ import type { Picture } from '../picture/types';
 import { ActionBar } from './action-bar';
 import { isLinkBetween } from './aimed';
 import { Backdrop } from './backdrop';
+import { useBarPlace } from './bar-place';
 import { useBlaming } from './blamed';
-import type { Point } from './geometry';
+import type { Box, Point } from './geometry';
 import { isPointed, nearestMessage, placeOfMenu, pointIn, thingAt } from './hit';
 import { NextLetter, type LetterProps } from './letter';
 import { chooseMessage } from './letter/choose';
@@ -116,12 +117,9 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
     if (found) void chooseMessage(found, at);
     return found !== null;
   };
-  const avoid = useMemo(
-    () => [
-      ...(picture.headings ?? []),
-      ...(corner && size ? [{ x: 0, y: size.height - corner.height, ...corner }] : []),
-    ],
-    [picture, corner, size],
+  const covered = useMemo(
+    () => corner && size && { x: 0, y: size.height - corner.height, ...corner },
+    [corner, size],
   );
   const menus = useMenus(picture, messageAt, paused);
   return (
@@ -173,7 +171,7 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
       </div>
       {own && (
         <>
-          <MovedLetter scene={scene} boxes={boxes} avoid={avoid} />
+          <MovedLetter scene={scene} boxes={boxes} picture={picture} corner={covered} />
           <PartitionVeils boxes={boxes} />
           <PartitionTool boxes={boxes} />
         </>
@@ -182,8 +180,18 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
   );
 }
 
-function MovedLetter(props: LetterProps) {
-  return <NextLetter {...props} transform={useStore((state) => state.transform)} />;
+/** The letter under pan and zoom. It leaves the headings, the covered corner and the action bar free. */
+function MovedLetter({ picture, corner, ...props }: LetterProps & { picture: Picture; corner: Box | null }) {
+  const bar = useLab(
+    ({ selection }) =>
+      picture.cards.find(({ nodes }) => selection?.kind === 'node' && nodes.includes(selection.id))?.bar,
+  );
+  const isAtThing = useBarPlace((place) => place.isAtThing);
+  const avoid = useMemo(
+    () => [...(picture.headings ?? []), ...(corner ? [corner] : []), ...(bar && isAtThing ? [bar] : [])],
+    [picture, corner, bar, isAtThing],
+  );
+  return <NextLetter {...props} avoid={avoid} transform={useStore((state) => state.transform)} />;
 }
 
 /** The handlers that open the menu of a node, a link or a message: by the other button, or by a long press. */

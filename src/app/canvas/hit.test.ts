@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { LINK_FRAME_STRIDE, type Detail } from '../../protocol/messages';
+import { useLab } from '../run/store';
 import type { Box } from './geometry';
 import { nearestMessage, placeOfMenu, thingAt } from './hit';
 import { makeScene } from './scene';
@@ -32,6 +33,7 @@ const there = (number: number, sentAtUs = 0, arrivesAtUs = 100) => [0, number, s
 
 beforeEach(() => {
   run.frames.latest = null;
+  useLab.setState({ life: 'paused', speed: 1 });
 });
 
 describe('the message under the pointer', () => {
@@ -53,6 +55,15 @@ describe('the message under the pointer', () => {
     show([there(7)]);
     expect(nearestMessage(scene, { x: 200, y: 54 + 13 }, 14)).not.toBeNull();
     expect(nearestMessage(scene, { x: 200, y: 54 + 15 }, 14)).toBeNull();
+  });
+
+  it('is one that is slow and hit well, while the run plays', () => {
+    show([there(7)]);
+    useLab.setState({ life: 'running' });
+    expect(nearestMessage(scene, { x: 200, y: 54 }, 14)).toBeNull();
+    useLab.setState({ speed: 0.0001 });
+    expect(nearestMessage(scene, { x: 200, y: 54 + 6 }, 14)).toMatchObject({ number: 7 });
+    expect(nearestMessage(scene, { x: 200, y: 54 + 8 }, 14)).toBeNull();
   });
 
   it('is none where messages are not drawn one by one', () => {

@@ -13,6 +13,7 @@ import { ExperimentItem } from './experiment-item';
 import { Knob } from './knob';
 import styles from './panels.module.css';
 import { PlainTree } from './plain-tree';
+import { mainRows } from './plain-words';
 import { RunFacts } from './run-facts';
 import { useInspection } from './use-inspection';
 
@@ -74,7 +75,9 @@ function NodePanel({ id }: { id: string }) {
         <WhyButton ask={{ about: 'node', node: id }} about={`The last change of ${id}`} />
       </header>
       {face.note !== '' && <p>{face.note}</p>}
+      {details && <State details={details} />}
       <Numbers details={details} />
+      {details && <Inside details={details} />}
       <Actions groups={nodeActions(face, details)} />
       {experiments.length > 0 && (
         <section className={styles.section}>
@@ -84,9 +87,23 @@ function NodePanel({ id }: { id: string }) {
           ))}
         </section>
       )}
-      {details && <Inside details={details} />}
       <Settings id={id} details={details} />
     </div>
+  );
+}
+
+/** The values that matter most. */
+function State({ details }: { details: NodeDetails }) {
+  if (details.state === null) return <p className={styles.empty}>The node is down.</p>;
+  return (
+    <section aria-label="State">
+      {mainRows(details.main).map(([name, value]) => (
+        <p key={name} className={styles.row}>
+          <span>{name}</span>
+          <span>{value}</span>
+        </p>
+      ))}
+    </section>
   );
 }
 
@@ -155,14 +172,15 @@ function Actions({ groups }: { groups: readonly ActionGroup[] }) {
   );
 }
 
+/** The whole state is folded: it may be long, and its length changes while the run plays. */
 function Inside({ details }: { details: NodeDetails }) {
   return (
     <section className={styles.section}>
-      <h3>Inside</h3>
-      {details.state === null ? (
-        <p className={styles.empty}>The node is down.</p>
-      ) : (
-        <PlainTree value={details.state} />
+      {details.state !== null && (
+        <details className={styles.details}>
+          <summary>The whole state of {details.id}</summary>
+          <PlainTree value={details.state} />
+        </details>
       )}
       {details.policies
         .filter(({ id }) => id !== 'timeout')

@@ -255,6 +255,9 @@ export function machineOf(
   { mode, sinceUs, last }: Omit<Followed, 'transaction'>,
   title: string,
   chart: ModeChart,
+  options: string[],
 ): MachineView[] {
-  return [{ id: 'transaction', title, chart, mode: mode === '' ? chart.initial : mode, sinceUs, last }];
+  return [
+    { id: 'transaction', title, chart, mode: mode === '' ? chart.initial : mode, sinceUs, last, options },
+  ];
 }

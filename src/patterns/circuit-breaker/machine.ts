@@ -95,7 +95,31 @@ export const machine = setup({
 export type BreakerMode = ModeOf<typeof machine>;
 
 /** The machine as the engine runs it. */
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  says: {
+    'callEnds tooFewCalls': 'too few calls to judge',
+    'callEnds tooManyFailures': 'too many calls fail',
+    'callEnds tooManySlowCalls': 'too many calls are slow',
+    'halfOpen: callEnds tooFewCalls': 'too few trials to judge',
+    'halfOpen: callEnds tooManyFailures': 'the trials fail',
+    'halfOpen: callEnds tooManySlowCalls': 'the trials are slow',
+    callEnds: 'the trials succeed',
+    'callArrives openTimeIsOver': 'a call comes after the wait',
+    'callArrives permitIsFree': 'lets a trial through',
+    openTimeEnds: 'the wait is over',
+    halfOpenTimeEnds: 'the trials take too long',
+    forceOpen: 'is forced open',
+    disable: 'is disabled',
+    reset: 'is reset',
+  },
+  options: {
+    nextCall: ['callArrives openTimeIsOver'],
+    timer: ['openTimeEnds'],
+    timeLimit: ['halfOpenTimeEnds'],
+    slowCalls: ['callEnds tooManySlowCalls'],
+    byHand: ['forcedOpen', 'disabled', 'reset'],
+  },
+});
 
 /** The machine as plain data, for drawing. */
 export const breakerChart = compiled.chart;

@@ -10,6 +10,7 @@ import type { AnyStateMachine, EventFromLogic } from 'xstate';
 import type { ChartEdge, ModeChart } from '../../kernel/contract';
 import { modesOf, readEdge, requireBare, requireFlat, type Mode } from './support';
 import type { CompiledMachine, MachineEvent, ModeOf, Row, Step } from './table';
+import { withWords, type ChartWords } from './words';
 
 type Guard = (ask: { context: object; event: MachineEvent }, params: undefined) => boolean;
 
@@ -27,6 +28,7 @@ const ALWAYS = (): boolean => true;
  */
 export function compileMachine<M extends AnyStateMachine>(
   machine: M,
+  words?: ChartWords,
 ): CompiledMachine<ModeOf<M>, EventFromLogic<M>> {
   requireFlat(machine);
   const rows = new Map<string, ReadonlyMap<string, Row<string, MachineEvent>>>();
@@ -39,7 +41,8 @@ export function compileMachine<M extends AnyStateMachine>(
     stays.set(name, stayingIn(name, []));
     edges.push(...compiled.edges);
   }
-  return { chart: chartOf(machine, edges), rows, stays };
+  const chart = chartOf(machine, edges);
+  return { chart: words ? withWords(chart, words) : chart, rows, stays };
 }
 
 function compileMode(

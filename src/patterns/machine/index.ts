@@ -2,3 +2,4 @@
 export { compileMachine } from './compile';
 export { changeOf, nextMode } from './next-mode';
 export type { Change, CompiledMachine, MachineEvent, ModeOf, Step } from './table';
+export { optionsOn } from './words';

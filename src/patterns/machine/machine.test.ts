@@ -271,3 +271,21 @@ describe('what cannot be compiled', () => {
     expect(() => compileMachine(made)).toThrow(/^The machine bad cannot be compiled: /);
   });
 });
+
+describe('words of a chart', () => {
+  const names = compileMachine(door).chart.edges.map(({ event, guard }) => `${event} ${guard}`.trim());
+  const says = Object.fromEntries(names.map((name) => [name, `says ${name}`]));
+
+  it('[MA9] stand on every edge, with the options that it needs', () => {
+    const { edges } = compileMachine(door, { says, options: { force: ['push strong'] } }).chart;
+    expect(edges.map((edge) => edge.says)).toEqual(names.map((name) => `says ${name}`));
+    expect(edges.filter(({ needs }) => needs?.includes('force'))).toEqual(
+      edges.filter(({ guard }) => guard === 'strong'),
+    );
+  });
+
+  it('[MA9] are refused when one is missing, or names nothing', () => {
+    expect(() => compileMachine(door, { says: {} })).toThrow('has no words for');
+    expect(() => compileMachine(door, { says: { ...says, kick: 'kicks' } })).toThrow('has no kick');
+  });
+});

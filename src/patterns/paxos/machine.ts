@@ -48,4 +48,15 @@ export const machine = setup({
 
 export type Role = ModeOf<typeof machine>;
 
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  start: 'starts',
+  says: {
+    'starts isMember': 'starts as a member',
+    patienceEnds: 'starts a new ballot',
+    'promiseArrives hasQuorum': 'gets a quorum of promises',
+    higherBallot: 'sees a higher ballot',
+  },
+  options: {
+    membership: ['stopped'],
+  },
+});

@@ -74,5 +74,25 @@ export const roles = setup({
 export type Phase = ModeOf<typeof phases>;
 export type Role = ModeOf<typeof roles>;
 
-export const phaseMachine = compileMachine(phases);
-export const roleMachine = compileMachine(roles);
+export const phaseMachine = compileMachine(phases, {
+  says: {
+    prePrepare: 'gets the pre-prepare',
+    'prepares hasQuorum': 'has a quorum of prepares',
+    'commits hasQuorum': 'has a quorum of commits',
+  },
+});
+export const roleMachine = compileMachine(roles, {
+  start: 'starts',
+  says: {
+    'starts isPrimary': 'starts as the primary',
+    starts: 'starts as a backup',
+    startsInChange: 'starts in a view change',
+    timeout: 'times out',
+    othersLeft: 'sees others leave the view',
+    'newView isPrimary': 'leads the new view',
+    newView: 'joins the new view',
+  },
+  options: {
+    membership: ['stopped'],
+  },
+});

@@ -19,7 +19,7 @@ describe('the machine of roles', () => {
 
   it('[RAFT6] only a candidate becomes leader, and only by votes', () => {
     const leading = roleChart.edges.filter(({ to, from }) => to === 'leader' && from !== to);
-    expect(leading).toEqual([
+    expect(leading).toMatchObject([
       { from: 'candidate', event: 'voteArrives', guard: 'hasMajority', to: 'leader' },
     ]);
   });

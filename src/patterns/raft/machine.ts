@@ -90,7 +90,28 @@ export const machine = setup({
 export type Role = ModeOf<typeof machine>;
 
 /** The machine as the engine runs it. */
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  start: 'starts',
+  says: {
+    'starts isMember': 'starts as a member',
+    electionTimeout: 'times out',
+    'electionTimeout asksFirst': 'times out, with pre-vote',
+    'electionTimeout isNoMember': 'times out as no member',
+    'voteArrives hasMajority': 'gets a majority of votes',
+    'preCandidate: voteArrives hasMajority': 'gets a majority of pre-votes',
+    higherTerm: 'sees a higher term',
+    leaderCalls: 'hears from the leader',
+    'timeoutNow isMember': 'is told to take over',
+    quorumLost: 'hears from no majority',
+    removed: 'is removed',
+  },
+  options: {
+    preVote: ['preCandidate'],
+    checkQuorum: ['quorumLost'],
+    membership: ['stopped', 'electionTimeout isNoMember'],
+    transfer: ['timeoutNow isMember'],
+  },
+});
 
 /** The machine as plain data, for drawing. */
 export const roleChart = compiled.chart;

@@ -90,7 +90,31 @@ export const machine = setup({
 export type SagaMode = ModeOf<typeof machine>;
 
 /** The machine as the engine runs it. */
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  says: {
+    'stepDone lastStep': 'the last step is done',
+    'stepDone onlyForward': 'the pivot is done',
+    stepDone: 'a step is done',
+    'stepRefused nothingLeft': 'refused, nothing to undo',
+    stepRefused: 'a step is refused',
+    'stepRefused attemptsLeft': 'tries again',
+    'committed: stepRefused': 'no tries left',
+    'stepUnanswered attemptsLeft': 'tries again',
+    'stepUnanswered isPivot': 'the pivot never answers',
+    stepUnanswered: 'no tries left',
+    'undone nothingLeft': 'all is undone',
+    undone: 'a step is undone',
+    'undoUnanswered attemptsLeft': 'tries again',
+    undoUnanswered: 'no tries left',
+    'needsPerson: undoUnanswered': 'an undo fails',
+    'personRetries isPivot': 'a person retries',
+    'personRetries onlyForward': 'a person retries',
+    personRetries: 'a person retries',
+  },
+  options: {
+    person: ['needsPerson'],
+  },
+});
 
 /** The machine as plain data, for drawing. */
 export const sagaChart = compiled.chart;

@@ -95,4 +95,32 @@ export const coordinatorMachine = setup({
 export type CoordinatorMode = ModeOf<typeof coordinatorMachine>;
 
 /** The machine as the engine runs it. */
-export const compiledCoordinator = compileMachine(coordinatorMachine);
+export const compiledCoordinator = compileMachine(coordinatorMachine, {
+  says: {
+    votedYes: 'one votes yes',
+    'votedYes last': 'all have voted yes',
+    'votedYes lastOfThreePhases': 'all have voted yes, in three phases',
+    votedNo: 'one votes no',
+    'votedNo abortIsPresumed': 'one votes no',
+    noVote: 'a vote is late',
+    'noVote abortIsPresumed': 'a vote is late',
+    written: 'the record is on disk',
+    ready: 'one is ready',
+    'ready last': 'all are ready',
+    'preCommitting: unanswered': 'times out',
+    'finding: unanswered': 'asks again',
+    unanswered: 'tells them again',
+    acknowledged: 'one acknowledges',
+    'acknowledged last': 'all have acknowledged',
+    heardCommit: 'hears of a commit',
+    heardAbort: 'hears of an abort',
+    'heardAbort abortIsPresumed': 'hears of an abort',
+    heardLost: 'one does not know',
+    'heardLost last': 'nobody knows',
+  },
+  options: {
+    threePhase: ['preCommitting', 'finding'],
+    presumedAbort: ['votedNo abortIsPresumed', 'noVote abortIsPresumed', 'heardAbort abortIsPresumed'],
+    loggedAbort: ['aborting', 'aborted'],
+  },
+});

@@ -98,4 +98,29 @@ export const participantMachine = setup({
 export type ParticipantMode = ModeOf<typeof participantMachine>;
 
 /** The machine as the engine runs it. */
-export const compiledParticipant = compileMachine(participantMachine);
+export const compiledParticipant = compileMachine(participantMachine, {
+  says: {
+    'worked canCommit': 'can commit',
+    worked: 'cannot commit',
+    written: 'the record is on disk',
+    'preparing: written': 'has it on disk, votes yes',
+    heardCommit: 'is told to commit',
+    heardAbort: 'is told to abort',
+    'heardAbort abortIsPresumed': 'is told to abort',
+    'heardPreCommit knowsWhereItStands': 'is told to pre-commit',
+    asked: 'is asked before it votes',
+    givesUp: 'decides alone',
+    silence: 'times out',
+    'prepared: silence': 'times out, asks again',
+    'silence mayLead': 'times out, in three phases',
+    'silence anyReady': 'one is pre-committed',
+    'leading: silence': 'none is pre-committed',
+  },
+  options: {
+    threePhase: ['ready', 'leading', 'pushing'],
+    presumedAbort: ['heardAbort abortIsPresumed'],
+    loggedAbort: ['heardAbort'],
+    decidesAlone: ['givesUp'],
+    cooperative: ['asked'],
+  },
+});

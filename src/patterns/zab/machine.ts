@@ -81,6 +81,30 @@ export const machine = setup({
 
 export type Role = ModeOf<typeof machine>;
 
-export const compiled = compileMachine(machine);
+export const compiled = compileMachine(machine, {
+  start: 'starts',
+  says: {
+    'starts isMember': 'starts as a member',
+    'decides isChosen': 'wins the election',
+    decides: 'another wins',
+    historyArrives: 'gets the history',
+    upToDate: 'is up to date',
+    silence: 'times out',
+    gap: 'misses a message',
+    closed: 'is disconnected',
+    'epochAccepted hasMajority': 'a majority accepts its epoch',
+    'historyStored hasMajority': 'a majority has its history',
+    newerFollower: 'a follower is ahead',
+    tooLate: 'times out',
+    majorityLost: 'loses its majority',
+    counterFull: 'runs out of numbers',
+  },
+  options: {
+    membership: ['outside'],
+    gaps: ['gap'],
+    fullCounter: ['counterFull'],
+    newerFollowers: ['newerFollower'],
+  },
+});
 
 export const roleChart = compiled.chart;

@@ -13,9 +13,9 @@ import { Bar } from '../action-buttons';
 import type { Point } from '../geometry';
 import { isSame, useChosen, type MessageRef } from './choose';
 import styles from './letter.module.css';
-import { centreOf } from './place';
+import { centreOf } from '../place-card';
 import { Sheet } from './sheet';
-import { boxOf, useFloating } from './use-floating';
+import { boxOf, useFloating } from '../use-floating';
 import { useMessage } from './use-message';
 
 const ICONS = [MailX, Hourglass, Copy, MailCheck];

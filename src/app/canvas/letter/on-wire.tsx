@@ -5,7 +5,7 @@ import { placeOnTrack, type Box, type Point } from '../geometry';
 import { chooseMessage } from './choose';
 import type { LetterProps } from './index';
 import styles from './letter.module.css';
-import { centreOf, placeCard } from './place';
+import { centreOf, placeCard } from '../place-card';
 import { Sheet } from './sheet';
 
 const SHARES = Array.from({ length: 41 }, (_, i) => i / 40);

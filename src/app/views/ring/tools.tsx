@@ -30,7 +30,9 @@ export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
 
 function Bar({ stage }: { stage: Stage }) {
   const node = useLab(({ selection }) => (selection?.kind === 'node' ? selection : null));
-  const place = useMedia(THUMB) ? null : node && barAt(stage, node.id);
+  // While one steps, the middle of the ring belongs to the letter.
+  const isStepping = useLab(({ step }) => step !== null);
+  const place = useMedia(THUMB) || isStepping ? null : node && barAt(stage, node.id);
   const isAtThing = place !== null;
   useEffect(() => {
     useBarPlace.setState({ isAtThing });
@@ -39,8 +41,10 @@ function Bar({ stage }: { stage: Stage }) {
     };
   }, [isAtThing]);
   if (!node || !place) return null;
+  // Longer words stick out towards the middle, where no edge cuts them off.
+  const justifyContent = place.x + place.width / 2 > stage.width / 2 ? 'flex-end' : 'flex-start';
   return (
-    <div className={styles.bar} style={{ left: place.x, top: place.y, width: place.width }}>
+    <div className={styles.bar} style={{ left: place.x, top: place.y, width: place.width, justifyContent }}>
       <ActionButtons about={node} />
     </div>
   );

@@ -151,7 +151,7 @@ function Label({ part, chart, lit }: { part: DrawnPart; chart: ModeChart; lit: L
       <title>{titleOf(part, chart)}</title>
       <rect x={label.x} y={label.y} width={label.w} height={label.h} rx="3" />
       {form.rows.map((row, index) => (
-        <Row key={row.text} row={row} x={startOf(part, row)} y={label.y + 1 + ROW_PX * index} lit={lit} />
+        <Row key={index} row={row} x={startOf(part, row)} y={label.y + 1 + ROW_PX * index} lit={lit} />
       ))}
     </g>
   );

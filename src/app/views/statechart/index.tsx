@@ -32,7 +32,7 @@ export function View() {
   return (
     <section className={styles.view} aria-label="Statechart">
       <MachineSelect all={all} shown={shown} onChoose={setPlace} />
-      <MachineBody found={shown} name={nameOf(shown, all)} />
+      <MachineBody found={shown} all={all} name={nameOf(shown, all)} />
     </section>
   );
 }

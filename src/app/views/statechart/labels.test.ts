@@ -30,6 +30,20 @@ describe('labelForms', () => {
     expect(textBesideMark('ends [tooMany]')).toBe('ends [tooMany]');
   });
 
+  it('says plain words once, and long ones in two rows', () => {
+    const worded = [
+      ['a', 'times out'],
+      ['b', 'times out'],
+      ['c', 'gets a majority of votes'],
+    ];
+    const [form] = labelForms(bundle(...worded.map(([event, says]) => ({ ...edge(event), says }))), measure);
+    expect(form.rows.map(({ text, keys }) => [text, keys.length])).toEqual([
+      ['times out', 2],
+      ['gets a majority', 1],
+      ['of votes', 1],
+    ]);
+  });
+
   it('has one form where there is no guard to leave out', () => {
     expect(labelForms(bundle(edge('reset')), measure)).toHaveLength(1);
   });
@@ -38,7 +52,7 @@ describe('labelForms', () => {
     const edges = ['a', 'c', 'd'].map((from) => ({ from, event: 'reset', guard: '', to: 'b' }));
     const [form] = labelForms({ kind: 'anywhere', from: '', to: 'b', edges }, measure);
     expect(form.rows.map(({ text, keys }) => [text, keys.length])).toEqual([
-      ['from any mode', 0],
+      ['from any state', 0],
       ['reset', 3],
     ]);
   });

@@ -35,14 +35,23 @@ export const ROW_PX = 15;
 export const MARK_PX = 13;
 export const PAD_PX = 3;
 
-const FROM_ANYWHERE = 'from any mode';
+/** Longer words take two rows. The corner of a wider label would be all that is near a slanting arrow. */
+const WIDE_PX = 124;
+const NARROW_PX = 90;
+const INDENT_PX = 8;
+
+const FROM_ANYWHERE = 'from any state';
 const GUARD_LEFT_OUT = ' […]';
 
 /** All forms of a part's label, the longest first. */
 export function labelForms(part: Part, measure: Measure): LabelForm[] {
   const width: Width = (text) => Math.ceil(measure(text, LABEL_PX));
-  const forms = [inLines(part, width)];
-  if (part.edges.some(({ guard }) => guard !== '')) forms.push(stacked(part, width), shortened(part, width));
+  const isWorded = part.edges.every(({ says }) => says !== undefined);
+  const forms = isWorded
+    ? [inWords(part, width, WIDE_PX), inWords(part, width, NARROW_PX)]
+    : [inLines(part, width)];
+  if (!isWorded && part.edges.some(({ guard }) => guard !== ''))
+    forms.push(stacked(part, width), shortened(part, width));
   return forms.map((own, index) => {
     const rows = [...captionOf(part, width), ...own];
     return {
@@ -65,6 +74,28 @@ function rowOf(
 ): LabelRow {
   const w = Math.max(indentPx + width(text), markPx === null ? 0 : markPx + MARK_PX - 2);
   return { text, keys, caption: false, indentPx, markPx, w };
+}
+
+/** Edges with the same words share their rows. */
+function inWords({ edges }: Part, width: Width, mostPx: number): LabelRow[] {
+  const texts = [...new Set(edges.map(({ says = '' }) => says))];
+  return texts.flatMap((text) => {
+    const own = edges.filter(({ says }) => says === text);
+    const rows = width(text) > mostPx ? halves(text, width) : [text];
+    return rows.map((row, i) => {
+      const indentPx = i > 0 && texts.length > 1 ? INDENT_PX : 0;
+      const isMarked = i === rows.length - 1 && own.some(({ guard }) => guard !== '');
+      return rowOf(row, own.map(edgeKey), width, indentPx, isMarked ? indentPx + width(row) + 2 : null);
+    });
+  });
+}
+
+/** A text in two rows of about the same width. */
+function halves(text: string, width: Width): string[] {
+  const widest = (rows: string[]): number => Math.max(...rows.map(width));
+  return [...text.matchAll(/ /g)]
+    .map(({ index }) => [text.slice(0, index), text.slice(index + 1)])
+    .reduce((best, rows) => (widest(rows) < widest(best) ? rows : best), [text]);
 }
 
 /** Each row is `event [guard]`. */

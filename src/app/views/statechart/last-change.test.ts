@@ -30,10 +30,10 @@ const refused = change({
 describe('the last change of a machine', () => {
   it('lights the edge taken and marks those refused on the way', () => {
     const { taken, refused: keys } = litBy(breakerChart, opened, opened);
-    expect(taken).toEqual({ from: 'closed', event: 'callEnds', guard: 'tooManyFailures', to: 'open' });
+    expect(taken).toMatchObject({ from: 'closed', event: 'callEnds', guard: 'tooManyFailures', to: 'open' });
     expect([...keys]).toEqual(['closed callEnds tooFewCalls closed']);
-    expect(sayChange(breakerChart, opened)).toBe('closed → open at 8.412 s: callEnds, tooManyFailures');
-    expect(sayRefusals(opened)).toEqual(['callEnds: tooFewCalls refused']);
+    expect(sayChange(breakerChart, opened)).toBe('closed → open at 8.412 s: too many calls fail');
+    expect(sayRefusals(breakerChart, opened)).toEqual(['not: too few calls to judge']);
   });
 
   it('keeps the last change of mode lit while guards refuse', () => {
@@ -41,21 +41,29 @@ describe('the last change of a machine', () => {
     expect(taken?.to).toBe('open');
     expect(keys.size).toBe(3);
     expect(litBy(breakerChart, null, refused).taken).toBeNull();
-    expect(sayChange(breakerChart, refused)).toBe('still closed at 8.412 s: callEnds, but no guard agreed');
-    expect(sayRefusals(refused)).toHaveLength(3);
+    expect(sayChange(breakerChart, refused)).toBe('still closed at 8.412 s');
+    expect(sayRefusals(breakerChart, refused)).toHaveLength(3);
   });
 
   it('tells an edge to the same mode from a refusal', () => {
     const counted = change({ guard: 'tooFewCalls' });
-    expect(sayChange(breakerChart, counted)).toBe('still closed at 8.412 s: callEnds, tooFewCalls');
+    expect(sayChange(breakerChart, counted)).toBe('still closed at 8.412 s: too few calls to judge');
     const reset = change({ event: 'reset' });
-    expect(sayChange(breakerChart, reset)).toBe('still closed at 8.412 s: reset');
+    expect(sayChange(breakerChart, reset)).toBe('still closed at 8.412 s: is reset');
+  });
+
+  it('names events and guards where a machine has no words', () => {
+    const bare = { ...breakerChart, edges: breakerChart.edges.map((edge) => ({ ...edge, says: undefined })) };
+    expect(sayChange(bare, opened)).toBe('closed → open at 8.412 s: callEnds, tooManyFailures');
+    expect(sayChange(bare, refused)).toBe('still closed at 8.412 s: callEnds, but no guard agreed');
+    expect(sayRefusals(bare, opened)).toEqual(['callEnds: tooFewCalls refused']);
+    expect(sayEdge(bare, bare.edges[1])).toBe('callEnds [tooManyFailures] to open');
   });
 
   it('has nothing to light before anything has happened', () => {
     expect(litBy(breakerChart, null, null)).toEqual({ taken: null, refused: new Set() });
     expect(sayChange(breakerChart, null)).toBe('Nothing has happened yet: closed.');
-    expect(sayRefusals(null)).toEqual([]);
+    expect(sayRefusals(breakerChart, null)).toEqual([]);
   });
 
   it('knows how many guards one event may ask', () => {
@@ -69,7 +77,7 @@ describe('the last change of a machine', () => {
     expect(modeWord(breakerChart, 'unheard')).toBe('unheard');
     expect(lowerFirst('TCP state')).toBe('TCP state');
     const [counts, opens] = breakerChart.edges;
-    expect(sayEdge(breakerChart, counts)).toBe('callEnds [tooFewCalls] stays closed');
-    expect(sayEdge(breakerChart, opens)).toBe('callEnds [tooManyFailures] to open');
+    expect(sayEdge(breakerChart, counts)).toBe('too few calls to judge: stays closed');
+    expect(sayEdge(breakerChart, opens)).toBe('too many calls fail: to open');
   });
 });

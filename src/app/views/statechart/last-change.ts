@@ -28,7 +28,7 @@ export function litBy(chart: ModeChart, moved: ModeChange | null, last: ModeChan
  * The edge of a change. If guards refused and the mode stayed the same, there is no edge, unless the mode has an edge
  * to itself without a guard.
  */
-function takenEdge({ edges }: ModeChart, { from, event, guard, to }: ModeChange): ChartEdge | null {
+export function takenEdge({ edges }: ModeChart, { from, event, guard, to }: ChartEdge): ChartEdge | null {
   return (
     edges.find(
       (edge) => edge.from === from && edge.event === event && edge.guard === guard && edge.to === to,
@@ -52,16 +52,25 @@ export function sayChange(chart: ModeChart, last: ModeChange | null): string {
   if (!last) return `Nothing has happened yet: ${modeWord(chart, chart.initial)}.`;
   const { from, to, event, guard, atUs } = last;
   const moment = formatMoment(atUs);
-  const cause = guard === '' ? event : `${event}, ${guard}`;
+  const cause = takenEdge(chart, last)?.says ?? (guard === '' ? event : `${event}, ${guard}`);
   if (from !== to) return `${modeWord(chart, from)} → ${modeWord(chart, to)} at ${moment}: ${cause}`;
-  const refused = takenEdge(chart, last) === null && last.refused.length > 0;
+  const isTaken = takenEdge(chart, last) !== null;
+  if (!isTaken && chart.edges.some(({ says }) => says !== undefined))
+    return `still ${modeWord(chart, to)} at ${moment}`;
+  const refused = !isTaken && last.refused.length > 0;
   return `still ${modeWord(chart, to)} at ${moment}: ${refused ? `${event}, but no guard agreed` : cause}`;
 }
 
 /** The guards that refused the last event, each in words. */
-export function sayRefusals(last: ModeChange | null): string[] {
+export function sayRefusals(chart: ModeChart, last: ModeChange | null): string[] {
   if (!last) return [];
-  return [...new Set(last.refused.map(({ guard }) => `${last.event}: ${guard} refused`))];
+  const texts = last.refused.flatMap((refused) => {
+    const edge = takenEdge(chart, { ...last, ...refused });
+    if (!edge) return [];
+    if (edge.says === undefined) return `${last.event}: ${refused.guard} refused`;
+    return edge.says === takenEdge(chart, last)?.says ? [] : `not: ${edge.says}`;
+  });
+  return [...new Set(texts)];
 }
 
 /** The maximum number of guards for one event, which is also the maximum number of refusals. */
@@ -76,7 +85,8 @@ export function mostRefusals({ edges }: ModeChart): number {
 }
 
 /** An edge in words, beginning with its event. */
-export function sayEdge(chart: ModeChart, { from, event, guard, to }: ChartEdge): string {
+export function sayEdge(chart: ModeChart, { from, event, guard, to, says }: ChartEdge): string {
   const where = from === to ? `stays ${modeWord(chart, to)}` : `to ${modeWord(chart, to)}`;
+  if (says !== undefined) return `${says}: ${where}`;
   return `${guard === '' ? event : `${event} [${guard}]`} ${where}`;
 }

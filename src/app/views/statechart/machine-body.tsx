@@ -12,6 +12,7 @@ import { historyOf, standingAt, type PastChange } from './history';
 import { LastChange } from './last-change-text';
 import { litBy, modeWord } from './last-change';
 import { layoutChart, type ChartLayout, type Room } from './layout';
+import { shownChart, usedOptions } from './shown';
 import styles from './statechart.module.css';
 import { useMeasure } from './use-measure';
 
@@ -23,18 +24,23 @@ const PAD = 12;
 const WORDS_H = 120;
 
 /** One machine: its chart, its last event, and all its changes of mode. */
-export function MachineBody({ found, name }: { found: Found; name: string }) {
+export function MachineBody({ found, all, name }: { found: Found; all: readonly Found[]; name: string }) {
   const { node, machine } = found;
   const body = useRef<HTMLDivElement>(null);
   const size = useSize(body);
   const details = useInspection(node);
   const live = details?.machines.find(({ id }) => id === machine.id) ?? null;
-  const { chart, layout } = useLayout(live?.chart ?? machine.chart, useSettled(roomIn(size)));
+  const whole = machine.chart;
   const marks = useLab((state) => state.marks);
   const events = useLab((state) => state.position.events);
   const changes = useMemo(
-    () => historyOf(marks, { node, machine: machine.id, chart }),
-    [marks, node, machine.id, chart],
+    () => historyOf(marks, { node, machine: machine.id, chart: whole }),
+    [marks, node, machine.id, whole],
+  );
+  const options = [...all.flatMap((one) => one.machine.options ?? []), ...useUsedOptions(whole, live)];
+  const { chart, layout } = useLayout(
+    shownChart(whole, options, changes[0]?.change),
+    useSettled(roomIn(size)),
   );
   const standing = standingAt(changes, events);
   const flash = useFlash(changes[standing], `${node} ${machine.id}`);
@@ -57,15 +63,36 @@ export function MachineBody({ found, name }: { found: Found; name: string }) {
       )}
       <div className={styles.words}>
         {live || !details ? (
-          <LastChange chart={chart} last={last} />
+          <LastChange chart={whole} shown={chart} last={last} />
         ) : (
           <p className={styles.note}>{absence(details)}</p>
         )}
         <ChartInWords chart={chart} mode={live?.mode ?? null} visible={layout?.shortened ?? false} />
-        <History node={node} chart={chart} changes={changes} standing={standing} moved={last !== null} />
+        <History node={node} chart={whole} changes={changes} standing={standing} moved={last !== null} />
       </div>
     </div>
   );
+}
+
+/** The options that any node has used in this run. Routine changes leave no mark, so those that were seen are kept. */
+function useUsedOptions(chart: ModeChart, live: MachineView | null): string[] {
+  const marks = useLab((state) => state.marks);
+  const opened = useLab((state) => state.opened);
+  const marked = useMemo(
+    () =>
+      usedOptions(
+        chart,
+        marks.flatMap(({ moved }) => moved?.change ?? []),
+        null,
+      ),
+    [chart, marks],
+  );
+  const [seen, setSeen] = useState({ opened, options: [] as string[] });
+  const known = seen.opened === opened ? seen.options : [];
+  const now = usedOptions(chart, live?.last ? [live.last] : [], live?.mode ?? null);
+  const fresh = now.filter((option) => !known.includes(option));
+  if (fresh.length > 0) setSeen({ opened, options: [...known, ...fresh] });
+  return [...marked, ...known, ...fresh];
 }
 
 function standsNow(chart: ModeChart, live: MachineView | null): string {

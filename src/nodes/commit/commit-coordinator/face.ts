@@ -1,7 +1,9 @@
 /** The display of a coordinator. */
 import type { Face, MachineView, MetricSpec, Picture } from '../../../kernel/contract';
+import type { ParamValues } from '../../../kernel/params';
 import type { Plain } from '../../../kernel/plain';
 import { compiledCoordinator, type CoordinatorMode } from '../../../patterns/two-phase-commit/index';
+import { optionsOn } from '../../../patterns/machine/index';
 import { counter, lastEntries, machineOf, type CommitDisk } from '../committing';
 import type { CoordinatorPicture, Transactions } from '../shown';
 import type { CoordinatorContext, CoordinatorState } from './state';
@@ -107,6 +109,14 @@ function drawTransactions(state: CoordinatorState | { durable: CommitDisk }): Co
   };
 }
 
-export function machines({ followed }: CoordinatorState): MachineView[] {
-  return machineOf(followed, 'One transaction', compiledCoordinator.chart);
+export function machines(
+  { followed }: CoordinatorState,
+  { protocol, presumesAbort }: Readonly<ParamValues>,
+): MachineView[] {
+  const options = optionsOn({
+    threePhase: protocol === 'threePhase',
+    presumedAbort: presumesAbort === true,
+    loggedAbort: presumesAbort === false,
+  });
+  return machineOf(followed, 'One transaction', compiledCoordinator.chart, options);
 }

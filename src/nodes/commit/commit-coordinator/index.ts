@@ -306,6 +306,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  mainFields: ['open', 'ended', 'logRecords'],
   pictures: [picture],
   machines,
   noteMeaning,

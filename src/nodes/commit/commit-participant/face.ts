@@ -1,7 +1,9 @@
 /** The display of a participant. */
 import type { Face, MachineView, MetricSpec, Picture, Tone } from '../../../kernel/contract';
+import type { ParamValues } from '../../../kernel/params';
 import type { Plain } from '../../../kernel/plain';
 import { compiledParticipant, isInDoubt } from '../../../patterns/two-phase-commit/index';
+import { optionsOn } from '../../../patterns/machine/index';
 import { counted } from '../../serving/phrases';
 import { counter, lastEntries, machineOf, type CommitDisk } from '../committing';
 import type { ParticipantPicture, Transactions } from '../shown';
@@ -171,7 +173,10 @@ function drawTransactions(state: ParticipantState | { durable: CommitDisk }): Pa
  * The machine of one transaction. When that one has ended and another is blocked, it is the machine of the blocked
  * one.
  */
-export function machines({ followed, parts }: ParticipantState): MachineView[] {
+export function machines(
+  { followed, parts }: ParticipantState,
+  { decidesAlone, cooperative }: Readonly<ParamValues>,
+): MachineView[] {
   const isOver = !parts.has(followed.transaction);
   const stuck = isOver
     ? [...parts.values()].find(({ participation }) => isInDoubt(participation))
@@ -179,5 +184,6 @@ export function machines({ followed, parts }: ParticipantState): MachineView[] {
   const shown = stuck
     ? { mode: stuck.participation.mode, sinceUs: stuck.doubtSinceUs, last: stuck.last }
     : followed;
-  return machineOf(shown, 'One transaction', compiledParticipant.chart);
+  const options = optionsOn({ decidesAlone: decidesAlone === true, cooperative: cooperative === true });
+  return machineOf(shown, 'One transaction', compiledParticipant.chart, options);
 }

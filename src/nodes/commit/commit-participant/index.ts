@@ -378,6 +378,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  mainFields: ['transactions', 'locks', 'ended'],
   pictures: [picture],
   machines,
   noteMeaning,

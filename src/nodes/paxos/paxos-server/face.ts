@@ -58,11 +58,13 @@ const VOTES_LISTED = 16;
 
 export function inspect({ role, leader, wish, promisers, durable }: PaxosNodeState): Plain {
   const { promised, votes, log, store, members } = durable;
+  const last = votes.get(Math.max(...votes.keys()));
   return {
     role,
     leader,
     promised: promised.round === 0 ? null : ballotText(promised),
     slotsLearnt: log.length,
+    lastVote: last ? `${valueText(last.value)} in slot ${String(last.slot)}` : null,
     openVotes: [...votes.values()]
       .slice(0, VOTES_LISTED)
       .map(({ slot, ballot, value }) => ({ slot, in: ballotText(ballot), value: valueText(value) })),

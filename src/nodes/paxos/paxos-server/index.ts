@@ -137,6 +137,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  mainFields: ['role', 'promised', 'leader', 'slotsLearnt', 'lastVote'],
   machines,
   cluster,
   noteMeaning: (note) => (isFromServer(note) ? MEANINGS[note.body.type] : 'news'),

@@ -112,6 +112,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  mainFields: ['role', 'view', 'primary', 'executed', 'waitingRequests'],
   machines,
   cluster,
   noteMeaning: ({ type }) => MEANINGS[type] ?? 'news',

@@ -11,6 +11,7 @@ import {
   type Role,
 } from '../../../patterns/raft/index';
 import { keyName } from '../../serving/commands';
+import { optionsOn } from '../../../patterns/machine/index';
 import { counted } from '../../serving/phrases';
 import type { LogEntry, LogPicture, Membership, ReplicatedLog } from '../../serving/shown';
 import { stretchOf } from '../../serving/stretch';
@@ -67,8 +68,14 @@ export function face(state: RaftNodeState, params: ParamsOf<typeof raftServerPar
 }
 
 export function machinesOf(state: RaftNodeState): MachineView[] {
-  const { role, sinceUs, lastChange } = state;
-  return [{ id: 'role', title: 'Role', chart: roleChart, mode: role, sinceUs, last: lastChange }];
+  const {
+    role,
+    sinceUs,
+    lastChange,
+    settings: { preVote, checkQuorum },
+  } = state;
+  const options = optionsOn({ preVote, checkQuorum });
+  return [{ id: 'role', title: 'Role', chart: roleChart, mode: role, sinceUs, last: lastChange, options }];
 }
 
 export function inspect(state: RaftNodeState): Plain {
@@ -78,6 +85,7 @@ export function inspect(state: RaftNodeState): Plain {
   );
   return {
     ...plain,
+    lastEntry: lastEntryText(entries.at(-1)),
     members: [...members],
     nextMembers: nextMembers === null ? null : [...nextMembers],
     votes: [...votes],
@@ -88,6 +96,10 @@ export function inspect(state: RaftNodeState): Plain {
     sessions: state.store.sessions.size,
     diskIsWriting: state.disk.writing,
   };
+}
+
+function lastEntryText(entry: Entry | undefined): string | null {
+  return entry ? `${String(entry.index)}, term ${String(entry.term)}` : null;
 }
 
 /** The election timer, or a leader's timer for its next heartbeat. */

@@ -163,6 +163,7 @@ export const kind = defineNodeKind({
   actions,
   face,
   inspect,
+  mainFields: ['role', 'term', 'votedFor', 'commitIndex', 'lastEntry'],
   machines: machinesOf,
   noteMeaning: meaningOf,
   dial,

@@ -251,7 +251,7 @@ describe('what a server shows', () => {
 
   it('its machine with the last change, and its log in words', () => {
     const server = state('s1', 200);
-    const [view] = kind.machines?.(server) ?? [];
+    const [view] = kind.machines?.(server, params) ?? [];
     expect(view).toMatchObject({ mode: 'leader', last: { event: 'voteArrives', guard: 'hasMajority' } });
     const inside = kind.inspect(server, params, 0) as { log: unknown; followers: unknown[] };
     expect(inside.log).toEqual([

@@ -300,6 +300,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  mainFields: ['underWay', 'needPerson', 'ended'],
   pictures: [picture],
   machines,
   steps,

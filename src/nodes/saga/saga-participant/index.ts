@@ -249,6 +249,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  mainFields: ['available', 'held', 'taken', 'waiting', 'needPerson'],
   pictures: [picture],
   steps,
   tells: {

@@ -116,6 +116,7 @@ export const kind = defineNodeKind({
   },
   face,
   inspect,
+  mainFields: ['role', 'votesFor', 'leader', 'currentEpoch', 'lastZxid', 'deliveredZxid'],
   machines,
   noteMeaning,
   dial,

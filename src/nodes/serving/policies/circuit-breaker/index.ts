@@ -21,6 +21,7 @@ import {
   type Breaker,
   type BreakerMode,
 } from '../../../../patterns/circuit-breaker/index';
+import { optionsOn } from '../../../../patterns/machine/index';
 import type { Change } from '../../../../patterns/machine/index';
 import { CIRCUIT_BREAKER } from '../../kinds';
 import { breakerParams, breakerSettings } from './params';
@@ -114,13 +115,14 @@ export const policy = definePolicy({
     disable: byHand('Disable', 'Allows all calls until the breaker is reset.', disable),
     reset: byHand('Reset', 'Closes the breaker and clears its window.', reset),
   },
-  machine: ({ breaker }) => ({
+  machine: ({ breaker }, { halfOpenBy, maxHalfOpenMs, countSlowCalls }) => ({
     id: 'circuit-breaker',
     title: 'Circuit breaker',
     chart: breakerChart,
     mode: breaker.mode,
     sinceUs: breaker.sinceUs,
     last: null,
+    options: optionsOn({ [halfOpenBy]: true, timeLimit: maxHalfOpenMs > 0, slowCalls: countSlowCalls }),
   }),
   answers: {
     open: '{me} stopped asking {it}: its breaker opened',
@@ -128,5 +130,6 @@ export const policy = definePolicy({
   },
   until: { mode: 'closed', says: '{me} has not closed its breaker yet' },
   events: TIMER_EVENTS,
-  inspect: ({ breaker }) => ({ ...viewBreaker(breaker) }),
+  inspect: ({ breaker }) => ({ breaker: breaker.mode, ...viewBreaker(breaker) }),
+  mainFields: ['breaker', 'calls', 'failed', 'slow', 'callsNeeded'],
 });

@@ -1,6 +1,6 @@
 /** Finds the place of a card that belongs to a wire. Pure. */
-import type { Size } from '../../charts/use-size';
-import type { Box, Point } from '../geometry';
+import type { Size } from '../charts/use-size';
+import type { Box, Point } from './geometry';
 
 export interface Surroundings {
   room: Size;

@@ -1,7 +1,7 @@
 /** Places a card that floats over the page, among what the page shows at the moment. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
-import type { Box, Point } from '../geometry';
-import { centreOf, placeCard, type Placed } from './place';
+import type { Box, Point } from './geometry';
+import { centreOf, placeCard, type Placed } from './place-card';
 
 /** Pan, zoom, scrolling and other layouts move things without a word. */
 const EVERY_MS = 120;
@@ -16,7 +16,7 @@ export interface About {
   liesOn?: boolean;
   /** A selector of what else must stay free. */
   keeps: string;
-  /** The card stays within the view of its nodes. Otherwise it has the window. */
+  /** The card stays within the view of its nodes, and avoids the other ones. Otherwise it has the whole window. */
   isInView?: boolean;
 }
 
@@ -32,6 +32,9 @@ function elementOf(id: string): Element | null {
 }
 
 function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: About) {
+  // On the stage the picture is enlarged, and the card with it.
+  const scale = Number(document.querySelector('[data-scale]')?.getAttribute('data-scale') ?? 1);
+  card.style.setProperty('--scale', String(Math.max(1, scale)));
   const elements = nodes.flatMap((id) => elementOf(id) ?? []);
   const view = isInView ? elements[0]?.closest('section') : null;
   const room = view ? boxOf(view) : { x: 0, y: 0, width: innerWidth, height: innerHeight };
@@ -46,7 +49,7 @@ function measure(card: HTMLElement, { nodes, at, liesOn, keeps, isInView }: Abou
     room,
     wire,
     ends: [...ends, ...all(keeps)],
-    others: all(NODES),
+    others: isInView ? all(`${NODES}, [aria-label="Ring"] p`) : [],
     keepsTips: !liesOn,
   };
 }

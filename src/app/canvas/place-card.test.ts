@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { touch, type Box, type Point } from '../geometry';
-import { centreOf, placeCard } from './place';
+import { touch, type Box, type Point } from './geometry';
+import { centreOf, placeCard } from './place-card';
 
 const CARD = { width: 172, height: 102 };
 const ROOM = { width: 900, height: 440 };
