@@ -27,18 +27,18 @@ async function leaders(page: Page): Promise<{ id: string; term: string }[]> {
   );
 }
 
-test('an election, step by step, forwards and back to equal states', MAIN, async ({ page }) => {
+test('an election, event by event, forwards and back to equal states', MAIN, async ({ page }) => {
   await openAt(page, 'raft', 0.3);
   const first = await events(page);
   const hashes = [await fact(page, 'trace hash')];
   for (let i = 1; i <= 12; i++) {
-    await page.keyboard.press('n');
+    await page.keyboard.press('.');
     await expect.poll(() => events(page)).toBe(first + i);
     hashes.push(await fact(page, 'trace hash'));
   }
   expect(new Set(hashes).size).toBe(13);
   for (let i = 11; i >= 0; i--) {
-    await page.keyboard.press('p');
+    await page.keyboard.press(',');
     await expect.poll(() => events(page)).toBe(first + i);
     expect(await fact(page, 'trace hash')).toBe(hashes[i]);
   }
@@ -121,7 +121,7 @@ test('the logs tell who refused a short log and why, show its end, and go back t
   await openAt(
     page,
     'raft',
-    8.2,
+    8.25,
     [1_000_000, 'crash', 's3', 7_050_000],
     [8_000_000, 'crash', 's5'],
     [8_100_000, 'do', 's3', 0, ['forceTimeout']],

@@ -112,7 +112,7 @@ export function namedBy({ from, to, fields }: ShownLetter, logs: readonly NodeLo
     const lines = fields.filter(([name]) => name === index[0] || name === index[0].replace('Index', 'Term'));
     return Number(index[1]) > 0 ? { id: from, at: Number(index[1]), lines: lines.map(lineOf) } : null;
   }
-  for (const field of fields.filter(([name]) => /zxid/i.test(name))) {
+  for (const field of fields.filter(([name]) => name === 'zxid' || name === 'keep up to')) {
     for (const { id, entries } of ends) {
       const entry = entries.find(({ short }) => short === field[1]);
       if (entry) return { id, at: entry.index, lines: [lineOf(field)] };

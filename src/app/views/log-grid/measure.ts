@@ -44,7 +44,9 @@ export function measure(width: number, height: number, { rows, letters, cellW, a
   const isInline = lines < 2 || (!isNarrow && (answers ?? 0) > 1);
   const isSmall = isNarrow || pitch < 8 + LARGE_LINE_H * Math.max(2, answers ?? 0);
   const headW = Math.max(isNarrow ? 32 : 56, 10 * letters + 12);
-  const tailW = isInline ? (isNarrow ? 150 : 176) : isNarrow ? 110 : 132;
+  // On one line all answers of a server stand beside each other.
+  const inlineW = (isNarrow ? 150 : 176) + (lines < 2 && (answers ?? 0) > 1 ? 30 : 0);
+  const tailW = isInline ? inlineW : isNarrow ? 110 : 132;
   const gap = isNarrow ? 3 : 5;
   const room = width - 2 - 2 * padding - headW - tailW - (isNarrow ? 6 : BEHIND);
   const slots = Math.max(2, Math.min(MOST_COLUMNS, Math.floor((room + gap) / (cellW + gap))));

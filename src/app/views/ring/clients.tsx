@@ -1,4 +1,4 @@
-import { memo } from 'react';
+import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { GlyphMark } from '../../../ui/glyph';
 import type { Box } from '../../canvas/geometry';
@@ -12,11 +12,12 @@ interface ClientsProps {
   ids: readonly string[];
   box: Box;
   hasLeader: boolean;
-  isOpen: boolean;
+  /** The places of single clients that stand away from the card. */
+  apart: ReadonlyMap<string, Box> | null;
 }
 
 /** All clients as one small card. It opens to a button for each when it is pointed at, or when one of them matters. */
-export const Clients = memo(function Clients({ ids, box, hasLeader, isOpen }: ClientsProps) {
+export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: ClientsProps) {
   const [first = ''] = ids;
   const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
   const { says, tone } = useLab(
@@ -44,21 +45,22 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, isOpen }: Cl
         </b>{' '}
         <small data-tone={tone}>{says}</small>
       </button>
-      <div className={styles.each} data-open={isOpen || undefined}>
-        {ids.map((id) => (
-          <Client key={id} id={id} />
-        ))}
+      <div className={styles.each} data-apart={apart ? true : undefined}>
+        {ids.map((id) => {
+          const own = apart?.get(id);
+          return <Client key={id} id={id} style={own && { left: own.x - box.x, top: own.y - box.y }} />;
+        })}
       </div>
     </div>
   );
 });
 
-function Client({ id }: { id: string }) {
+function Client({ id, style }: { id: string; style: CSSProperties | undefined }) {
   const fault = useLab(({ faces }) =>
     faces[id]?.life === 'down' ? downWord(faces[id]) : faultOn(faces[id]),
   );
   return (
-    <button type="button" {...useNodeButton(id)} data-fault={fault !== '' || undefined}>
+    <button type="button" style={style} {...useNodeButton(id)} data-fault={fault !== '' || undefined}>
       <span className="visually-hidden">client </span>
       {id} {fault}
     </button>

@@ -115,7 +115,7 @@ function Ring({ glances }: { glances: readonly Glance<Membership>[] }) {
               );
             })}
             {clients.length > 0 && (
-              <Clients ids={clients} box={layout.card} hasLeader={hasLeader} isOpen={layout.isSplit} />
+              <Clients ids={clients} box={layout.card} hasLeader={hasLeader} apart={layout.apart} />
             )}
             <NextLetter scene={picture.scene} boxes={layout.boxes} avoid={avoid} />
           </>
@@ -137,11 +137,10 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
     .flatMap(({ id, picture }) => (picture === null ? [] : [`${id} ${picture}`]))
     .join('\n');
   const sides = useSides(ids.split(' '));
-  const isSplit = sides !== null;
   const layout = useMemo(() => {
     const clients = (opened?.nodes ?? NONE).filter(({ isSource }) => isSource).map(({ id }) => id);
-    return width > 0 ? layoutStage(ids.split(' '), clients, width, height, isSplit) : null;
-  }, [ids, opened, width, height, isSplit]);
+    return width > 0 ? layoutStage(ids.split(' '), clients, width, height, sides) : null;
+  }, [ids, opened, width, height, sides]);
   const scene = useMemo(
     () => ringScene(opened?.links ?? NONE, layout?.centres ?? new Map(), layout?.nodeR ?? 0, layout?.sockets),
     [layout, opened],

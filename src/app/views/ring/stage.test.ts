@@ -61,5 +61,19 @@ describe.each(ROOMS)('the stage of a ring at %i × %i', (width, height) => {
 it('the action bar has a place at every node on a laptop, and none on a phone', () => {
   const stage = layoutStage(named(5), CLIENTS, 1216, 460);
   for (const id of stage.boxes.keys()) expect(barAt(stage, id), id).not.toBeNull();
+  for (const [width, height] of ROOMS.slice(0, 2)) {
+    const beside = layoutStage(named(5), CLIENTS, width, height);
+    for (const id of named(5)) expect(barAt(beside, id), `${id} at ${String(width)}`).not.toBeNull();
+  }
   expect(barAt(layoutStage(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
+});
+
+it('clients that a partition parts stand on their own sides', () => {
+  const sides = new Map([
+    ['c1', ['s4', 's5']],
+    ['c2', ['s1', 's2', 's3']],
+  ]);
+  const { sockets } = layoutStage(named(5), CLIENTS, 525, 460, sides);
+  expect(sockets.get('c1')?.x).toBeLessThan(50);
+  expect(sockets.get('c2')?.x).toBeGreaterThan(475);
 });

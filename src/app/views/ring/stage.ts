@@ -1,6 +1,7 @@
 /** The places of all that belongs to a ring: its servers, their clients, the notes and the action bar. Pure. */
 import type { Box, Point } from '../../canvas/geometry';
 import { layoutRing, SOCKET } from './layout';
+import type { Sides } from './scene';
 
 export interface Stage {
   width: number;
@@ -14,8 +15,8 @@ export interface Stage {
   /** The card of the clients in the upper left corner, and the note on the arcs in the upper right one. */
   card: Box;
   note: Box;
-  /** The clients are on different sides of a partition. The links of each begin at its own button then. */
-  isSplit: boolean;
+  /** While the clients are on different sides of a partition: the button of each, in a corner on its side. */
+  apart: ReadonlyMap<string, Box> | null;
 }
 
 /** Below these sizes the card of the clients is smaller, and the margins are. */
@@ -23,8 +24,8 @@ const SMALL = { width: 480, height: 400 };
 /** In a narrower room the action bar has no place at a node. */
 const BAR_FROM = 420;
 const BAR = { width: 264, height: 36 };
-/** The room for the button of a single client. */
-const EACH = { width: 42, height: 30 };
+/** The button of a single client. */
+const EACH = { width: 38, height: 24 };
 const NOTE = { width: 104, height: 32 };
 /** The ring is at most so wide, with its corners. */
 const WIDEST = 760;
@@ -34,7 +35,7 @@ export function layoutStage(
   clients: readonly string[],
   width: number,
   height: number,
-  isSplit = false,
+  sides: Sides | null = null,
 ): Stage {
   const isSmall = width < SMALL.width || height < SMALL.height;
   const [margin, side] = [isSmall ? 3 : 10, Math.max(0, (width - WIDEST) / 2)];
@@ -59,18 +60,44 @@ export function layoutStage(
   const { nodeR, places } =
     free.toSorted((a, b) => b.nodeR - a.nodeR).at(0) ?? ringAt({ left: 2, top: margin });
   const centres = new Map(places.map((place, i) => [servers[i] ?? '', place]));
+  const apart = sides && cornersFor(sides, centres, { width, height, card });
   const slice = card.width / clients.length;
-  const boxes = new Map(clients.map((id, i) => [id, { ...card, x: card.x + i * slice, width: slice }]));
+  const boxes = new Map(
+    apart ?? clients.map((id, i) => [id, { ...card, x: card.x + i * slice, width: slice }]),
+  );
   const socket = { x: card.x + card.width - 4, y: card.y + card.height - 4 };
+  const sockets = new Map([...boxes].map(([id, box]) => [id, apart ? middleOf([box], EACH) : socket]));
   const r = nodeR + SOCKET;
   for (const [id, { x, y }] of centres) boxes.set(id, { x: x - r, y: y - r, width: 2 * r, height: 2 * r });
-  const sockets = new Map(
-    clients.map((id, i) => [
-      id,
-      isSplit ? { x: card.x + (i + 0.5) * EACH.width, y: card.y + card.height + EACH.height / 2 } : socket,
-    ]),
-  );
-  return { width, height, nodeR, centres, sockets, boxes, card, note, isSplit };
+  return { width, height, nodeR, centres, sockets, boxes, card, note, apart };
+}
+
+/** The middle of some things of one size, from their upper left corners. */
+function middleOf(points: readonly Point[], { width, height } = { width: 0, height: 0 }): Point {
+  const mean = (axis: 'x' | 'y'): number =>
+    points.reduce((sum, point) => sum + point[axis], 0) / points.length;
+  return { x: mean('x') + width / 2, y: mean('y') + height / 2 };
+}
+
+/** Each client gets the free corner that lies furthest in the direction from the other servers to its own. */
+function cornersFor(
+  sides: Sides,
+  centres: Stage['centres'],
+  { width, height, card }: Pick<Stage, 'width' | 'height' | 'card'>,
+): Map<string, Box> {
+  const ys = [card.y + card.height + 4, height - EACH.height - 8];
+  const free = [card.x, width - card.x - EACH.width].flatMap((x) => ys.map((y) => ({ x, y, ...EACH })));
+  const corners = new Map<string, Box>();
+  for (const [id, reached] of sides) {
+    const of = (isOwn: boolean): Point[] =>
+      [...centres].flatMap(([server, centre]) => (reached.includes(server) === isOwn ? [centre] : []));
+    const [own, others] = [middleOf(of(true)), middleOf(of(false).length > 0 ? of(false) : of(true))];
+    const lead = ({ x, y }: Point): number =>
+      Math.hypot(x - others.x, y - others.y) - Math.hypot(x - own.x, y - own.y);
+    free.sort((a, b) => lead(b) - lead(a));
+    corners.set(id, free.shift() ?? { ...card, ...EACH });
+  }
+  return corners;
 }
 
 /** Tells whether a box reaches into a circle. */
@@ -84,31 +111,26 @@ export function overlap(a: Box, b: Box): boolean {
 }
 
 /** A place for the action bar at a node, where it covers no other; null when there is none. */
-export function barAt(
-  { boxes, width, height, sockets, centres, nodeR, card }: Stage,
-  id: string,
-): Box | null {
+export function barAt({ boxes, width, height, centres, nodeR, card, apart }: Stage, id: string): Box | null {
   // The buttons of single clients hang below their card.
-  const box = sockets.has(id) ? { ...card, height: card.height + EACH.height } : boxes.get(id);
+  const isInCard = boxes.has(id) && !centres.has(id) && !apart;
+  const box = isInCard ? { ...card, height: card.height + EACH.height + 6 } : boxes.get(id);
   if (!box || width < BAR_FROM) return null;
   const [right, bottom] = [box.x + box.width, box.y + box.height];
-  const xs = [
-    box.x + (box.width - BAR.width) / 2,
-    box.x,
-    right - BAR.width,
-    right - box.width / 3,
-    box.x + box.width / 3 - BAR.width,
-  ];
+  const middle = (width - BAR.width) / 2;
+  const xs = [box.x + (box.width - BAR.width) / 2, box.x, right - BAR.width, middle].filter(
+    (x) => x < right - nodeR && x + BAR.width > box.x + nodeR,
+  );
   const places = [
-    ...[bottom + 4, box.y - BAR.height - 4].flatMap((y) => xs.map((x) => ({ x, y }))),
+    ...[bottom + 2, box.y - BAR.height - 2].flatMap((y) => xs.map((x) => ({ x, y }))),
     ...[box.y + (box.height - BAR.height) / 2, bottom - BAR.height].flatMap((y) =>
-      [right + 4, box.x - BAR.width - 4].map((x) => ({ x, y })),
+      [right + 1, box.x - BAR.width - 1].map((x) => ({ x, y })),
     ),
   ];
   const isInside = ({ x, y }: Box): boolean =>
     x >= 0 && y >= 0 && x + BAR.width <= width && y + BAR.height <= height;
   const isFree = (bar: Box): boolean =>
-    !overlap(bar, card) && ![...centres.values()].some((centre) => touches(bar, centre, nodeR + SOCKET));
+    !overlap(bar, card) && ![...centres.values()].some((centre) => touches(bar, centre, nodeR + SOCKET - 4));
   return (
     places
       .map((place) => ({ ...place, ...BAR }))

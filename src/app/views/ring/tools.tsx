@@ -14,8 +14,8 @@ import { barAt, type Stage } from './stage';
 /** Partitions and the action bar, as on the canvas. Beside the canvas the ring leaves the bar to it. */
 export const Tools = memo(function Tools({ stage }: { stage: Stage }) {
   const { open } = useShownViews();
-  // No line can pass between clients that share a card. Their links tell their sides.
-  const parted = stage.isSplit
+  // The line goes by the servers. Clients that it parts stand in the corners.
+  const parted = stage.apart
     ? new Map([...stage.boxes].filter(([id]) => stage.centres.has(id)))
     : stage.boxes;
   return (
