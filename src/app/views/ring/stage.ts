@@ -85,7 +85,7 @@ function cornersFor(
   centres: Stage['centres'],
   { width, height, card }: Pick<Stage, 'width' | 'height' | 'card'>,
 ): Map<string, Box> {
-  const ys = [card.y + card.height + 4, height - EACH.height - 8];
+  const ys = [card.y + card.height + 4, height - EACH.height - 34];
   const free = [card.x, width - card.x - EACH.width].flatMap((x) => ys.map((y) => ({ x, y, ...EACH })));
   const corners = new Map<string, Box>();
   for (const [id, reached] of sides) {
