@@ -206,7 +206,7 @@ export const lab: Lab = {
   ],
   figure: { chart: 'ends', title: 'Orders from web done' },
   opening: { cards: ['web', 'orchestrator', 'app'], isColumn: true, view: { id: 'sagas', share: 0.775 } },
-  stepping: { view: { id: 'sagas', share: 0.5 } },
+  stepping: { cards: ['orchestrator', 'participants'], view: { id: 'sagas', share: 0.56 } },
   views: ['sagas', 'statechart', 'space-time'],
   invariants: [
     'sagas-end-whole',

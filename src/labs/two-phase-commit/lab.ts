@@ -201,7 +201,7 @@ export const lab: Lab = {
     isColumn: true,
     view: { id: 'transactions', share: 0.775 },
   },
-  stepping: { cards: ['trips', 'coordinator', 'participants'], view: { id: 'transactions', share: 0.5 } },
+  stepping: { cards: ['coordinator', 'participants'], view: { id: 'transactions', share: 0.52 } },
   views: ['transactions', 'statechart', 'space-time'],
   invariants: ['all-or-none', 'locked-while-in-doubt'],
   outcomes: [
