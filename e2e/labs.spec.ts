@@ -32,7 +32,7 @@ for (const id of testedLabs) {
     await isAlive(page);
     await goTo(page, 30);
     const first = page
-      .locator('.react-flow__node, div:has(> [data-node] + dl)')
+      .locator('.react-flow__node, [aria-label="Ring"] button:has(small)')
       .filter({ hasText: /answered|failed|records a second|trips\/s/ })
       .first();
     await expect(first).not.toContainText('–');
