@@ -126,7 +126,7 @@ const ELECTION: readonly Law<Server>[] = [
       endsSo(event.after.vote.zxid, end) && isWorse(event, worse) && endsSo(givenUp(event).zxid, older),
   ],
   [
-    `@ changes its vote to %: the log of \\1 is as new as ${WORSE}, and a tie goes to the later server`,
+    `@ changes its vote to %: the log of \\1 is as new as ${WORSE}, and a tie goes to the higher server number`,
     (event, id, worse) =>
       event.after.vote.leader === id &&
       isWorse(event, worse) &&

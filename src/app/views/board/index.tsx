@@ -9,6 +9,7 @@ import { Empty, KeyList, Loading } from '../frame';
 import { AnswerRow } from './answer-row';
 import styles from './board.module.css';
 import {
+  fittedTo,
   isDense,
   layoutOf,
   sayCell,
@@ -34,16 +35,18 @@ export function View() {
   if (!promised && !glances) return <Loading />;
   const table = tableOf(promised ? [{ id: '', up: true, picture: promised }] : (glances ?? []));
   return table ? (
-    <Drawn table={withCase(table, promised?.older ?? [], of)} of={of} />
+    <Drawn all={withCase(table, promised?.older ?? [], of)} of={of} />
   ) : (
     <Empty label="Board">No running node has marks to show.</Empty>
   );
 }
 
 /** @param of the case that the steps follow */
-function Drawn({ table, of }: { table: Table; of: string | null }) {
+function Drawn({ all, of }: { all: Table; of: string | null }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
+  const isStepping = useLab(({ step }) => step !== null);
+  const table = isStepping && size && all.rows.some((row) => row.of) ? fittedTo(all, size.height, of) : all;
   const layout = size && size.width > 0 ? layoutOf(table, size.width, size.height) : null;
   const { title, note, looks } = table.frame;
   const sides = useLab(
@@ -54,13 +57,14 @@ function Drawn({ table, of }: { table: Table; of: string | null }) {
       className={styles.view}
       aria-label="Board"
       data-dense={isDense(table) || undefined}
+      data-stepping={isStepping || undefined}
       data-narrow={layout?.isNarrow === true || undefined}
-      style={{ ['--wanted' as string]: `${String(wantedHeight(table))}px` }}
+      style={{ ['--wanted' as string]: `${String(wantedHeight(all))}px` }}
     >
       <header>
         <h2>{title}</h2>{' '}
         {sides === undefined || isDense(table) ? (
-          note
+          <span>{note}</span>
         ) : (
           <b>The network is split: {sides.replaceAll(',', ', ')}</b>
         )}
@@ -76,8 +80,8 @@ function Drawn({ table, of }: { table: Table; of: string | null }) {
             <Sample look={look} /> {look.says}
           </li>
         ))}
-        {table.rows.some(({ framed }) => framed !== undefined) && <li>frame: a quorum</li>}
-        {table.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
+        {all.rows.some(({ framed }) => framed !== undefined) && <li>frame: a quorum</li>}
+        {all.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
       </KeyList>
       <AnswerRow of={of} isNarrow={layout?.isNarrow === true} />
     </section>

@@ -1,7 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Board, BoardFrame } from '../../../nodes/serving/shown';
 import { glance } from '../cluster/testing/glance';
-import { countsOf, layoutOf, runsOf, sayCell, spaced, stretchesOf, tableOf, withCase } from './layout';
+import {
+  countsOf,
+  fittedTo,
+  layoutOf,
+  runsOf,
+  sayCell,
+  spaced,
+  stretchesOf,
+  tableOf,
+  withCase,
+} from './layout';
 
 function frameOf(columns: readonly string[]): BoardFrame {
   const looks = { a: { shape: 'block', says: 'alive' }, d: { shape: 'cross', says: 'dead' } } as const;
@@ -88,4 +98,25 @@ it('gives the rows of a followed case the room of the first ones', () => {
     ['b', 1],
   ]);
   for (const of of ['b', 'unknown', null]) expect(withCase(table, [row('a')], of)).toBe(table);
+});
+
+it('keeps the rows of a followed case, with their arrow, where only two rows have room', () => {
+  const rows = ['c', 'b', 'b', 'a'].map((of, i) => ({
+    name: String(i),
+    of,
+    marks: [],
+    ...(i === 1 && { boundBy: { row: 2, column: 0 } }),
+  }));
+  const table = { frame: frameOf([]), rows };
+  const shown = (of: string | null) =>
+    fittedTo(table, 140, of).rows.map(({ name, boundBy }) => [name, boundBy?.row]);
+  expect(shown('b')).toEqual([
+    ['1', 1],
+    ['2', undefined],
+  ]);
+  expect(shown(null)).toEqual([
+    ['0', undefined],
+    ['1', undefined],
+  ]);
+  expect(fittedTo(table, 400, 'a')).toBe(table);
 });

@@ -34,6 +34,27 @@ export function withCase(table: Table, older: readonly BoardRow[], of: string | 
   return { ...table, rows: [...own, ...rest] };
 }
 
+/** The rows that have room for two lines each in this height, from the first one of a case on. */
+export function fittedTo(table: Table, height: number, of: string | null): Table {
+  const count = Math.max(2, Math.floor((height - HEAD_PX) / TWO_LINES_PX));
+  if (isDense(table) || count >= Math.max(table.rows.length, table.frame.leastRows ?? 1)) return table;
+  const first = Math.max(
+    0,
+    Math.min(
+      table.rows.findIndex((row) => row.of === of),
+      table.rows.length - count,
+    ),
+  );
+  const rows = table.rows.slice(first, first + count).map((row) => {
+    const bound = (row.boundBy?.row ?? -1) - first;
+    return {
+      ...row,
+      boundBy: row.boundBy && bound >= 0 && bound < count ? { ...row.boundBy, row: bound } : undefined,
+    };
+  });
+  return { frame: { ...table.frame, leastRows: count }, rows };
+}
+
 /** For each column, the number of rows that have one of the letters there. */
 export function countsOf({ frame, rows }: Table, letters: string): number[] {
   return frame.columns.map(
@@ -64,6 +85,8 @@ export interface Layout {
 
 /** The height of a line of the smallest type. */
 export const LINE_PX = 15;
+export const TWO_LINES_PX = 44;
+const HEAD_PX = 44;
 const LARGEST = { cellW: 118, cellH: 104 };
 const NARROW_PX = 560;
 /** Below this width the edge gives room to the cells. */
@@ -94,7 +117,7 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
       ? 66
       : Math.min(200, width < MEDIUM_PX ? 100 : 0.2 * width);
   const left = nameW + valueW;
-  const top = dense ? 22 : 44;
+  const top = dense ? 22 : HEAD_PX;
   const foot = frame.counts ? 20 : 0;
   const cellW = Math.min(LARGEST.cellW, (width - left - edgeW) / Math.max(1, frame.columns.length));
   const cellH = Math.min(LARGEST.cellH, (height - top - foot) / Math.max(rows.length, frame.leastRows ?? 1));

@@ -8,7 +8,16 @@ import { epochColour } from '../cluster/epochs';
 import { useNodeButton } from '../ring/use-node-button';
 import { faultOn } from '../ring/words';
 import styles from './board.module.css';
-import { countsOf, LINE_PX, sayCell, spaced, standsOut, type Layout, type Table } from './layout';
+import {
+  countsOf,
+  LINE_PX,
+  sayCell,
+  spaced,
+  standsOut,
+  TWO_LINES_PX,
+  type Layout,
+  type Table,
+} from './layout';
 
 const LETTER_PX = 7.5;
 
@@ -117,7 +126,7 @@ const Name = memo(function Name({
 function Row({ table: { frame }, row, layout }: { table: Table; row: BoardRow; layout: Layout }) {
   const { name, by, values = [], remark, edge } = row;
   const { nameW, valueW, left, cellW, cellH, isDense, isNarrow } = layout;
-  const hasTwoLines = cellH >= 44;
+  const hasTwoLines = cellH >= TWO_LINES_PX;
   const cells = frame.columns.flatMap((id, i) => {
     const says = isDense ? '' : sayCell(frame, row, i);
     return says === '' ? [] : [`${id}: ${says}`];

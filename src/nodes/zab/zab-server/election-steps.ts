@@ -79,5 +79,5 @@ function whyBetter({ from, to }: Of<'changedVote'>, me: string): string {
     return `the log of ${better} is of epoch ${String(to.currentEpoch)}, and ${worse} only of epoch ${String(from.currentEpoch)}`;
   if (to.zxid !== from.zxid)
     return `the log of ${better} is newer. That ends at ${zxidText(to.zxid)}, and ${worse} ${endText(from.zxid)}`;
-  return `the log of ${better} is as new as ${worse}, and a tie goes to the later server`;
+  return `the log of ${better} is as new as ${worse}, and a tie goes to the higher server number`;
 }
