@@ -60,7 +60,7 @@ test('a click on a moving message pauses the run and opens its bar', async ({ pa
       await page.mouse.click((a.x + a.width + b.x) / 2, a.y + a.height / 2 + 4);
     await expect(bar(page)).toBeVisible({ timeout: 300 });
   }).toPass({ intervals: [0] });
-  await expect(page.getByText('paused', { exact: true }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Play\b/ }).first()).toBeVisible();
   await bar(page).getByRole('button', { name: 'Duplicate' }).click();
   await expect(page.locator('[data-clip][title*="copy" i]')).toBeAttached();
 });

@@ -255,8 +255,8 @@ describe('what a server shows', () => {
     expect(view).toMatchObject({ mode: 'leader', last: { event: 'voteArrives', guard: 'hasMajority' } });
     const inside = kind.inspect(server, params, 0) as { log: unknown; followers: unknown[] };
     expect(inside.log).toEqual([
-      { index: 1, term: 1, what: 'empty entry' },
-      { index: 2, term: 1, what: 'write 0 = 1' },
+      { index: 1, term: 1, what: 'no-op' },
+      { index: 2, term: 1, what: 'write x = 1' },
     ]);
     expect(inside.followers).toHaveLength(4);
   });
