@@ -155,7 +155,7 @@ const PHASE_1: readonly Law<Server>[] = [
 
 const PHASE_2: readonly Law<Server>[] = [
   [
-    '@ has done phase 1 for all slots, in ballot #',
+    '@ has finished phase 1 for all slots, in ballot #',
     ({ before }, n) => before.role === 'leader' && is(before.own, n),
   ],
   [
@@ -312,6 +312,6 @@ it.each([1, 2, 3, 4, 5])(
 
 it('a calm leader needs only the second phase, and says why', () => {
   expect(calmSteps(lab, 10, /is chosen for slot/).join('\n')).toMatch(
-    /^s4 has done phase 1 for all slots[^]*accepts[^]*2 of the 3 votes[^]*is chosen for slot \d+\.$/,
+    /^s4 has finished phase 1 for all slots[^]*accepts[^]*2 of the 3 votes[^]*is chosen for slot \d+\.$/,
   );
 });

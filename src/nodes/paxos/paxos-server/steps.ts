@@ -175,7 +175,7 @@ function proposes(
   const { slot, ballot, value } = proposal;
   const what = `${quoted(value)} for ${slotsText(slot)}`;
   if (event.type === 'command')
-    return `{${id}} has done phase 1 for all slots, in ballot ${String(ballot.round)}. Phase 2: it proposes a client’s ${what}, and votes for it.`;
+    return `{${id}} has finished phase 1 for all slots, in ballot ${String(ballot.round)}. Phase 2: it proposes a client’s ${what}, and votes for it.`;
   if (!boundBy) return `Phase 2: no vote is reported, so it is free to propose ${what}.`;
   const voter = `{${boundBy.voter}}`;
   if (server.settings.takesAnyValue)
