@@ -8,7 +8,7 @@ import { viewBreaker } from '../../patterns/circuit-breaker/index';
 import { stepThrough } from '../../run/stepping/index';
 import {
   ARE_DOWN,
-  expectTrueSteps,
+  expectTrueClaims,
   randomFaults,
   type Claim,
   type Pick,
@@ -139,7 +139,7 @@ const SETTINGS = [{ id: 'the lab', knobs: {} }, ...(lab.presets ?? [])];
 
 describe('the steps of the breaker', { timeout: 120_000 }, () => {
   it('agree with the state under random faults and settings, and change no run', () => {
-    expectTrueSteps({ lab, seeds: isLong ? 1000 : 60, seconds: 6, scheduleOf, note, claims });
+    expectTrueClaims({ lab, seeds: isLong ? 1000 : 60, seconds: 6, scheduleOf, note, claims });
   });
 
   it.each(SETTINGS)('are at most 25 from a crash to the opening, with the settings of $id', ({ knobs }) => {

@@ -10,7 +10,7 @@ import { ORDER_SAGA, type Saga } from '../../patterns/saga/index';
 import { stepThrough } from '../../run/stepping/index';
 import {
   ARE_DOWN,
-  expectTrueSteps,
+  expectTrueClaims,
   idsIn,
   randomFaults,
   type Claim,
@@ -132,7 +132,7 @@ const claims: Claim<Facts>[] = [
   [/Nothing is left to undo/, (told) => told.me === 'orders' && ['back', 'refused'].includes(stateAt(told))],
   [
     /shows order \d+ to its customer as (\w+)/,
-    (told, shown) => stateAt(told) === 'held' && Object(told.sent[0].body).shown === shown,
+    (told, shown) => stateAt(told) === 'held' && (told.sent[0].body as { shown: string }).shown === shown,
   ],
 ];
 
@@ -171,7 +171,7 @@ function throughOrder(fault: string, knobs = {}): string {
 
 describe('the steps of sagas', { timeout: 120_000 }, () => {
   it('agree with the state under random faults and rules, and change no run', () => {
-    expectTrueSteps({ lab, seeds: isLong ? 1000 : 80, seconds: 6, scheduleOf, note, claims });
+    expectTrueClaims({ lab, seeds: isLong ? 1000 : 80, seconds: 6, scheduleOf, note, claims });
   });
 
   it.each(['web', 'app'])('undo a refused order in reverse when %s places none', (silent) => {

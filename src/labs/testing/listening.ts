@@ -69,7 +69,7 @@ export interface Listening<F> {
  * Every step that is not minor must make a claim, every claim must hold, and each must be made at least once. A run to
  * which nobody listens must have the same hash.
  */
-export function expectTrueSteps<F>({ lab, seeds, seconds, scheduleOf, note, claims }: Listening<F>): void {
+export function expectTrueClaims<F>({ lab, seeds, seconds, scheduleOf, note, claims }: Listening<F>): void {
   const unmade = new Set(claims);
   const wrong = new Map<string, string>();
   for (let seed = 1; seed <= seeds; seed++) {

@@ -8,11 +8,12 @@ import { crashPoints as coordinatorPoints } from '../../nodes/commit/commit-coor
 import { crashPoints as participantPoints } from '../../nodes/commit/commit-participant/params';
 import { lastEntries } from '../../nodes/commit/committing';
 import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from '../../nodes/commit/kinds';
+import type { CommitNote } from '../../nodes/commit/messages';
 import { countOf } from '../../patterns/two-phase-commit/index';
 import { stepThrough } from '../../run/stepping/index';
 import {
   ARE_DOWN,
-  expectTrueSteps,
+  expectTrueClaims,
   idsIn,
   randomFaults,
   type Claim,
@@ -77,7 +78,9 @@ function endOf(told: One): string {
 
 /** Tells whether the event has sent this message of the trip to exactly these nodes. */
 function sent(told: One, says: string, links: string): boolean {
-  const to = told.sent.filter(({ type, body }) => type === says && Object(body).transaction === tripOf(told));
+  const to = told.sent.filter(
+    ({ type, body }) => type === says && (body as CommitNote | null)?.transaction === tripOf(told),
+  );
   return to.map((message) => message.to).join() === idsIn(links).join();
 }
 
@@ -186,7 +189,10 @@ const OF_PARTICIPANTS: Claim<Facts>[] = [
     around('it has sent (Prepare|Commit|Yes|Done) for trip \\S+ to '),
     (told, title, links) => sent(told, title.toLowerCase(), links) || sent(told, 'begin', links),
   ],
-  [/crashes just before/, (told) => !told.sent.some(({ body }) => Object(body).transaction === tripOf(told))],
+  [
+    /crashes just before/,
+    (told) => !told.sent.some(({ body }) => (body as CommitNote | null)?.transaction === tripOf(told)),
+  ],
 ];
 
 function scheduleOf(pick: Pick) {
@@ -216,7 +222,7 @@ function scheduleOf(pick: Pick) {
 describe('the steps of two-phase commit', { timeout: 120_000 }, () => {
   it('agree with the state under random faults and rules, and change no run', () => {
     const claims = [ARE_DOWN, ...OF_COORDINATOR, ...OF_PARTICIPANTS];
-    expectTrueSteps({ lab, seeds: isLong ? 1500 : 120, seconds: 6, scheduleOf, note, claims });
+    expectTrueClaims({ lab, seeds: isLong ? 1500 : 120, seconds: 6, scheduleOf, note, claims });
   });
 
   it('follow one trip through both phases in a calm run', () => {

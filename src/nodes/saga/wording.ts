@@ -91,7 +91,7 @@ export function sagaLetter(message: Sent<SagaMessages>): Letter | null {
 }
 
 function answerLetter(
-  { type, status = 'completed', request }: Sent<SagaMessages>,
+  { type, status, request }: Sent<SagaMessages>,
   from: string,
   to: string,
 ): Letter | null {

@@ -25,6 +25,6 @@ export function useFollowed(noun: string): Followed {
 /** The followed case is the first row. Scrolls up to it when another one is followed. */
 export function useFollowedInSight(scroller: RefObject<HTMLElement | null>, id: number | null): void {
   useEffect(() => {
-    if (id !== null && scroller.current) scroller.current.scrollTop = 0;
+    if (id !== null) scroller.current?.scrollTo({ top: 0 });
   }, [scroller, id]);
 }
