@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { preloadLetters } from '../canvas/letter';
 import { Plot } from '../charts/lazy-plot';
 import { loadMenus } from '../loading/menu-code';
 import { controller } from '../run/controller';
@@ -22,6 +23,7 @@ export function usePrepared(): boolean {
       controller.ask('prepare', {}),
       stageGuide(labId),
       Plot.preload(),
+      preloadLetters(),
       import('../commands/palette'),
       ...(lab?.views ?? []).map(async (id) => VIEWS[id]?.preload()),
       document.fonts.load(`1em ${getComputedStyle(document.body).getPropertyValue('--mono')}`),

@@ -33,3 +33,8 @@ export function ChosenMessage() {
     <MessageBar key={JSON.stringify(message)} message={message} at={at} />
   ) : null;
 }
+
+/** Loads the letter and the bar of a message before they are needed. */
+export function preloadLetters(): Promise<unknown> {
+  return Promise.all([OnWire.preload(), MessageBar.preload()]);
+}
