@@ -66,10 +66,8 @@ function mainValues(
   const policy = policies.find(({ id }) => policyKind(sim, id).mainFields);
   const { mainFields } = policy ? policyKind(sim, policy.id) : sim.kindOf(node);
   const state = policy ? policy.state : own;
-  const fields = (typeof state === 'object' && !Array.isArray(state) ? { ...state } : {}) as Record<
-    string,
-    Plain
-  >;
+  const isRecord = typeof state === 'object' && state?.constructor === Object;
+  const fields = (isRecord ? state : {}) as Record<string, Plain>;
   if (mainFields) return mainFields.filter((name) => name in fields).map((name) => [name, fields[name]]);
   return Object.entries(fields)
     .filter(([name, value]) => !name.startsWith('$') && (typeof value !== 'object' || value === null))

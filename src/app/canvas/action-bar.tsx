@@ -5,11 +5,12 @@ import type { Picture } from '../picture/types';
 import { useLab } from '../run/store';
 import { THUMB } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
-import { ActionButtons, showsState } from './action-buttons';
+import { ActionButtons } from './action-buttons';
 import styles from './action-bar.module.css';
 import { useBarPlace } from './bar-place';
 import { middlePoint, touch } from './geometry';
 import type { Cable } from './scene';
+import { showsState } from './shows-state';
 
 const LEAST_WIDTH = 560;
 const LINK_BAR = { width: 264, height: 36 };

@@ -14,25 +14,20 @@ import {
 import { useState, type MouseEvent } from 'react';
 import { Tip } from '../../ui/tip';
 import { classes } from '../../ui/classes';
-import { act, isSource } from '../commands/actions';
+import { act } from '../commands/actions';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
 import { part } from '../loading/part';
-import { hasProtocol } from '../run/steps';
-import { useLab, type LabState, type Selection } from '../run/store';
+import { useLab, type Selection } from '../run/store';
 import { askWhy } from '../why/why-store';
 import styles from './action-bar.module.css';
 import { openActionMenu } from './open-menu';
+import { showsState } from './shows-state';
 
 type Thing = Exclude<Selection, { kind: 'message' }>;
 
 const MainValues = part('The state', async () => (await import('./main-values')).MainValues, {
   waiting: null,
 });
-
-/** Tells whether a server of a protocol is selected, whose main values stand with its actions. */
-export function showsState(state: LabState): boolean {
-  return hasProtocol(state) && state.selection?.kind === 'node' && !isSource(state, state.selection.id);
-}
 
 interface Choice {
   title: string;

@@ -15,7 +15,7 @@ export interface Surroundings {
 }
 
 export interface Placed extends Box {
-  /** From the wire to the edge of the card; null for a card that lies on its wire. */
+  /** From the wire to the edge of the card; null for a card on its wire, or where a node is in the way. */
   tie: readonly [Point, Point] | null;
 }
 
@@ -54,6 +54,13 @@ function covered(card: Box, boxes: readonly Box[]): number {
   return area;
 }
 
+function crosses([from, to]: readonly [Point, Point], boxes: readonly Box[]): boolean {
+  return [0.3, 0.5, 0.7].some((share) => {
+    const point = { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+    return boxes.some((box) => apart(nearestIn(box, point), point) === 0);
+  });
+}
+
 /** The places along one side of the room. */
 function steps(room: number, card: number): number[] {
   const free = Math.max(0, room - card);
@@ -84,5 +91,6 @@ export function placeCard(
     }
   }
   const isOnWire = wire.some((point) => apart(nearestIn(best, point), point) === 0);
-  return { ...best, tie: isOnWire ? null : [middle, nearestIn(best, middle)] };
+  const tie = [middle, nearestIn(best, middle)] as const;
+  return { ...best, tie: isOnWire || crosses(tie, [...ends, ...others]) ? null : tie };
 }

@@ -1,7 +1,7 @@
 import { ChevronRight, Copy, Hourglass, MailCheck, MailX, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { MessageDetails } from '../../../protocol/messages';
+import type { MessageDetails, Plain } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { messageActions } from '../../commands/actions';
 import { formatSpan } from '../../format';
@@ -115,10 +115,14 @@ function Opened({
   );
 }
 
-function wholeOf({ body, request, status, sentAtUs, bytes }: MessageDetails) {
+function wholeOf({ body, request, status, sentAtUs, bytes }: MessageDetails): Plain {
   const isRecord = typeof body === 'object' && body?.constructor === Object;
+  const fields = (isRecord ? body : body === null || body === undefined ? {} : { body }) as Record<
+    string,
+    Plain
+  >;
   return {
-    ...(isRecord ? body : body === null || body === undefined ? {} : { body }),
+    ...fields,
     envelope: { ...(request > 0 && { request }), ...(status !== '' && { status }), sentAtUs, bytes },
-  } as MessageDetails['body'];
+  };
 }
