@@ -61,3 +61,11 @@ describe('the axis', () => {
     expect(axisFor({ ...usual, perSec: 14 }, before).columnUs).toBe(300_000);
   });
 });
+
+it('a run in slow motion is shown over six seconds', () => {
+  expect(axisFor({ ...usual, speed: 0.2, perSec: 6 }, null)).toEqual({
+    fromUs: 0,
+    toUs: 6_000_000,
+    columnUs: 200_000,
+  });
+});

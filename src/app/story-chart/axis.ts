@@ -4,6 +4,8 @@ import type { Range } from '../charts/ranges';
 const US_PER_S = 1_000_000;
 /** The stretch that a wide chart shows of a run at about the speed of real time. */
 const SPAN_US = 24 * US_PER_S;
+/** At this speed and below, the chart shows only this part of that stretch, so that an election can be seen in it. */
+const SLOW_MOTION = 0.25;
 /** Widths of a column. Each fits whole times into the span. */
 const NARROWEST_US = 200_000;
 const WIDEST_US = 500_000;
@@ -41,8 +43,12 @@ export interface AxisNeeds {
 export function axisFor(needs: AxisNeeds, before: Axis | null): Axis {
   const { playheadUs, headUs, width, speed, perSec } = needs;
   const grown = GROWTH.find((times) => times * SPAN_US >= speed * PASSES_IN_SEC * US_PER_S) ?? 500;
-  const plainUs = columnFor(perSec, before === null ? null : before.columnUs / grown);
-  const columns = Math.max(1, Math.min(SPAN_US / plainUs, Math.floor(width / LEAST_PIXELS)));
+  const isSlow = speed <= SLOW_MOTION;
+  const plainUs = isSlow ? NARROWEST_US : columnFor(perSec, before === null ? null : before.columnUs / grown);
+  const columns = Math.max(
+    1,
+    Math.min((isSlow ? SPAN_US * SLOW_MOTION : SPAN_US) / plainUs, Math.floor(width / LEAST_PIXELS)),
+  );
   const columnUs = plainUs * grown;
   const spanUs = columns * columnUs;
   const fits =

@@ -24,6 +24,7 @@ export function readInk(): Ink {
 const FAINT = 0.3;
 const ANSWERED_ALPHA = 0.7;
 const KEY_PX = 88;
+const LABEL_GAP = 10;
 const LETTER = 6.2;
 
 export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
@@ -57,6 +58,8 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
     told?.aboutInput === clip.input.id ? { ...clip, words: told.deed } : clip,
   );
   const height = heights.foot - heights.band;
+  const end = pixelOf(axis, width, picture.endUs);
+  let taken = 0;
   to.font = `650 12px ${ink.sans}`;
   for (const { x, width: wide, label } of layoutBands(named, axis, width, headUs, 1)) {
     to.fillStyle = ink.you2;
@@ -64,7 +67,12 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
     to.fillStyle = ink.you;
     // A fault that began before the axis does has no beginning here.
     if (x > 0) to.fillRect(x - 1, heights.band, 2, height);
-    if (label) to.fillText(label.text, x + 10, heights.band + 10);
+    if (!label) continue;
+    const wideWords = to.measureText(label.text).width + 2 * LABEL_GAP;
+    // While the playhead would run through the name, the name stands before its band.
+    const isBefore = end >= x && end - picture.pitch < x + wideWords && x - wideWords >= taken;
+    to.fillText(label.text, (isBefore ? x - wideWords : x) + LABEL_GAP, heights.band + 10);
+    taken = x + wideWords;
   }
 }
 

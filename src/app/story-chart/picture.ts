@@ -20,6 +20,8 @@ export interface Picture {
   lanes: readonly { now: Lane; ahead: Lane | null }[];
   clips: readonly Clip[];
   headUs: number;
+  /** The end of the column in which the playhead stands. */
+  endUs: number;
   /** The newest deed and the first answer of the system, in words. */
   told: Told | null;
   /** Somebody points at the lost requests in the line: all others are pale. */
@@ -58,6 +60,7 @@ export function pictureOf({ shot, figure, ...around }: Around): Picture {
     stack: stackFor(up, down, pitch, around.heights),
     now,
     ahead,
+    endUs,
     lanes: lanesOf(story).map((lane, i) => ({ now: lane, ahead: after(lanesAhead[i], endUs) })),
   };
 }
