@@ -1,10 +1,10 @@
 /** Listens to runs with random faults, and compares every sentence of their steps with the state of the nodes. */
 import { expect } from 'vitest';
-import { traceHashHex } from '../../kernel/hash';
 import type { Message } from '../../kernel/message';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { Simulation } from '../../kernel/simulation';
 import type { Step } from '../../kernel/steps';
+import { heardEvents } from '../../kernel/testing/heard';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt } from '../../kernel/trace';
 import type { World } from '../../kernel/world';
@@ -82,13 +82,10 @@ export function expectTrueClaims<F>({ lab, seeds, seconds, scheduleOf, note, cla
     for (const one of [sim, silent]) one.setInputs(inputsOf(inputs));
     const recorder = (sim.recorder = createRecorder(1024));
     let before = note(sim.world);
-    for (let next = sim.peek(); next && next.atUs <= seconds * US_PER_S; next = sim.peek()) {
+    for (const { next, steps, message: got } of heardEvents(sim, silent, seconds * US_PER_S)) {
       const me = next.kind === 'input' ? next.input.target : sim.world.nodes[next.node].id;
-      const steps: Step[] = (sim.heard = []);
-      const got = next.kind === 'deliver' ? (next.subject as Message) : null;
-      recorder.first = recorder.written = 0;
-      sim.step();
       const entries = Array.from({ length: recorder.written }, (_, i) => entryAt(recorder, i));
+      recorder.first = recorder.written = 0;
       const sent = entries.flatMap(({ kind, subject }) => (kind === 'send' ? [subject as Message] : []));
       const after = note(sim.world);
       for (const step of steps) {
@@ -98,8 +95,6 @@ export function expectTrueClaims<F>({ lab, seeds, seconds, scheduleOf, note, cla
       }
       before = after;
     }
-    silent.advance(Infinity, sim.world.events);
-    expect(traceHashHex(silent.world.hash)).toBe(traceHashHex(sim.world.hash));
   }
   expect([...wrong]).toEqual([]);
   expect([...unmade].map(([pattern]) => pattern)).toEqual([]);

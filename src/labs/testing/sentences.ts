@@ -4,6 +4,7 @@ import type { SeenNode } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
 import { Simulation } from '../../kernel/simulation';
 import type { Step } from '../../kernel/steps';
+import { heardEvents } from '../../kernel/testing/heard';
 import { US_PER_MS } from '../../kernel/time';
 import { createLog } from '../../run/log';
 import { Session } from '../../run/session';
@@ -61,7 +62,7 @@ export function expectTrueSteps<S>(hearing: Hearing<S>): void {
   const problems: string[] = [];
   for (let seed = 1; seed <= hearing.seeds && problems.length < 12; seed++) {
     const sim = hearing.runOf(seed, true);
-    listen(sim, hearing, problems, ({ says }, around) => {
+    listen(sim, hearing.runOf(seed, true), hearing, problems, ({ says }, around) => {
       for (const sentence of says.replace(/\.$/, '').split('. ')) {
         const plain = sentence.replace(/[{}]/g, '');
         const own = sentence
@@ -77,9 +78,6 @@ export function expectTrueSteps<S>(hearing: Hearing<S>): void {
           problems.push(`seed ${String(seed)}, event ${String(sim.world.events)}: ${plain} (in: ${says})`);
       }
     });
-    const unheard = hearing.runOf(seed, true);
-    unheard.advance(Infinity, sim.world.events);
-    expect(sim.world.hash).toEqual(unheard.world.hash);
   }
   expect([...new Set(problems)].slice(0, 12)).toEqual([]);
   expect([...unused]).toEqual([]);
@@ -87,6 +85,7 @@ export function expectTrueSteps<S>(hearing: Hearing<S>): void {
 
 function listen<S>(
   sim: Simulation,
+  unheard: Simulation,
   { untilMs, copyOf, mustTell }: Hearing<S>,
   problems: string[],
   check: (step: Step, around: Around<S>) => void,
@@ -99,13 +98,10 @@ function listen<S>(
     }
   };
   copy(sim.world.nodes);
-  for (let next; (next = sim.peek()) && next.atUs <= untilMs * US_PER_MS;) {
-    const [steps, earlier]: [Step[], Map<string, S>] = [[], new Map(all)];
-    sim.heard = steps;
-    sim.step();
+  for (const { next, steps, message } of heardEvents(sim, unheard, untilMs * US_PER_MS)) {
+    const earlier = new Map(all);
     const node = next.kind === 'input' ? null : sim.world.nodes[next.node];
     copy(node ? [node] : sim.world.nodes);
-    const message = next.kind === 'deliver' ? (next.subject as Message) : null;
     for (const step of steps) {
       const me = node?.id ?? /\{(\w+)\}/.exec(step.says)?.[1] ?? '';
       const [before, after] = [earlier.get(me), all.get(me)];

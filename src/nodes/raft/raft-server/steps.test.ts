@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { diskOf, stateOf } from '../../../kernel/kinds';
 import type { Simulation } from '../../../kernel/simulation';
-import type { Step } from '../../../kernel/steps';
 import { isLong } from '../../../kernel/testing/effort';
+import { heardEvents } from '../../../kernel/testing/heard';
 import { MS } from '../../../kernel/testing/tiny';
 import { entryAt, lastIndex, lastTerm, termAt } from '../../../patterns/raft/index';
 import { RAFT_SERVER } from '../kinds';
@@ -235,15 +235,17 @@ function problemsIn({ parts, inputs }: Schedule, used: Set<number>): string[] {
   const look = (): Seen[] => Array.from({ length: count }, (_, i) => seenOf(sim, i) ?? []).flat();
   const problems: string[] = [];
   let before = look();
-  for (let next = sim.peek(); next && next.atUs < UNTIL_MS * MS; next = sim.peek()) {
-    const heard: Step[] = (sim.heard = []);
-    sim.step();
+  for (const { next, steps: heard, message } of heardEvents(
+    sim,
+    runCluster(parts, inputs).sim,
+    UNTIL_MS * MS,
+  )) {
     const all =
       next.kind === 'input'
         ? look()
         : before.map((one, i) => (i === next.node ? (seenOf(sim, i) ?? one) : one));
     if (next.kind !== 'input' && next.node < count) {
-      const { from = '', body = {} } = (next.kind === 'deliver' ? next.subject : {}) as Partial<Scene>;
+      const { from = '', body = {} } = (message ?? {}) as Partial<Scene>;
       const scene = {
         was: before[next.node],
         is: all[next.node],
@@ -266,9 +268,7 @@ function problemsIn({ parts, inputs }: Schedule, used: Set<number>): string[] {
     }
     before = all;
   }
-  const quiet = runCluster(parts, inputs).sim;
-  quiet.advance(Infinity, sim.world.events - quiet.world.events);
-  return quiet.hashHex() === sim.hashHex() ? problems : [...problems, 'listening has changed the hash'];
+  return problems;
 }
 
 it('every sentence is true, every change is a step, and listening changes nothing', () => {

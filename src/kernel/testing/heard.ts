@@ -1,0 +1,27 @@
+/** Listens to the steps that the nodes of a run tell. */
+import { expect } from 'vitest';
+import type { NextEvent } from '../events';
+import type { Message } from '../message';
+import type { Simulation } from '../simulation';
+import type { Step } from '../steps';
+
+export interface HeardEvent {
+  next: NonNullable<NextEvent>;
+  steps: readonly Step[];
+  /** The message that has arrived; null for other events. */
+  message: Message | null;
+}
+
+/**
+ * Handles the events of a run up to a time, and gives each when it is over. The same run without a listener must
+ * then have the same hash.
+ */
+export function* heardEvents(sim: Simulation, unheard: Simulation, untilUs: number): Generator<HeardEvent> {
+  for (let next = sim.peek(); next && next.atUs <= untilUs; next = sim.peek()) {
+    const steps: Step[] = (sim.heard = []);
+    sim.step();
+    yield { next, steps, message: next.kind === 'deliver' ? (next.subject as Message) : null };
+  }
+  unheard.advance(Infinity, sim.world.events - unheard.world.events);
+  expect(sim.hashHex(), 'listening has changed the run').toBe(unheard.hashHex());
+}
