@@ -37,7 +37,7 @@ test('after the crash of the leader, the steps show both phases of Paxos with th
   await page.getByRole('button', { name: 'Step through it' }).click();
   const board = page.getByRole('region', { name: 'Board' });
   const count = board.locator('footer');
-  await expect(count).toContainText('has 1 promise and needs 3');
+  await expect(count).toContainText('has received 1 of 3 promises');
   await expect(board.locator('[data-next]')).toHaveCount(1);
 
   const line = page.locator('[aria-live]').filter({ hasText: 'Next' });

@@ -229,7 +229,7 @@ test('steps forwards and backwards lead to equal states', async ({ page }) => {
   for (let i = 0; i < 12; i++) await page.keyboard.press('p');
   await expect.poll(() => events(page)).toBe(from + 1);
   expect(await hash(page)).toBe(first);
-  await expect(page.getByText(/^Next in/)).toContainText(/in .*(sent it|after|comes by itself)/);
+  await expect(page.getByRole('region', { name: 'What happens' })).toContainText(/Next \w+.*\./);
   await page.keyboard.press('Shift+n');
   await expect.poll(() => events(page)).toBeGreaterThan(from + 1);
   const mattered = await events(page);

@@ -143,7 +143,8 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
       const { inputs, ...setup } = stopSetup(lab, guide, index);
       const session = new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
       session.advance(stopUs(stop));
-      const { next } = tellStep(session, 'protocol', stop.step === true ? null : stop.step);
+      const { next, follows } = tellStep(session, 'protocol', stop.step === true ? null : stop.step);
+      expect([true, follows], stop.caption).toContain(stop.step);
       expect(next?.letter ?? null, stop.caption).not.toBeNull();
     });
   });

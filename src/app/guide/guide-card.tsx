@@ -18,9 +18,10 @@ import { WIDE } from '../shell/sheet';
 import { speedWords } from '../timeline/speed';
 import styles from './guide-card.module.css';
 import { doTask, goToStop, guess, leaveGuide, nextStop, previousStop, restartGuide } from './player';
+import { offersStep } from './steps';
 import { scoreOf, verdictOf } from './result';
 import { ResultDialog, VerdictLine } from './result-dialog';
-import { awaitsGuess, mayStepOn, useGuide } from './store';
+import { awaitsGuess, useGuide } from './store';
 
 const GuideChart = part('The chart', async () => (await import('./guide-chart')).GuideChart);
 
@@ -193,8 +194,8 @@ function Foot({ guide, index, stop }: AtStop) {
   const hasResult = scoreOf(guide, state) !== '';
   const waits =
     stop.question && !(index in state.guesses) ? 'Go on without a guess' : stop.task && 'Let the guide do it';
-  const quiet = isPlaying ? 'Skip ahead' : waits;
-  const step = useLab((lab) => (mayStepOn(stop) ? lab.step : null));
+  const step = useLab((lab) => (lab.step && offersStep(guide, index, lab.step) ? lab.step : null));
+  const quiet = isPlaying ? 'Skip ahead' : step ? 'Skip the steps' : waits;
   return (
     <div className={styles.foot}>
       <div className={styles.where}>
@@ -224,7 +225,6 @@ function Foot({ guide, index, stop }: AtStop) {
             {isRunning ? 'Pause' : 'Play'}
           </Button>
         )}
-        {step && <StepButton step={step} className={styles.step} />}
         {isLast ? (
           <>
             <Button look="ghost" onClick={() => void restartGuide()}>
@@ -249,6 +249,7 @@ function Foot({ guide, index, stop }: AtStop) {
             {quiet ?? 'Next'} <ArrowRight size={16} aria-hidden="true" />
           </Button>
         )}
+        {step && <StepButton step={step} className={styles.step} />}
       </div>
     </div>
   );

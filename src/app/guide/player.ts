@@ -10,7 +10,8 @@ import { notify, sameKnob, select, useLab, type LabState } from '../run/store';
 import { useShare } from '../share/state';
 import { setOpenViews } from '../views/open-views';
 import { deedIn } from './deeds';
-import { mayStepOn, NO_GUIDE, useGuide } from './store';
+import { mayStepOn } from './steps';
+import { NO_GUIDE, useGuide } from './store';
 
 /** The lab of each guide that was not made for the present scenario. */
 const labs = new WeakMap<Guide, Lab>();

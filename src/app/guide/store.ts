@@ -47,7 +47,8 @@ export function awaitsGuess({ guide, index, phase }: GuideState): boolean {
   return phase !== 'astray' && guide?.stops[phase === 'playing' ? index + 1 : index]?.question !== undefined;
 }
 
-/** Tells whether the visitor can step on from a stop. A task would not be done then, and a question not be asked. */
-export function mayStepOn({ step, task, question }: Stop): boolean {
-  return step !== undefined && !task && !question;
+/** Tells whether the run of the guide has begun with a step. Its picture then stays that of stepping. */
+export function isStepped({ guide, index, phase }: GuideState): boolean {
+  const first = guide?.stops.findLast(({ run }, i) => i <= index && (i === 0 || run !== undefined));
+  return phase !== 'astray' && first?.step !== undefined;
 }

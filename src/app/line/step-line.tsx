@@ -49,19 +49,17 @@ export function StepWords({ step: { parts, next, at } }: { step: Step }) {
           {next.letter || waitUs < LEAST_WAIT_US ? '.' : `, in ${formatSpan(waitUs)}.`}
         </p>
       )}
+      {!next && <p className={styles.next}>Nothing more will change, until you do something.</p>}
     </div>
   );
 }
 
 /** Takes the step that the line announces. */
 export function StepButton({ step: { next, size }, className }: { step: Step; className?: string }) {
+  if (!next) return null;
   return (
-    <Button
-      className={className}
-      refusal={next ? null : 'Nothing more will change, until you do something.'}
-      onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}
-    >
-      <StepForward size={16} aria-hidden="true" /> {next?.letter ? 'Deliver it' : 'Let time pass'}
+    <Button className={className} onClick={() => void takeStep(size === 'event' ? 'event' : 'step')}>
+      <StepForward size={16} aria-hidden="true" /> {next.letter ? 'Deliver it' : 'Let time pass'}
     </Button>
   );
 }

@@ -1,6 +1,7 @@
 /** The views that a lab has, and those that are visible now: the choice of the user, else the lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
+import { isStepped, useGuide } from '../guide/store';
 import { usePrefs } from '../prefs';
 import { NONE, useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
@@ -34,7 +35,8 @@ export function useShownViews(): ShownViews {
     ...COMPARING.filter((id) => wanted.includes(id) || (pinned && id !== 'sweep')),
   ];
   const mine = wanted.filter((id) => all.includes(id)).slice(0, roomy ? 2 : 1);
-  const isStepping = useLab((state) => state.step !== null);
+  const hasStep = useLab((state) => state.step !== null);
+  const isStepping = useGuide(isStepped) || hasStep;
   const first = (isStepping ? lab?.stepping : undefined) ?? lab?.opening ?? {};
   const isFirst = mine.length === 0;
   // The views of the first picture load while the run opens.

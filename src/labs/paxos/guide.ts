@@ -38,6 +38,7 @@ export const guide: Guide = {
     },
     {
       atSec: 0.2,
+      step: true,
       caption: 'All have voted, so apple is chosen. But no server knows that yet.',
       text: 'The votes are still on their way to s1.',
       pace: 0.05,

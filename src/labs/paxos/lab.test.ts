@@ -110,7 +110,7 @@ describe('two rivals on the board', () => {
   it('a single vote that is seen binds it too', () => {
     expect(boardOf('vote-seen')).toMatchObject([
       { values: [{ text: 'apple' }], edge: { text: 'chosen' }, boundBy: { row: 1, column: 0 } },
-      { edge: { text: '1 vote' } },
+      { edge: { text: '1 voted' } },
     ]);
   });
 
@@ -118,7 +118,7 @@ describe('two rivals on the board', () => {
     const [second, first] = boardOf('vote-unseen');
     expect(second).toMatchObject({ values: [{ text: 'plum' }], edge: { text: 'chosen' } });
     expect(second.boundBy).toBeUndefined();
-    expect(first).toMatchObject({ values: [{ text: 'apple' }], edge: { text: '1 vote' } });
+    expect(first).toMatchObject({ values: [{ text: 'apple' }], edge: { text: '1 voted' } });
   });
 });
 

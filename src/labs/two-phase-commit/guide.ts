@@ -66,7 +66,7 @@ export const guide: Guide = {
     },
     {
       atSec: 13,
-      caption: 'hotel waits and keeps its lock. 16 of its own guests gave up.',
+      caption: 'hotel waits and keeps its lock. Its own guests give up.',
       text: 'It cannot decide alone, because the coordinator may have decided either way.',
       look: { nodes: ['guests'] },
       task: { says: 'Restart the coordinator.', does: 'restart coordinator' },

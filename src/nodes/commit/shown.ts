@@ -33,4 +33,6 @@ export type OpenTransaction = {
   sinceUs: number;
   /** The participant is in doubt, and had to ask for the decision. */
   blocked: boolean;
+  /** At the coordinator: the yes votes that it has, and those that it needs. */
+  votes?: readonly [has: number, needs: number];
 };

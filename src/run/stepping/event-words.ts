@@ -28,7 +28,9 @@ export function eventWords(model: Model, heard: Heard): string[] {
   // A restart has steps for many cases. The first case stands for all.
   const first = steps.find(({ of }) => of !== undefined)?.of;
   const own = steps.flatMap(({ says, of }) => (of === undefined || of === first ? [says] : []));
-  if (trigger.kind === 'input') return [deedOf(model, trigger), ...own, ...broken];
+  // The step of an action says itself what was done.
+  if (trigger.kind === 'input' && (trigger.input.action !== 'do' || own.length === 0))
+    return [deedOf(model, trigger), ...own, ...broken];
   if (own.length > 0) return [...own, ...broken];
   // A lost message did not arrive.
   if (entries.at(0)?.kind === 'drop') return [entryWords(model, entries[0])];

@@ -16,7 +16,7 @@ export interface LogRow {
   /** The CSS colour of a line around the row. */
   outline?: string;
   isDown?: boolean;
-  /** The entry that is followed, with a few short lines beside it. */
+  /** The entry that is followed, with a few short lines beside it where there is room. */
   mark?: { at: number; lines: readonly string[] };
   /** Small triangles below positions. One may point just behind the last column. */
   pins?: readonly { at: number; isHollow: boolean }[];
@@ -34,8 +34,8 @@ interface LogsProps {
 }
 
 const SIZES = ['pitch', 'cellW', 'cellH', 'gap', 'headW', 'tailW'] as const;
-/** The lines of a mark need so many free columns beside it, or so many pixels below it. */
-const MARK = { columns: 2, below: 18 };
+/** The lines of a mark need so many free columns beside it. */
+const MARK_COLUMNS = 2;
 
 /** Logs under each other that share their columns. Pointing at an entry lights its column. */
 export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
@@ -164,26 +164,20 @@ function Fold({ column, last, isLow, onUnfold }: FoldProps) {
   );
 }
 
-/** The lines beside a marked entry, or below it, and the pins. */
+/** The lines beside a marked entry, and the pins. */
 function Marks({ row, columns, sizes }: { row: LogRow } & Pick<LogsProps, 'columns' | 'sizes'>) {
-  const { cellW, cellH, gap, pitch, slots } = sizes;
+  const { cellW, cellH, gap, slots } = sizes;
   const { mark, pins = [], last } = row;
   const placeOf = (at: number): number =>
     columns.findIndex((column) => column.from === at && !isFold(column));
   const place = mark ? placeOf(mark.at) : -1;
   const right = (place + 1) * (cellW + gap);
-  const isBeside = mark?.at === last && place + MARK.columns < slots && cellH >= 26;
-  const isBelow = !isBeside && pitch - cellH >= MARK.below;
+  const isBeside = mark?.at === last && place + MARK_COLUMNS < slots && cellH >= 26;
   return (
     <>
       {mark && place >= 0 && isBeside && (
         <span className={styles.lines} style={{ left: right + 6 }}>
           {mark.lines.join('\n')}
-        </span>
-      )}
-      {mark && place >= 0 && isBelow && (
-        <span className={styles.below} style={{ width: right }}>
-          <span>{mark.lines.join('  ')}</span>
         </span>
       )}
       {pins.map(({ at, isHollow }) => {

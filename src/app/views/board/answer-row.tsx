@@ -28,8 +28,10 @@ export function AnswerRow({ of, isNarrow }: { of: string | null; isNarrow: boole
       <p>
         <small>{title}</small>
         <span>
-          <b>{id}</b> has {from.length} {noun[from.length === 1 ? 0 : 1]}
-          {from.length < needs ? ` and needs ${String(needs)}` : ': enough'}
+          <b>{id}</b> has received {from.length}
+          {from.length < needs
+            ? ` of ${String(needs)} ${noun[1]}`
+            : ` ${noun[from.length === 1 ? 0 : 1]}: enough`}
         </span>
       </p>
       {size >= 22 && <VoteRow seats={seats} voters={voters} needs={needs} colour="var(--acc)" size={size} />}

@@ -80,7 +80,7 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
             <Sample look={look} /> {look.says}
           </li>
         ))}
-        {all.rows.some(({ framed }) => framed !== undefined) && <li>frame: a quorum</li>}
+        {all.rows.some(({ framed }) => framed !== undefined) && <li>green frame: a quorum</li>}
         {all.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
       </KeyList>
       <AnswerRow of={of} isNarrow={layout?.isNarrow === true} />

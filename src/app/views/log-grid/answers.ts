@@ -19,7 +19,7 @@ export function linesOf(answers: readonly VoteAnswer[], lines: number, candidate
   const markOf = (isYes: boolean, to: readonly string[]): AnswerLine['marks'] => {
     const names =
       to.length > MOST_NAMES ? `${String(to.length)} ${isYes ? 'servers' : 'others'}` : to.join(' ');
-    return to.length === 0 ? [] : [{ isYes, text: !isYes && candidates === 1 ? 'no' : names }];
+    return to.length === 0 ? [] : [{ isYes, text: isYes ? names : candidates === 1 ? 'no' : `not ${names}` }];
   };
   return groups.map((group) => {
     const named = (isYes: boolean): string[] => group.flatMap((one) => (one.isYes === isYes ? one.to : []));

@@ -94,9 +94,9 @@ it('answers share a line where lines are short, and a reason stays with its cand
   ];
   const texts = (lines: number): string[] =>
     linesOf(answers, lines, 3).map(({ marks, why }) => [...marks.map(({ text }) => text), why].join('|'));
-  expect(texts(3)).toEqual(['s5|same last entry', 's1|already voted', 's3|its log is longer']);
-  expect(texts(2)).toEqual(['s5|s1|already voted', 's3|its log is longer']);
-  expect(texts(1)).toEqual(['s5|s1 s3|s3: its log is longer']);
+  expect(texts(3)).toEqual(['s5|same last entry', 'not s1|already voted', 'not s3|its log is longer']);
+  expect(texts(2)).toEqual(['s5|not s1|already voted', 'not s3|its log is longer']);
+  expect(texts(1)).toEqual(['s5|not s1 s3|s3: its log is longer']);
   expect(linesOf(answers.slice(2), 1, 1)[0].marks).toEqual([{ isYes: false, text: 'no' }]);
 });
 

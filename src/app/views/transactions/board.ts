@@ -136,8 +136,11 @@ function cellsOf(told: Told): Map<number, Cell> {
   for (const { transaction, committed } of ended) {
     cells.set(transaction, MODES[committed ? 'committed' : 'aborted'] ?? NONE);
   }
-  for (const { id, mode, blocked } of transactions) {
-    const cell = MODES[mode] ?? NONE;
+  for (const { id, mode, blocked, votes } of transactions) {
+    const isCounting = mode === 'asking' && votes !== undefined && votes[0] > 0;
+    const cell: Cell = isCounting
+      ? { standing: 'calm', says: `${votes.join(' of ')} votes` }
+      : (MODES[mode] ?? NONE);
     const waits = mode === 'working' && locks.some(({ waiting }) => waiting.includes(id));
     if (waits) cells.set(id, { standing: 'waits', says: 'waits for lock' });
     else cells.set(id, blocked && cell.standing === 'doubt' ? { ...cell, standing: 'blocked' } : cell);

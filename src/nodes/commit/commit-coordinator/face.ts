@@ -2,7 +2,12 @@
 import type { Face, MachineView, MetricSpec, Picture } from '../../../kernel/contract';
 import type { ParamValues } from '../../../kernel/params';
 import type { Plain } from '../../../kernel/plain';
-import { compiledCoordinator, type CoordinatorMode } from '../../../patterns/two-phase-commit/index';
+import {
+  compiledCoordinator,
+  countOf,
+  votesNeeded,
+  type CoordinatorMode,
+} from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
 import { counter, lastEntries, machineOf, type CommitDisk } from '../committing';
 import type { CoordinatorPicture, Transactions } from '../shown';
@@ -93,12 +98,13 @@ function drawTransactions(state: CoordinatorState | { durable: CommitDisk }): Co
   return {
     role: 'coordinator',
     ended: ended.items.slice(Math.max(0, ended.length - TOLD), ended.length).map((one) => ({ ...one })),
-    transactions: open.map(({ id, coordination, terms, beganAtUs }) => ({
+    transactions: open.map(({ id, coordination, terms, rules, beganAtUs }) => ({
       id,
       row: terms.row,
       mode: coordination.mode,
       sinceUs: beganAtUs,
       blocked: false,
+      votes: [countOf(coordination.yes), votesNeeded(rules)],
     })),
     log: [...lastEntries(durable).values()].slice(-TOLD).map(({ transaction, record, terms, atUs }) => ({
       transaction,

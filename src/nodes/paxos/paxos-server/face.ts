@@ -25,7 +25,7 @@ export const cluster: ClusterWords = {
     stopped: { look: 'stopped', says: 'no member' },
   },
   arc: {
-    title: 'The arc is the patience',
+    title: 'The arc is the time left to wait',
     text: 'Each message from the leader fills it again. When it runs out, the server starts a higher ballot.',
   },
 };

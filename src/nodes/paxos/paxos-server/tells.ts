@@ -41,7 +41,7 @@ function afterAction({ action, count }: Acted): ReturnType<NonNullable<Tells['af
   const ballots = count('ballotsStarted');
   if (ballots < 3) return { says: 'it asks for promises, and then for votes', tone: 'calm' };
   return {
-    says: `${counted(ballots, 'ballot has', 'ballots have')} started, and no proposer has got a value through`,
+    says: `${counted(ballots, 'ballot has', 'ballots have')} started since, and no proposer has got a value through`,
     tone: 'warn',
   };
 }

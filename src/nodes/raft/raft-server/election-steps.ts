@@ -31,8 +31,12 @@ export function stood(
   if (!timeout)
     return { says: `${isTransfer ? `The leader hands over to {${me}}. ` : ''}It ${does}.${after}` };
   const { failed } = timeout;
-  if (!failed)
-    return { says: `{${me}} hears from no leader and times out. It ${does}.${after}`, notices: true };
+  if (!failed) {
+    const isFirst =
+      !isPreVote && nodes.every((node) => node.id === me || (diskOf(node, RAFT_SERVER)?.term ?? 0) < term);
+    const first = isFirst ? ' first: each timeout is random' : '';
+    return { says: `{${me}} hears from no leader and times out${first}. It ${does}.${after}`, notices: true };
+  }
   const before = !failed.isPreVote && isSplit(nodes, me, failed.term, true) ? `${SPLIT} ` : '';
   return { says: `${before}{${me}} times out with ${votesWords(failed, failed.isPreVote)}. It ${does}.` };
 }

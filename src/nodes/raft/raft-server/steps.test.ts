@@ -63,7 +63,11 @@ function isSplit(servers: Seen[], term: number, needs: number): boolean {
 
 /** Each sentence, with “It” for the server, and what must be true when it is said. */
 const CLAIMS: readonly [string, (scene: Scene, ...said: string[]) => boolean][] = [
-  ['It hears from no leader and times out', ({ was, from }) => was.role === 'follower' && from === ''],
+  [
+    'It hears from no leader and times out( first: each timeout is random)?',
+    ({ was, from, before }, first?: string) =>
+      was.role === 'follower' && from === '' && (!first || before.every(({ term }) => term <= was.term)),
+  ],
   [
     String.raw`It times out with (\d+) of the (\d+) (?:pre-)?votes it needs`,
     ({ was, needs }, has, of) => same([has, was.votes.length], [of, needs]) && was.votes.length < needs,

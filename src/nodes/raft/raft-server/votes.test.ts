@@ -37,6 +37,8 @@ it('tells who is asked, who refuses and why, and keeps that after the election',
     'is being asked: same last entry',
   ]);
   expect(pictureOf(run).counts).toMatchObject([{ candidate: 's2', says: ['has 1 vote', 'and needs 3'] }]);
+  run.until(506);
+  expect(pictureOf(run).note.says).toBe('2 more are given, and not yet received');
   run.until(900);
   expect(pictureOf(run).title).toBe('Vote in term 2');
   expect(rowsOf(pictureOf(run))).toEqual([
@@ -55,7 +57,7 @@ it('calls a vote split only once nobody can win', () => {
   expect(pictureOf(run, 3).note.isAlarm).toBe(false);
   run.until(100);
   expect(pictureOf(run, 3).note).toEqual({ says: 'The vote is split', isAlarm: true });
-  expect(rowsOf(pictureOf(run, 3))[1]).toBe('yes s2: votes for itself; no s1 s3: already voted');
+  expect(rowsOf(pictureOf(run, 3))[1]).toBe('yes s2: votes for itself; no s1 s3: it has voted');
 });
 
 /** What a reason claims of the last entries: the sign of own minus the candidate's, for the term and the index. */
@@ -71,7 +73,7 @@ const CLAIMS: Readonly<Record<string, readonly [term: number, index?: number] | 
 /** A new answer is compared with the logs as they are in its event. */
 function checkReason(voter: RaftNodeState, candidate: RaftNodeState, { isYes, why }: VoteAnswer): void {
   const claim = CLAIMS[why];
-  if (why === 'already voted') expect(['', candidate.id]).not.toContain(voter.durable.votedFor);
+  if (why === 'it has voted') expect(['', candidate.id]).not.toContain(voter.durable.votedFor);
   if (!claim) return;
   const signs = [lastTerm, lastIndex].map((of) => Math.sign(of(voter.durable) - of(candidate.durable)));
   expect(signs.slice(0, claim.length)).toEqual(claim);
@@ -113,7 +115,7 @@ it('agrees with the servers after every event of random schedules', () => {
     }
   }
   const wanted = [
-    'already voted',
+    'it has voted',
     'its log is longer',
     'its log is shorter',
     'same last entry',

@@ -68,7 +68,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
         : { ...shown, answers: shown.answers.map((one) => ({ ...one, why: inThePast(one.why) })) };
     }),
     counts,
-    note: noteOf(counts, winners.length > 0, isSplit(counts, voters, round)),
+    note: noteOf(counts, voters, winners.length > 0, isSplit(counts, voters, round)),
   };
 }
 
@@ -119,7 +119,7 @@ function rankOf({ refusal }: Verdict): number {
 }
 
 function reasonOf({ refusal, own, theirs, ownTerm }: Verdict): string {
-  if (refusal === 'hasVoted') return 'already voted';
+  if (refusal === 'hasVoted') return 'it has voted';
   if (refusal === 'hasLeader') return 'still has a leader';
   if (refusal === 'oldTerm') return `is in term ${String(ownTerm)}`;
   const isAhead = own.term === theirs.term ? own.index > theirs.index : own.term > theirs.term;
@@ -200,10 +200,24 @@ function isSplit(counts: readonly VoteCount[], voters: readonly Voter[], round: 
   return !round.isPreVote && counts.length > 1 && !counts.some(canWin);
 }
 
-function noteOf(counts: readonly VoteCount[], isOver: boolean, isSplit: boolean): ElectionPicture['note'] {
+function noteOf(
+  counts: readonly VoteCount[],
+  voters: readonly Voter[],
+  isOver: boolean,
+  isSplit: boolean,
+): ElectionPicture['note'] {
   const first = counts.at(0);
   if (!first)
     return { says: 'Nobody asks for votes. A leader needs the votes of a majority.', isAlarm: false };
   if (isSplit && !isOver) return { says: 'The vote is split', isAlarm: true };
+  const coming = first.seats.filter(
+    ({ id, state }) =>
+      state === 'awaited' && voters.some((one) => one.id === id && answerTo(one, first.candidate)),
+  ).length;
+  if (coming > 0 && counts.length === 1)
+    return {
+      says: `${String(coming)} more ${coming === 1 ? 'is' : 'are'} given, and not yet received`,
+      isAlarm: false,
+    };
   return { says: isOver && first.needs === null ? '' : majorityText(first), isAlarm: false };
 }

@@ -130,11 +130,11 @@ function edgeOf(
     const winner = lines.find((one) => one.poll && isHigher(one.ballot, ballot))?.ballot;
     if (winner) return { text: 'lost', detail: `the ballot of ${winner.by} is higher`, tone: 'muted' };
     const detail = count < promiseQuorum ? `needs ${String(promiseQuorum)}` : 'no votes';
-    return { text: counted(count, 'promise'), detail, tone: count < promiseQuorum ? 'warn' : 'muted' };
+    return { text: `${String(count)} promised`, detail, tone: count < promiseQuorum ? 'warn' : 'muted' };
   }
   const count = poll.voters.length;
   if (count < tally.quorum)
-    return { text: counted(count, 'vote'), detail: `needs ${String(tally.quorum)}`, tone: 'calm' };
+    return { text: `${String(count)} voted`, detail: `needs ${String(tally.quorum)}`, tone: 'calm' };
   if (chosenIn(tally, slot)?.value.name !== poll.proposal.value.name)
     return { text: 'chosen too', detail: 'a second value', tone: 'bad' };
   return { text: 'chosen', detail: `${String(count)} of ${String(members.length)}`, tone: 'good' };
