@@ -1,6 +1,6 @@
 /** Stepping as a newcomer does it: by the buttons under the picture, in a tour, and on the stage. */
 import type { Page } from '@playwright/test';
-import { barriers, command, events, expect, MAIN, openAt, seconds, test } from './support';
+import { barriers, command, events, expect, MAIN, openAt, openLab, seconds, test } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const lineOf = (page: Page) => page.getByRole('region', { name: 'What happens' });
@@ -31,6 +31,13 @@ test(
     await expect(button(page, 'Pause')).toBeVisible();
   },
 );
+
+test('a calm lab is stepped through from its first transaction', async ({ page }) => {
+  await openLab(page, 'two-phase-commit');
+  await button(page, 'Step by step').click();
+  await expect(lineOf(page)).toContainText('trip 1');
+  await expect(page.locator('[data-letter]')).toContainText('Prepare');
+});
 
 test('a single event is one key away from a step', async ({ page }) => {
   await openAt(page, 'raft', 2);

@@ -17,8 +17,8 @@ import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
 import { followLine, useHeldLine } from './held-line';
 import styles from './speaking-line.module.css';
+import { StepByStepButton, StepThroughButton } from './step-buttons';
 import { StepLine } from './step-line';
-import { StepThroughButton } from './step-through-button';
 import { lossesIn, Words } from './words';
 
 /** One to two sentences: what this is and what to break first, and then what followed from what was done last. */
@@ -69,6 +69,7 @@ function Invitation() {
       </p>
       <div className={styles.buttons}>
         <ShowMe />
+        <StepByStepButton />
         <BreakButton isFirst />
       </div>
     </>

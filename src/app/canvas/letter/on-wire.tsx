@@ -43,6 +43,9 @@ export function OnWire({ letter, ...picture }: LetterProps & { letter: ShownLett
         className={styles.place}
         style={placed ? { left: placed.x, top: placed.y } : { visibility: 'hidden' }}
       >
+        <span className={styles.tag} aria-hidden="true">
+          Next
+        </span>
         <button
           type="button"
           className={styles.letter}

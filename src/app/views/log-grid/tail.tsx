@@ -26,7 +26,7 @@ export function Tail({ log, election, sizes }: TailProps) {
     isAsked: followers.length > 0,
   };
   return (
-    <p className={styles.words}>
+    <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
       <b data-tone={isUp ? (isAsked ? 'strong' : 'quiet') : 'bad'}>{isUp ? says : down}</b>
       <small>{why}</small>
     </p>

@@ -48,7 +48,7 @@ function Locks({ board: { participants, locks }, followed }: { board: Board; fol
   return (
     <table className={styles.locks} aria-label="Locks">
       <caption>
-        <strong>Locks</strong> A trip locks one row in each database until the decision.{' '}
+        <strong>Locks</strong> A trip locks one row in each database until the decision is stored there.{' '}
         <span>Guests need the same rows at the hotel.</span>
       </caption>
       <thead>

@@ -1,6 +1,8 @@
+/** The two ways into stepping: after a fault, and before any. */
 import { StepForward } from 'lucide-react';
 import { Button } from '../../ui/button';
-import { hasProtocol, stepThrough } from '../run/steps';
+import { controller } from '../run/controller';
+import { hasProtocol, stepThrough, takeStep } from '../run/steps';
 import { select, useLab } from '../run/store';
 
 /** Goes back to where the system notices the newest fault, or its end, and pauses there. */
@@ -22,6 +24,20 @@ export function StepThroughButton({ input }: { input: string }) {
       }}
     >
       <StepForward size={16} aria-hidden="true" /> Step through it
+    </Button>
+  );
+}
+
+/** Goes to the first step of a protocol. At the start of the run it is seen whole, and no other case is in the way. */
+export function StepByStepButton() {
+  // A breaker has no steps while nothing is broken, so a lab's own `hasProtocol` does not count.
+  if (!useLab(({ opened }) => opened?.hasProtocol)) return null;
+  return (
+    <Button
+      title="From the start of the run, one step at a time"
+      onClick={() => void controller.seek(0).then(() => takeStep('step'))}
+    >
+      <StepForward size={16} aria-hidden="true" /> Step by step
     </Button>
   );
 }
