@@ -83,6 +83,10 @@ test('a tour lets the visitor deliver the messages of an election', async ({ pag
   await button(page, 'Deliver it').click();
   await expect(card).toContainText('s2 refuses s3: it has voted for itself in term 2.');
   await expect(card).toContainText('4 of');
+  await page.locator('[data-letter]').click();
+  await button(page, 'Drop').click();
+  await expect(lineOf(page)).toContainText('You drop the message');
+  await expect(button(page, 'Play')).toBeVisible();
 });
 
 test('on the stage a step takes the place of the caption, and the talk goes on', async ({ page }) => {

@@ -2,15 +2,18 @@
 import { describe, expect, it } from 'vitest';
 import type { NextEvent } from '../kernel/events';
 import type { Message, Named } from '../kernel/message';
+import type { Model } from '../kernel/model';
 import { findInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/time';
-import type { Session } from '../run/session';
+import { createLog } from '../run/log';
+import { Session } from '../run/session';
 import { eventWords, triggerWords } from '../run/stepping/event-words';
 import { stepBack, stepThrough, tellStep } from '../run/stepping/index';
 import { letterOf } from '../run/stepping/letters';
 import { Scout } from '../run/stepping/scout';
 import { textOf } from '../run/telling/parts';
+import { experimentSetup } from '../scenario/experiment';
 import { breaksOf } from '../scenario/first-break';
 import type { Lab } from '../scenario/types';
 import { openLab, testedLabs } from './testing/open-lab';
@@ -41,6 +44,12 @@ function wordless({ model }: Session, next: NonNullable<NextEvent>): string[] {
   return steps?.events?.[name] === undefined ? [`${kind} has no words for ${name}`] : [];
 }
 
+/** The words have none of the engine's, and their links lead to nodes. */
+function isPlain({ nodeIndex }: Model, words: string): boolean {
+  const ids = [...words.matchAll(/\{([^}]*)\}/g)].map(([, id]) => id);
+  return ids.every((id) => nodeIndex.has(id)) && !OF_THE_ENGINE.test(words.replace(/\{[^}]*\}/g, 'x'));
+}
+
 it.each(labs)('every event of $id is told without words of the engine', ({ lab }) => {
   const session = broken(lab);
   const { model } = session;
@@ -51,9 +60,7 @@ it.each(labs)('every event of $id is told without words of the engine', ({ lab }
     const { trigger } = heard;
     for (const fault of wordless(session, trigger)) faults.add(fault);
     for (const words of [triggerWords(model, trigger), ...eventWords(model, heard)]) {
-      const ids = [...words.matchAll(/\{([^}]*)\}/g)].map(([, id]) => id);
-      const isBad = OF_THE_ENGINE.test(words.replace(/\{(?!me\})[^}]*\}/g, 'x'));
-      if (isBad || ids.some((id) => !model.nodeIndex.has(id))) faults.add(words.replace(/\d+/g, '1'));
+      if (!isPlain(model, words)) faults.add(words.replace(/\d+/g, '1'));
     }
     if (trigger.kind !== 'deliver') continue;
     const { title, fields } = letterOf(model, trigger.subject as Message);
@@ -101,6 +108,23 @@ describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id
     expect(stepBack(session, last?.follows ?? null)?.event).toBeLessThan(last?.event ?? 0);
     expect(session.sim.world.events).toBeLessThan(events);
   });
+
+  it.each(lab.experiments.map((experiment) => ({ experiment, id: experiment.id })))(
+    'are plain words in the experiment $id',
+    ({ experiment }) => {
+      const { inputs, ...setup } = experimentSetup(lab, experiment, false);
+      const session = new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
+      session.advance(Math.max(0, (inputs.at(0)?.atUs ?? 0) - 1));
+      const { model } = session;
+      const scout = new Scout(session, session.sim.world.events);
+      const said = new Set<string>();
+      for (let i = 0, heard; i < EVENTS && (heard = scout.next()); i++)
+        if (heard.steps.length > 0)
+          for (const words of [triggerWords(model, heard.trigger), ...eventWords(model, heard)])
+            said.add(words);
+      expect([...said].filter((words) => !isPlain(model, words)).slice(0, 5)).toEqual([]);
+    },
+  );
 
   it('can be gone through from the first break on, however far the run has played', () => {
     const [soon, late] = [broken(lab), broken(lab)];

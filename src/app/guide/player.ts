@@ -220,10 +220,11 @@ function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void 
   const inputs = state.log ? currentBranch(state.log).inputs : [];
   const deed = deedIn(inputs, given, task, sameKnob(state, task?.target ?? ''));
   if (deed === 'other') {
+    const hasWaited = useGuide.getState().phase === 'standing' && !state.step;
     useGuide.setState({ phase: 'astray' });
     resetPace();
-    // Whoever does something wants to see what follows.
-    controller.play();
+    // Whoever does something wants to see what follows. A run that the visitor has paused, or steps through, stays so.
+    if (hasWaited) controller.play();
   } else if (deed === 'task' && task) {
     if (inputs.at(-1)?.args[0] !== task.args[0]) notify(`The guide goes on with ${inputWords(task)}.`);
     void doTask();

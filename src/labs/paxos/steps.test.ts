@@ -132,7 +132,10 @@ const PHASE_1: readonly Law<Server>[] = [
     ({ before, after }, n) =>
       before.role === 'candidate' && after.role === 'leader' && after.promisers.length === +n,
   ],
-  ['No reported vote is open, so it is free to propose any value', ({ after }) => after.proposals.size === 0],
+  [
+    'No promise reports an undecided vote, which it would have to repeat, so any value will do',
+    ({ after }) => after.proposals.size === 0,
+  ],
   [
     '@ (?:hears of the higher ballot \\d+ of \\w+, and )?(stops leading|gives up its own ballot)',
     ({ before, after }, how) =>

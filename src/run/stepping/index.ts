@@ -3,7 +3,7 @@ import type { NextEvent } from '../../kernel/events';
 import type { Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
 import type { Session } from '../session';
-import { withLinks } from '../telling/parts';
+import { say, withLinks } from '../telling/parts';
 import type { ToldPart } from '../telling/told';
 import { eventWords, triggerWords } from './event-words';
 import { letterOf } from './letters';
@@ -56,37 +56,45 @@ export function stepHere(session: Session, follows: string | null): ToldStep {
 export function tellStep(session: Session, size: StepSize, follows: string | null): ToldStep {
   const { model, sim } = session;
   const { events } = sim.world;
-  if (size === 'protocol') {
-    const { told, events: sent } = landingAt(session, stopUpTo(session, events, follows));
-    // A message that has not left yet is on no wire.
-    return told.next && sent > events ? { ...told, next: { ...told.next, letter: null } } : told;
-  }
+  if (size === 'protocol') return landingAt(session, stopUpTo(session, events, follows), events).told;
   const heard = events === 0 ? null : new Scout(session, events - 1).next();
   return { size, event: events, parts: partsOf(model, heard), follows, next: nextOf(model, sim.peek()) };
 }
 
-/** The run stands after the step, and as much later as the next message needs to get on its wire. */
-function landingAt(session: Session, stop: Stop | null): Landing {
+/**
+ * The run stands after the step, and as much later as the next message needs to get on its wire. At the end of a case
+ * it does not run ahead to the next one.
+ * @param standsAt the run stands after this many events, and stays there
+ */
+function landingAt(session: Session, stop: Stop | null, standsAt?: number): Landing {
   const { model } = session;
-  const [event, follows] = [stop?.event ?? 0, stop?.follows ?? null];
+  const [event, follows, of] = [stop?.event ?? 0, stop?.follows ?? null, caseOf(stop)];
   const after = stopAfter(session, event, follows);
-  const next = after?.trigger ?? null;
-  const told = { size: 'protocol', event, parts: partsOf(model, stop), of: caseOf(stop), follows } as const;
-  return {
-    told: { ...told, next: inCase(nextOf(model, next), caseOf(after), follows) },
-    events: next?.kind === 'deliver' ? Math.max(event, next.cause) : event,
+  const trigger = after?.trigger ?? null;
+  const sent = trigger?.kind === 'deliver' ? Math.max(event, trigger.cause) : event;
+  const hasEnded = of !== undefined && follows === null;
+  const events = standsAt ?? (hasEnded ? event : sent);
+  const next = nextOf(model, trigger);
+  const before = hasEnded ? `${of} is over. Then ` : leftWords(follows, caseOf(after));
+  // A message that has not left yet is on no wire.
+  const shown = next && {
+    ...next,
+    of: caseOf(after),
+    parts: say`${before}${next.parts}`,
+    letter: sent > events ? null : next.letter,
   };
+  return { events, told: { size: 'protocol', event, parts: partsOf(model, stop), of, follows, next: shown } };
 }
 
 function caseOf(stop: Stop | null): string | undefined {
   return stop?.steps.find(({ of }) => of !== undefined)?.of;
 }
 
-/** The next step with its case. It says so when the followed case is left before its end. */
-function inCase(next: NextStep | null, of: string | undefined, follows: string | null): NextStep | null {
-  if (next === null || of === undefined) return next;
-  const leaves = follows === null || follows === of ? [] : [{ text: `${follows} stands still. Meanwhile ` }];
-  return { ...next, of, parts: [...leaves, ...next.parts] };
+/** Says so when the followed case is left for another one before its end. */
+function leftWords(follows: string | null, next: string | undefined): string {
+  return follows === null || next === undefined || next === follows
+    ? ''
+    : `${follows} stands still. Meanwhile `;
 }
 
 function land(session: Session, { events, told }: Landing): ToldStep {

@@ -189,7 +189,7 @@ export function undone(input: Input): ToldPart[] {
     case 'spike':
       return say`Traffic from ${node(target)} is as before`;
     case 'set':
-      return say`${target} is as it was`;
+      return say`The setting of ${parseParamTarget(target)?.node ?? target} is as it was`;
     default: {
       const ends = parseLinkTarget(target);
       return ends ? say`${node(ends.from)} and ${node(ends.to)} reach each other as before` : say`It is over`;

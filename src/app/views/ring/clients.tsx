@@ -21,10 +21,10 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
   const [first = ''] = ids;
   const glyph = useLab(({ opened }) => opened?.nodes.find(({ id }) => id === first)?.glyph);
   const { says, tone } = useLab(
-    useShallow(({ faces, told }) =>
+    useShallow(({ faces, told, step }) =>
       sayClients(
         ids.flatMap((id) => faces[id] ?? []),
-        { hasLeader, isOver: told?.rule === 'well' },
+        { hasLeader, isOver: told?.rule === 'well', isStepping: step !== null },
       ),
     ),
   );

@@ -13,15 +13,16 @@ export function faultOn(face: ShownFace | undefined): string {
 /**
  * The clients in two words: those that wait while nobody leads or for too long, else their failures, else their answers.
  * @param isOver the system is well again, so failures of the last seconds are no news
+ * @param isStepping every open request counts as waiting
  */
 export function sayClients(
   faces: readonly ShownFace[],
-  { hasLeader, isOver }: Record<'hasLeader' | 'isOver', boolean>,
+  { hasLeader, isOver, isStepping }: Record<'hasLeader' | 'isOver' | 'isStepping', boolean>,
 ): { says: string; tone: 'calm' | 'warn' | 'bad' } {
   const sum = (of: (face: ShownFace) => number | undefined): number =>
     faces.reduce((all, face) => all + (of(face) ?? 0), 0);
   const open = sum(({ meters }) => Number(meters.find(({ label }) => label === 'in progress')?.text ?? 0));
-  const waiting = hasLeader ? sum(({ tally }) => tally?.overdue) : open;
+  const waiting = hasLeader && !isStepping ? sum(({ tally }) => tally?.overdue) : open;
   const failed = sum(({ tally }) => tally?.givenUp);
   if (waiting > 0)
     return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };

@@ -95,7 +95,7 @@ function promisesCounted(happened: Happened, { has, needs, isBound }: Of<'gotPro
   const waits =
     newsOf(happened, 'proposed').length > 0
       ? ''
-      : ' No reported vote is open, so it is free to propose any value.';
+      : ' No promise reports an undecided vote, which it would have to repeat, so any value will do.';
   return `${me} has the ${counted(needs, 'promise')} it needs, and leads.${waits}`;
 }
 
