@@ -138,6 +138,7 @@ const GLOB_FILES = [
   'nodes/index.ts',
   'nodes/promises.ts',
   'labs/index.ts',
+  'labs/beats.ts',
   'labs/claims.ts',
   'labs/guides.ts',
   'labs/released.ts',
@@ -159,7 +160,7 @@ const ENTRIES = [
   /^nodes\/[^/]+\/[^/]+\/index\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/promises\/[^/]+\.ts$/,
-  /^labs\/[^/]+\/(card|lab|claims|guide|talk)\.ts$/,
+  /^labs\/[^/]+\/(card|lab|beats|claims|guide|talk)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,
   /^patterns\/machine\/stand-in\.ts$/,
 ];

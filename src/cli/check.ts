@@ -1,10 +1,15 @@
+import { loadBeats } from '../labs/beats';
 import { loadClaims } from '../labs/claims';
 import { labEntries, loadLab } from '../labs/index';
+import { judgeBeats } from '../run/beats/judge';
 import { judgeExperiment } from '../run/experiment';
 import { loadParts } from '../scenario/parts';
 import { UsageError } from './usage-error';
 
-/** Runs every experiment of a lab. The exit code is 1 when a claim did not hold. */
+/** The time at which the buttons of the beats are pressed. */
+const PRESS_SEC = 11;
+
+/** Runs every experiment and every beat of a lab. The exit code is 1 when a claim did not hold. */
 export async function checkLab(id: string, json: boolean): Promise<void> {
   const loading = loadLab(id);
   if (!loading) {
@@ -15,12 +20,18 @@ export async function checkLab(id: string, json: boolean): Promise<void> {
   const lab = await loading;
   await loadParts(lab.scenario, lab.invariants);
   const claims = await loadClaims(id);
+  const tell = (title: string, held: boolean, says: string): void => {
+    if (!json) process.stdout.write(`${held ? 'held   ' : 'broken '} ${title}: ${says}\n`);
+    if (!held) process.exitCode = 1;
+  };
   const experiments = lab.experiments.map((experiment) => {
     const { held, says } = judgeExperiment(lab, experiment, claims);
     const seed = experiment.needsSeed === undefined ? '' : ` It needs its seed. ${experiment.needsSeed}`;
-    if (!json) process.stdout.write(`${held ? 'held   ' : 'broken '} ${experiment.title}: ${says}${seed}\n`);
-    if (!held) process.exitCode = 1;
+    tell(experiment.title, held, says + seed);
     return { id: experiment.id, title: experiment.title, held, says, needsSeed: experiment.needsSeed };
   });
-  if (json) process.stdout.write(`${JSON.stringify({ lab: id, experiments }, null, 2)}\n`);
+  const own = await loadBeats(id);
+  const beats = own ? judgeBeats(lab, own, { seed: lab.scenario.seed, atSec: PRESS_SEC }) : [];
+  for (const { id: beat, button, held, says } of beats) tell(`${beat}, “${button}”`, held, says);
+  if (json) process.stdout.write(`${JSON.stringify({ lab: id, experiments, beats }, null, 2)}\n`);
 }

@@ -39,7 +39,7 @@ ${INDENT}[--workers 4] [--shard 1/8] [--json]
 
 --set and --input may be given several times. Instead of a lab you can give a file: a scenario or a recording. A
 recording runs with its own knobs, seed and inputs up to its moment, unless an option changes them.
-check runs every experiment of a lab and says whether its expected result came true.
+check runs every experiment and every beat of a lab, and says whether its expected result came true.
 search runs many seeds with random faults until an outcome occurs. Then it removes the faults that are not needed.
 run <lab> --help lists the outcomes. --faults is the highest number of faults in a run; with --healed all faults end in
 time. The result is the same for any number of workers. The exit code is 0 when the outcome was found, and 1 otherwise.

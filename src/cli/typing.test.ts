@@ -104,6 +104,12 @@ it('check --json has the verdict of each experiment', () => {
   expect(Object.keys(experiments[0])).toEqual(['id', 'title', 'held', 'says']);
 });
 
+it('check --json has the verdict of each beat, with its figures', () => {
+  const { beats } = JSON.parse(sim('check', 'retries', '--json').out) as { beats: unknown };
+  const says = expect.stringMatching(/: \d+ \D+, \d+ now\.$/) as string;
+  expect(beats).toMatchObject(['break', 'cure', 'price'].map((id) => ({ id, held: true, says })));
+});
+
 it('--version is that of the package', () => {
   const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
   expect(sim('--version')).toEqual({ code: 0, out: `${version}\n`, err: '' });

@@ -48,6 +48,7 @@ run('src/labs/gossip/lab.test.ts', '--testNamePattern', 'shows or is explained')
 run('src/labs/told.test.ts', 'src/labs/told-pairs.test.ts');
 run('src/labs', '--testNamePattern', 'the causes of its experiments');
 run('src/labs/gauges.test.ts');
+run('steps.test', 'votes.test', 'src/labs/meddling-law.test.ts', 'src/labs/beats.test.ts');
 run('src/labs/recovery-law.test.ts');
 // By themselves: what other tests leave behind would count too.
 run('src/worker/memory.test.ts', 'src/cli/memory.test.ts');

@@ -1,0 +1,73 @@
+/** Plays the beats of a lab, and checks what each of them claims. */
+import { beatsOf, type Beat, type Beats, type Play } from '../../scenario/beats';
+import type { Lab } from '../../scenario/types';
+import { play, type Played, type Press } from './play';
+
+export interface BeatVerdict extends Pick<Beat, 'id' | 'button'> {
+  held: boolean;
+  says: string;
+}
+
+/** A harm is at least this large, and so many times what the calm run has. The cure leaves at most that part of it. */
+const CLEARLY = 3;
+/** A price is at least so many times the figure without the cure. */
+const DEARER = 1.2;
+
+/** Promises of progress break by design while a protocol stands still. */
+function isSafe({ broken }: Played): boolean {
+  return broken.every((id) => id.endsWith('-in-time'));
+}
+
+type Claim = (now: Played, before: Played, least: number) => boolean;
+
+/** Each claim, and the words behind the figures of its two runs. */
+const CLAIMS: Readonly<Record<Beat['claim'], readonly [holds: Claim, before: string, now: string]>> = {
+  harms: [(now, calm, least) => now.value >= Math.max(least, CLEARLY * calm.value), 'when calm', 'now'],
+  cures: [(now, before) => before.value > 0 && CLEARLY * now.value <= before.value, 'before', 'now'],
+  costs: [(now, before) => now.value > 0 && now.value >= DEARER * before.value, 'before', 'now'],
+  remains: [(now) => now.value > 0, 'without the cure', 'with it'],
+  goesOn: [(now) => now.value > 0 && isSafe(now), 'when calm', 'now'],
+  stops: [(now) => now.value === 0 && isSafe(now), 'before', 'now'],
+  isUnsafe: [
+    (now, before) => now.value > 0 && before.value === 0 && isSafe(before),
+    'with the rule',
+    'without it',
+  ],
+};
+
+export function judgeBeats(lab: Lab, beats: Beats, press: Press): BeatVerdict[] {
+  const known = new Map<Play, Played>();
+  const played = (one: Play): Played => {
+    const run = known.get(one) ?? play(lab, one, press, one.like && played(one.like));
+    known.set(one, run);
+    return run;
+  };
+  const least = ('harm' in beats ? beats.harm.atLeast : undefined) ?? CLEARLY;
+  return beatsOf(beats).map((beat) => {
+    const [now, before] = [played(beat.now), played(beat.before)];
+    const flaws = [
+      ...now.refusals,
+      ...before.refusals,
+      ...(beat.id === 'break' ? now.brokenBefore : []).map(
+        (id) => `The promise ${id} breaks before the press.`,
+      ),
+    ];
+    const held = CLAIMS[beat.claim][0](now, before, least) && flaws.length === 0;
+    return {
+      id: beat.id,
+      button: beat.button,
+      held,
+      says: [compared(beat, now, before), ...new Set(flaws)].join(' '),
+    };
+  });
+}
+
+function compared(beat: Beat, now: Played, before: Played): string {
+  const [, then, later] = CLAIMS[beat.claim];
+  const [was, is] = [before, now].map(({ value }) =>
+    String(value >= 10 ? Math.round(value) : Number(value.toPrecision(2))),
+  );
+  const [first, second] = [beat.before.figure.says, beat.now.figure.says];
+  if (first !== second) return `${was} ${first}, and ${is} ${second}.`;
+  return `${first.charAt(0).toUpperCase()}${first.slice(1)}: ${was} ${then}, ${is} ${later}.`;
+}

@@ -1,0 +1,88 @@
+/** Plays one run of a beat without a page. Its inputs are given as the page gives them. */
+import type { Input } from '../../kernel/input';
+import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import type { Play } from '../../scenario/beats';
+import { experimentSetup } from '../../scenario/experiment';
+import type { Lab } from '../../scenario/types';
+import { createLog } from '../log';
+import { Session } from '../session';
+import { beginFigure, gaugeOf } from './figure';
+
+/** The seed of a run, and the time at which the button is pressed. */
+export interface Press {
+  seed: number;
+  atSec: number;
+}
+
+export interface Played {
+  value: number;
+  /** The time at which the trouble began, and its inputs with the names of nodes in place of roles. */
+  atUs: number;
+  inputs: readonly string[];
+  /** Ids of the promises that have broken before the press, and up to the end. */
+  brokenBefore: readonly string[];
+  broken: readonly string[];
+  /** Sentences of inputs without an effect. */
+  refusals: readonly string[];
+}
+
+const WATCHED_SEC = 8;
+const WAITS_US = 3 * US_PER_S;
+const LOOK_EVERY_US = 100 * US_PER_MS;
+
+/** @param like the run whose inputs it gets, when the play names one */
+export function play(
+  lab: Lab,
+  { knobs, turned = {}, when, figure, ...own }: Play,
+  press: Press,
+  like?: Played,
+): Played {
+  const { scenario, invariants } = lab;
+  const spec = { scenario, knobs, seed: press.seed, invariants, log: createLog() };
+  const session = new Session(spec, { clockMs: () => 0, recorded: false });
+  session.advance(like?.atUs ?? Math.round(press.atSec * US_PER_S));
+  for (const [target, value] of Object.entries(turned)) session.act({ action: 'set', target, args: [value] });
+  if (when && !like) waitFor(session, when);
+  const [atUs, brokenBefore] = [session.playheadUs, brokenIn(session)];
+  const inputs = like?.inputs ?? own.inputs.map((text) => withRoles(session, text));
+  const due = experimentSetup(lab, { inputs }, false).inputs;
+  const [fromUs, toUs] = [figure.fromSec ?? 0, figure.toSec ?? WATCHED_SEC * scenario.pace].map((sec) =>
+    Math.round(sec * US_PER_S),
+  );
+  let [read, value] = [(): number => NaN, NaN];
+  for (let us = 0; us <= toUs; us += LOOK_EVERY_US) {
+    session.advance(atUs + us);
+    if (us === fromUs) read = beginFigure(session, figure);
+    if (figure.stat === 'max' || us === toUs) value = read();
+    for (const input of due) if (input.atUs === us) give(session, input);
+  }
+  const refusals = session.refusals.take().map(({ sentence }) => sentence);
+  return { value, atUs, inputs, brokenBefore, broken: brokenIn(session), refusals };
+}
+
+function waitFor(session: Session, { gauge, above }: NonNullable<Play['when']>): void {
+  const lastUs = session.playheadUs + WAITS_US;
+  while (gaugeOf(session, gauge) <= above && session.playheadUs < lastUs)
+    session.advance(session.playheadUs + US_PER_MS);
+}
+
+function give(session: Session, { action, target, args, atUs, untilUs }: Input): void {
+  session.act({ action, target, args, lastsUs: untilUs === null ? undefined : untilUs - atUs });
+}
+
+function brokenIn({ model, sim }: Session): string[] {
+  return model.invariants.flatMap(({ id }, index) =>
+    sim.world.invariants[index].brokenAtUs < 0 ? [] : [id],
+  );
+}
+
+/** @throws Error when the input names a role, and nobody leads */
+function withRoles({ model, sim }: Session, text: string): string {
+  if (!text.includes('$')) return text;
+  const running = sim.world.nodes.filter(({ up }) => up);
+  const leader = running.find((node) => node.mode === sim.kindOf(node).tells?.leads?.mode);
+  if (!leader) throw new Error('Nobody leads at the press.');
+  const { group } = model.nodes[leader.index];
+  const others = running.filter((node) => node !== leader && model.nodes[node.index].group === group);
+  return text.replaceAll('$leader', leader.id).replace(/\$(\d)/g, (_, n: string) => others[Number(n) - 1].id);
+}

@@ -1,0 +1,142 @@
+/** The three beats of a lab as data: its own trouble, the cure, and what the cure costs. */
+import type { KnobValues } from './build';
+
+/** A number of a run, in a window that counts from the press. */
+export interface Figure {
+  /** What is counted, as it stands behind the number: `requests failed`. */
+  says: string;
+  /** A metric, or for `broken` a promise. `c*.reads` and `a.{x,y}` name several, which are added. */
+  metric: string;
+  /** `max` and `last` are of gauges. `broken` is 1 when the promise breaks after the press. */
+  stat: 'count' | 'max' | 'last' | 'mean' | 'p95' | 'broken';
+  fromSec?: number;
+  /** By default the window ends after eight real seconds at the lab's pace. */
+  toSec?: number;
+}
+
+/** What a press does to the run. */
+export interface Trouble {
+  /**
+   * In the words of the command line, with times from the press, in tenths of a second. `$leader` is whoever leads at
+   * the press, and `$1`, `$2`, … are the others of its group.
+   */
+  inputs: readonly string[];
+  /** The press waits for this, for up to three seconds. */
+  when?: { gauge: string; above: number };
+}
+
+interface Pressed {
+  /** The words on the main button. */
+  button: string;
+}
+
+interface Opened {
+  /** The knobs that switch the defence off. */
+  opening?: KnobValues;
+}
+
+/** A pattern that cures something. */
+export interface CureBeats extends Opened {
+  break: Pressed & Trouble;
+  /** `atLeast`: the smallest harm that shows the trouble, where that is not three. */
+  harm: Figure & { atLeast?: number };
+  /** Other knobs, or the figure of a rival that stands beside the harmed system. */
+  cure: Pressed & { knobs?: KnobValues; rival?: Figure };
+  price: Pressed & {
+    figure: Figure;
+    rival?: Figure;
+    /** A second trouble in place of the first; empty for none. Left out, the figure is read in the same two runs. */
+    inputs?: readonly string[];
+    /** Knobs with which the cure is done wrong. That is compared with the cure done right. */
+    pitfall?: KnobValues;
+    /** The cure does nothing against the second trouble. */
+    isLimit?: true;
+  };
+}
+
+/** A protocol holds, stops holding, and loses a rule. */
+export interface ProtocolBeats extends Opened {
+  holds: Pressed & Trouble & { figure: Figure };
+  limit: Pressed & Trouble & { figure: Figure };
+  rule: Pressed &
+    Trouble & {
+      figure: Figure;
+      /** The knobs that break the rule. With `atPress` they are turned then, and else the run begins with them. */
+      knobs: KnobValues;
+      atPress?: true;
+      /** Knobs of the runs with and without the rule. */
+      setting?: KnobValues;
+    };
+}
+
+export type Beats = CureBeats | ProtocolBeats;
+
+/** One run of a beat, and the figure that is read in it. */
+export interface Play extends Trouble {
+  knobs: KnobValues;
+  /** Knobs that are turned at the press. */
+  turned?: KnobValues;
+  figure: Figure;
+  /** It gets the very inputs of this run, at the same microsecond. */
+  like?: Play;
+}
+
+/** A beat as the run that it shows, the run that it is compared with, and what it claims of their figures. */
+export interface Beat extends Pressed {
+  id: 'break' | 'cure' | 'price';
+  claim: 'harms' | 'cures' | 'costs' | 'remains' | 'goesOn' | 'stops' | 'isUnsafe';
+  now: Play;
+  before: Play;
+}
+
+export function beatsOf(beats: Beats): Beat[] {
+  return 'harm' in beats ? ofCure(beats) : ofProtocol(beats);
+}
+
+function ofCure({ opening = {}, break: trouble, harm, cure, price }: CureBeats): Beat[] {
+  const { inputs, when } = trouble;
+  const knobs = { ...opening, ...cure.knobs };
+  const broken: Play = { knobs: opening, inputs, when, figure: harm };
+  const cured: Play = { knobs, inputs, figure: cure.rival ?? harm, like: broken };
+  const [figure, paid] = [price.figure, price.rival ?? price.figure];
+  const priced = price.inputs
+    ? {
+        before: { knobs: price.pitfall ? knobs : opening, inputs: price.inputs, figure },
+        now: { knobs: { ...knobs, ...price.pitfall }, inputs: price.inputs, figure: paid },
+      }
+    : { before: { ...broken, figure }, now: { ...cured, figure: paid } };
+  return [
+    { id: 'break', button: trouble.button, claim: 'harms', now: broken, before: { ...broken, inputs: [] } },
+    { id: 'cure', button: cure.button, claim: 'cures', now: cured, before: broken },
+    { id: 'price', button: price.button, claim: price.isLimit ? 'remains' : 'costs', ...priced },
+  ];
+}
+
+function ofProtocol({ opening = {}, holds, limit, rule }: ProtocolBeats): Beat[] {
+  const [held, stopped] = [holds, limit].map(({ inputs, when, figure }): Play => ({
+    knobs: opening,
+    inputs,
+    when,
+    figure,
+  }));
+  const kept: Play = {
+    knobs: { ...opening, ...rule.setting },
+    inputs: rule.inputs,
+    when: rule.when,
+    figure: rule.figure,
+  };
+  const lost = rule.atPress
+    ? { ...kept, turned: rule.knobs }
+    : { ...kept, knobs: { ...kept.knobs, ...rule.knobs } };
+  return [
+    { id: 'break', button: holds.button, claim: 'goesOn', now: held, before: { ...held, inputs: [] } },
+    {
+      id: 'cure',
+      button: limit.button,
+      claim: 'stops',
+      now: stopped,
+      before: { ...stopped, inputs: holds.inputs },
+    },
+    { id: 'price', button: rule.button, claim: 'isUnsafe', now: lost, before: kept },
+  ];
+}
