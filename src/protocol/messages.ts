@@ -382,7 +382,7 @@ export type { Hit, SearchPlan } from '../run/search';
 export type { HistoryQuery, ShownHistory, ShownOperation } from '../run/operations';
 export type { Act, RunSpec } from '../run/session';
 export type { ShivizLog } from '../run/shiviz';
-export type { NextStep, ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
+export type { ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
 export type { SweepPlan } from '../run/sweep-plan';
 export type { Told, ToldLink, ToldPart } from '../run/telling/told';
 export type { RunSummary } from '../run/view';

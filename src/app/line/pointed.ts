@@ -1,6 +1,6 @@
 /** The words of the line at which the pointer or the focus is: what they name is lit in the picture and the chart. */
 import { create } from 'zustand';
-import type { ToldLink } from '../../protocol/messages';
+import type { ToldLink, WhyAsk } from '../../protocol/messages';
 import { lookOf, useGuide } from '../guide/store';
 
 export const usePointed = create<{ at: ToldLink | null }>(() => ({ at: null }));
@@ -20,4 +20,9 @@ export function pointing(at: ToldLink) {
     usePointed.setState({ at: null });
   };
   return { onPointerEnter: enter, onPointerLeave: leave, onFocus: enter, onBlur: leave };
+}
+
+/** The question about the lost requests that words are linked to. */
+export function lossesIn({ asked: [fromUs, toUs] }: Extract<ToldLink, { asked: unknown }>): WhyAsk {
+  return { about: 'lost', fromUs, toUs };
 }

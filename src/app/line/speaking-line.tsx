@@ -16,10 +16,11 @@ import { askWhy } from '../why/why-store';
 import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
 import { followLine, useHeldLine } from './held-line';
+import { lossesIn } from './pointed';
 import styles from './speaking-line.module.css';
 import { StepByStepButton, StepThroughButton } from './step-buttons';
 import { StepLine } from './step-line';
-import { lossesIn, Words } from './words';
+import { Words } from './words';
 
 /** One to two sentences: what this is and what to break first, and then what followed from what was done last. */
 export function SpeakingLine() {

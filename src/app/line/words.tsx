@@ -1,17 +1,13 @@
-import type { ToldLink, ToldPart, WhyAsk } from '../../protocol/messages';
+import type { ToldPart } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
 import { select } from '../run/store';
 import { askWhy } from '../why/why-store';
-import { pointing } from './pointed';
+import { lossesIn, pointing } from './pointed';
 import styles from './speaking-line.module.css';
 
 /** Sentences whose names are links. @param isBad lost requests are named in the colour of harm */
 export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; isBad?: boolean }) {
   return parts.map((part, i) => <Part key={i} part={part} next={parts[i + 1]} isBad={isBad} />);
-}
-
-export function lossesIn({ asked: [fromUs, toUs] }: Extract<ToldLink, { asked: unknown }>): WhyAsk {
-  return { about: 'lost', fromUs, toUs };
 }
 
 /** A punctuation mark stays in the line of the name before it. */

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { preloadLetters } from '../canvas/letter';
+import { preloadLetters } from '../canvas/letter/parts';
 import { Plot } from '../charts/lazy-plot';
 import { loadMenus } from '../loading/menu-code';
 import { controller } from '../run/controller';

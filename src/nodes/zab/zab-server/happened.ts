@@ -33,7 +33,7 @@ export function changesText(changes: readonly Change[]): string {
     : `changes ${first} ${changes.length === 2 ? 'and' : 'to'} ${last}`;
 }
 
-/** What a log does: `ends at 1:7`. */
+/** What a log does: `ends at 1.7`. */
 export function endText(zxid: number): string {
   return zxid === 0 ? 'is empty' : `ends at ${zxidText(zxid)}`;
 }
