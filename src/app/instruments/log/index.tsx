@@ -120,8 +120,8 @@ function Cell({ entry, isMarked }: { entry: ShownEntry | undefined; isMarked: bo
   );
 }
 
-function colourOf(term: number | undefined): CSSProperties & Record<'--c', string> {
-  return { '--c': term === undefined ? 'var(--ink2)' : epochColour(term) };
+function colourOf(term: number | undefined): CSSProperties & Record<'--term', string> {
+  return { '--term': term === undefined ? 'var(--ink2)' : epochColour(term) };
 }
 
 /** A small entry, for a key. */

@@ -11,8 +11,8 @@ interface VoteRowProps extends VoteSeats {
 
 /** A circle for each voter, filled from the left, and a line behind the one that makes the majority. */
 export function VoteRow({ seats, voters, needs, colour, size }: VoteRowProps) {
-  const style: CSSProperties & Record<'--c' | '--size', string> = {
-    '--c': colour,
+  const style: CSSProperties & Record<'--term' | '--size', string> = {
+    '--term': colour,
     '--size': `${String(size)}px`,
   };
   const counted = seats.filter(({ state }) => state === 'counted').map(({ id }) => id);

@@ -30,8 +30,10 @@ class Numbered<T> {
   private readonly numbers = new Map<string, number>();
 
   numberOf(thing: T, more = ''): number {
-    const key =
-      more + JSON.stringify(thing, (_, value: unknown) => (value instanceof Map ? [...value] : value));
+    // What a server keeps only for views makes no other state.
+    const plain = (name: string, value: unknown) =>
+      name === 'lastVoters' ? null : value instanceof Map ? [...value] : value;
+    const key = more + JSON.stringify(thing, plain);
     if (!this.numbers.has(key)) this.numbers.set(key, this.all.push(thing) - 1);
     return this.numbers.get(key) ?? 0;
   }
