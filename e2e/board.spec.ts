@@ -50,5 +50,5 @@ test('after the crash of the leader, the steps show both phases of Paxos with th
     await expect(line).not.toHaveText(now);
   }
   expect(said.join('\n')).toMatch(/Phase 1[^]*promises s\d[^]*Phase 2[^]*accepts[^]*is chosen for slot/);
-  await expect(count).toContainText(/has \d votes: enough/);
+  await expect(count).toContainText(/has received \d votes: enough/);
 });

@@ -89,7 +89,9 @@ test('why of a lost request leads to the crash, lit everywhere, and Esc leaves i
   const why = page.getByRole('region', { name: 'Why' });
   await expect(why.getByText('because s1 crashes')).toBeVisible();
   await expect(why.getByRole('button', { name: /you: s1 crash/ })).toContainText('You did this.');
-  await expect(why.getByRole('button', { name: /arrival timer/ })).toContainText('A request of the workload');
+  await expect(why.getByRole('button', { name: /begins a new request/ })).toContainText(
+    'A request of the workload',
+  );
   await expect(node(page, 's1').locator('[class*=lit]')).toBeVisible();
   await expect(node(page, 's2').locator('[class*=unlit]')).toBeVisible();
   await why.getByRole('button', { name: /you: s1 crash/ }).click();

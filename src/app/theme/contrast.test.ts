@@ -130,10 +130,12 @@ describe.each([
   it('can be read wherever a rule chooses ink and ground', () => {
     const rules = written();
     expect(rules.length).toBeGreaterThan(30);
-    const weak = rules.flatMap(({ where, ink, grounds }) =>
+    // Views set these to one of the colours of lines.
+    const chosen = (name: string) => (['term', 'who'].includes(name) ? LINES : [name]);
+    const inked = rules.flatMap((rule) => chosen(rule.ink).map((ink) => ({ ...rule, ink })));
+    const weak = inked.flatMap(({ where, ink, grounds }) =>
       grounds
-        // Views set these to one of the colours of lines.
-        .flatMap((name) => (['term', 'who'].includes(name) ? LINES : [name]))
+        .flatMap(chosen)
         .flatMap((name) => (colour(name)[3] < 1 ? PLAIN.map((below) => `${name} ${below}`) : [name]))
         .map((names): [string, number] => [names, contrast(colour(ink), ground(names))])
         .filter(([, ratio]) => ratio < WORDS)
