@@ -1,6 +1,6 @@
 /** Stepping as a newcomer does it: by the buttons under the picture, in a tour, and on the stage. */
 import type { Page } from '@playwright/test';
-import { barriers, command, events, expect, MAIN, openAt, openLab, seconds, test } from './support';
+import { barriers, command, events, expect, MAIN, node, openAt, openLab, seconds, test } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const lineOf = (page: Page) => page.getByRole('region', { name: 'What happens' });
@@ -37,6 +37,16 @@ test('a calm lab is stepped through from its first transaction', async ({ page }
   await button(page, 'Step by step').click();
   await expect(lineOf(page)).toContainText('trip 1');
   await expect(page.locator('[data-letter]')).toContainText('Prepare');
+});
+
+test('beside a tool and the actions of a server, the line leaves the picture its room', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openAt(page, 'raft', 2);
+  await node(page, 's2').click();
+  await button(page, 'More').click();
+  await expect.poll(async () => (await lineOf(page).boundingBox())?.height).toBeLessThan(130);
+  await button(page, 'Crash the leader').click();
+  await expect(button(page, 'Step through it')).toBeVisible();
 });
 
 test('a single event is one key away from a step', async ({ page }) => {

@@ -4,6 +4,7 @@ import { Button } from '../../ui/button';
 import { controller } from '../run/controller';
 import { hasProtocol, stepThrough, takeStep } from '../run/steps';
 import { select, useLab } from '../run/store';
+import styles from './speaking-line.module.css';
 
 /** Goes back to where the system notices the newest fault, or its end, and pauses there. */
 export function StepThroughButton({ input }: { input: string }) {
@@ -18,6 +19,7 @@ export function StepThroughButton({ input }: { input: string }) {
   if (atUs === null) return null;
   return (
     <Button
+      className={styles.stays}
       onClick={() => {
         select(null);
         void stepThrough(atUs);
