@@ -69,6 +69,23 @@ it.each(labs)('every event of $id is told without words of the engine', ({ lab }
   expect([...faults]).toEqual([]);
 });
 
+it.each(labs)('each single event of $id is told as it was announced', ({ lab }) => {
+  const session = broken(lab);
+  let { next } = tellStep(session, 'event', null);
+  for (let i = 0; i < 20 && next; i++) {
+    const heard = new Scout(session, session.sim.world.events).next();
+    session.stepEvent();
+    const told = tellStep(session, 'event', null);
+    expect(session.playheadUs).toBe(next.atUs);
+    // A kind with steps of its own says what came of the event, and not what it began with.
+    if (heard?.steps.length === 0 && heard.trigger.kind !== 'input') {
+      const announced = next.letter ? [next.letter.from, next.letter.to] : [textOf(next.parts).slice(1)];
+      for (const words of announced) expect(saysOf(told)).toContain(words);
+    }
+    next = told.next;
+  }
+});
+
 describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id', ({ lab }) => {
   it('are those of a protocol', () => {
     const { model } = broken(lab);

@@ -6,12 +6,10 @@ import { Simulation } from '../../kernel/simulation';
 import type { Step } from '../../kernel/steps';
 import { heardEvents } from '../../kernel/testing/heard';
 import { US_PER_MS } from '../../kernel/time';
-import { createLog } from '../../run/log';
-import { Session } from '../../run/session';
 import { stepThrough } from '../../run/stepping/index';
 import { buildModel } from '../../scenario/build';
-import { experimentSetup } from '../../scenario/experiment';
 import type { Lab } from '../../scenario/types';
+import { sessionOf } from './runs';
 import { pressNext, saysOf } from './steps';
 
 /** What a sentence is compared with. `S` is a copy of the state of a node. */
@@ -139,14 +137,9 @@ const CALM_US = 3_000_000;
 
 /** Presses *Next step* from the start of a calm run's fourth second, up to a sentence. */
 export function calmSteps(lab: Lab, most: number, last: RegExp): string[] {
-  const session = sessionOf(lab, 1, []);
+  const session = sessionOf(lab, { seed: 1 });
   session.advance(CALM_US);
   return pressNext(session, most, (step) => last.test(saysOf(step))).map(saysOf);
-}
-
-function sessionOf(lab: Lab, seed: number, words: string[]): Session {
-  const { inputs, ...setup } = experimentSetup(lab, { seed, inputs: words }, false);
-  return new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
 }
 
 /**
@@ -166,7 +159,7 @@ export function stepsAfter(
   calm.advance(CALM_US);
   const target = calm.world.nodes.find(({ mode }) => mode === role)?.id ?? '';
   const text = `${String(CALM_US / US_PER_MS)}ms ${does.includes('*') ? does.replace('*', target) : `${does} ${target}`}`;
-  const session = sessionOf(lab, seed, [text]);
+  const session = sessionOf(lab, { seed, inputs: [text] });
   session.advance(CALM_US + 1);
   const first = stepThrough(session, CALM_US);
   return [

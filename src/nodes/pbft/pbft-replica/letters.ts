@@ -1,4 +1,4 @@
-/** The messages and timers of a replica in words. The names are those of the paper. */
+/** The messages and timers of a replica in words. */
 import type { Sent } from '../../../kernel/exchange';
 import type { Letter, StepWords } from '../../../kernel/steps';
 import type { PbftMessage, Reply } from '../../../patterns/pbft/index';

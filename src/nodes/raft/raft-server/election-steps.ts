@@ -2,7 +2,7 @@
 import { diskOf, stateOf, type SeenNode } from '../../../kernel/kinds';
 import type { Step } from '../../../kernel/steps';
 import { quorumOf, type Count, type Fact, type Verdict } from '../../../patterns/raft/index';
-import { linked } from '../../serving/phrases';
+import { linked, ofNeeded } from '../../serving/phrases';
 import { RAFT_SERVER } from '../kinds';
 
 const SPLIT = 'Nobody has a majority: the vote is split.';
@@ -11,9 +11,9 @@ type Of<T extends Fact['type']> = Extract<Fact, { type: T }>;
 
 /** `2 of the 3 votes it needs`. */
 function votesWords({ has, needs }: Count, isPreVote: boolean): string {
-  const votes = isPreVote ? 'pre-votes' : 'votes';
-  if (needs !== null) return `${String(has)} of the ${String(needs)} ${votes} it needs`;
-  return `${String(has)} of the ${votes}, and needs a majority of the old members and of the new ones`;
+  const vote = isPreVote ? 'pre-vote' : 'vote';
+  if (needs !== null) return ofNeeded(has, needs, vote);
+  return `${String(has)} of the ${vote}s, and needs a majority of the old members and of the new ones`;
 }
 
 /** The beginning of an election, with the timeout that has caused it. */

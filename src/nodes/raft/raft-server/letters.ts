@@ -1,4 +1,4 @@
-/** The messages and timers of a server in words. The names and fields are those of the paper. */
+/** The messages and timers of a server in words. */
 import type { Sent } from '../../../kernel/exchange';
 import type { Letter, StepWords } from '../../../kernel/steps';
 import type { RaftMessage } from '../../../patterns/raft/index';

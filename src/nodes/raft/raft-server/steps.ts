@@ -2,6 +2,7 @@
 import type { Step, Wording } from '../../../kernel/steps';
 import type { SeenNode } from '../../../kernel/kinds';
 import type { Fact } from '../../../patterns/raft/index';
+import { ofNeeded } from '../../serving/phrases';
 import { counted, stood, voted, won } from './election-steps';
 import { entriesFromTo, namedEntries } from './entries';
 
@@ -118,6 +119,6 @@ function confirmed(fact: Extract<Fact, { type: 'confirmed' }>, me: string): Step
   if (fact.isCommitted) return { says: `${confirms}, which is committed already.`, isMinor: true };
   if (fact.isOfOldTerm)
     return { says: `${confirms}. A majority has it, but ${me} may commit only an entry of its own term.` };
-  const of = needs === null ? 'copies' : `of the ${String(needs)} copies it needs`;
-  return { says: `${confirms}. ${me} counts ${String(has)} ${of}.` };
+  const copies = needs === null ? `${String(has)} copies` : ofNeeded(has, needs, 'copy', 'copies');
+  return { says: `${confirms}. ${me} counts ${copies}.` };
 }
