@@ -2,7 +2,7 @@
 import { parseParamTarget } from '../kernel/input';
 import { heldValue, paramProblem, real, type ParamSpec } from '../kernel/params';
 import type { ValueOf } from '../scenario/axis';
-import { buildModel, LATENCY_KNOB, type KnobValues } from '../scenario/build';
+import { buildModel, LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../scenario/build';
 import { readingOf, typedValue } from '../scenario/typed';
 import type { Scenario } from '../scenario/types';
 import { parseValue } from '../scenario/words';
@@ -10,9 +10,11 @@ import { note, UsageError } from './usage-error';
 
 /** Of the latency of all links only the unit is needed here: the scenario checks its range. */
 const LATENCY = real({ title: '', help: '', unit: 'ms', min: 0, max: Infinity, default: 0 });
+const LOSS = real({ title: '', help: '', unit: '', min: 0, max: 1, default: 0 });
 
 function specOf(scenario: Scenario, target: string): ParamSpec | undefined {
   if (target === LATENCY_KNOB) return LATENCY;
+  if (target === LOSS_KNOB) return LOSS;
   const { node, param = '' } = parseParamTarget(target) ?? {};
   const specs = buildModel(scenario).nodes.find(({ id, group }) => node === id || node === group)?.kind
     .params;

@@ -3,19 +3,22 @@ import { describe, expect, it } from 'vitest';
 import { isLong } from '../kernel/testing/effort';
 import { judgeBeats } from '../run/beats/judge';
 import type { Press } from '../run/beats/play';
-import type { CureBeats } from '../scenario/beats';
+import { beatsOf, type CureBeats } from '../scenario/beats';
+import { LATENCY_KNOB } from '../scenario/build';
+import { experimentSetup } from '../scenario/experiment';
 import { loadBeats } from './beats';
 import { openLab, testedLabs } from './testing/open-lab';
 
 const labs = await Promise.all(
-  testedLabs.map(async ({ id }) => ({ ...(await openLab(id)), beats: await loadBeats(id) })),
+  testedLabs.map(async ({ id }) => {
+    const beats = await loadBeats(id);
+    if (!beats) throw new Error(`The lab ${id} has no beats.ts.`);
+    return { ...(await openLab(id)), beats };
+  }),
 );
 
 /** Whole seconds are in step with the timers of many labs. These times, from the opening of a lab, are not. */
 const ODD_SEC = [2.37, 6.71, 23.45, 1.2, 3.55, 5.08, 8.94, 12.6, 17.26];
-
-/** Beats that are not claimed at the odd times. Least connections fails 1.18 times as many requests at two of them. */
-const CLOSE: Partial<Record<string, string>> = { 'load-balancing': 'price' };
 
 /** Three seeds at three moments, and odd moments with a new seed each. A short test takes a part of them. */
 function pressesOf(seed: number, opensAtSec = 10): Press[] {
@@ -24,17 +27,40 @@ function pressesOf(seed: number, opensAtSec = 10): Press[] {
   return isLong ? [...nine, ...odd] : [nine[0], nine[4], odd[0]];
 }
 
-it.each(labs.filter(({ beats }) => beats !== null))(
+it.each(labs)(
   'the beats of $id hold',
-  ({ id: labId, lab, beats }) => {
+  ({ lab, beats }) => {
     const broken = pressesOf(lab.scenario.seed, lab.opensAtSec).flatMap((press) =>
-      (beats ? judgeBeats(lab, beats, press) : [])
-        .filter(({ id, held }) => !held && (Number.isInteger(press.atSec) || CLOSE[labId] !== id))
+      judgeBeats(lab, beats, press)
+        .filter(({ held }) => !held)
         .map(({ id, says }) => `seed ${String(press.seed)} at ${String(press.atSec)} s, ${id}: ${says}`),
     );
     expect(broken).toEqual([]);
   },
   600_000,
+);
+
+it.each(labs)(
+  'the panel of $id has every knob that its beats turn, with room for the value',
+  ({ lab, beats }) => {
+    const turned = beatsOf(beats)
+      .flatMap(({ now, before }) => [now, before])
+      .flatMap(({ knobs, turned, inputs }) => [
+        ...Object.entries({ ...knobs, ...turned }),
+        ...experimentSetup(
+          lab,
+          { inputs: inputs.filter((text) => text.includes(' set ')) },
+          false,
+        ).inputs.map(({ target, args }) => [target, args[0]] as const),
+      ]);
+    const missing = turned.filter(([target, value]) => {
+      const knob = lab.knobs.find((one) => one.target === target);
+      // Every panel has the delay of the links.
+      if (!knob) return target !== LATENCY_KNOB;
+      return knob.range !== undefined && (Number(value) < knob.range[0] || Number(value) > knob.range[1]);
+    });
+    expect([...new Set(missing.map((knob) => knob.join('=')))]).toEqual([]);
+  },
 );
 
 describe('a beat does not hold', async () => {

@@ -62,7 +62,7 @@ export function faultMenu(model: Model, healed: boolean): FaultMenu {
   const spikes = there.filter(({ kind }) => kind.isSource).map(({ id }) => faultOf('spike', id));
   const own = (healed ? [] : machines).flatMap(({ id, kind, params }) =>
     Object.entries(kind.actions ?? {})
-      .filter(([, action]) => action.offered?.(params) ?? true)
+      .filter(([, action]) => !action.isUnsearched && (action.offered?.(params) ?? true))
       .map(([name]): Fault => ({ action: 'do', target: id, values: [name] })),
   );
   const names = there.map(({ id }) => id).join(',');

@@ -22,6 +22,23 @@ const LATENCY_SPEC: NumberSpec = {
   restarts: true,
 };
 
+const LOSS_SPEC: NumberSpec = {
+  type: 'number',
+  integer: false,
+  title: 'Link loss',
+  help: 'Share of messages that the unreliable links lose, in each direction.',
+  unit: '',
+  min: 0,
+  max: 1,
+  default: 0,
+  restarts: true,
+};
+
+const LINK_SPECS = new Map([
+  [LATENCY_KNOB, LATENCY_SPEC],
+  ['links.lossRatio', LOSS_SPEC],
+]);
+
 function presentSpec(state: LabState, group: string): NumberSpec | undefined {
   const members = state.lab?.scenario.nodes.filter((node) => node.group === group) ?? [];
   if (members.length === 0) return undefined;
@@ -44,11 +61,8 @@ function presentSpec(state: LabState, group: string): NumberSpec | undefined {
 export function knobSpec(state: LabState, { target, title, range }: LabKnob): ParamSpec | undefined {
   const [name, param] = partsOf(target);
   const found =
-    target === LATENCY_KNOB
-      ? LATENCY_SPEC
-      : param === 'present'
-        ? presentSpec(state, name)
-        : paramSpec(state, name, param);
+    LINK_SPECS.get(target) ??
+    (param === 'present' ? presentSpec(state, name) : paramSpec(state, name, param));
   if (!found) return undefined;
   const named = title === undefined ? found : { ...found, title };
   if (named.type !== 'number' || !range) return named;

@@ -237,6 +237,8 @@ export function knobValue(state: LabState, target: string): ParamValue | undefin
     if (before !== undefined) return before;
   }
   if (target === 'links.latencyMs') return state.lab?.scenario.links[0]?.latencyMs ?? 0;
+  if (target === 'links.lossRatio')
+    return state.lab?.scenario.links.find((link) => link.lossRatio)?.lossRatio;
   if (param === 'present') return members.filter((node) => node.present !== false).length;
   const own = first?.params?.[param];
   if (own !== undefined) return own;

@@ -105,6 +105,8 @@ export const lab: Lab = {
     { target: 'readers.keys', range: [1, 10_000], section: 'Reads' },
     { target: 'readers.keySkew', section: 'Reads' },
     { target: 'readers.ratePerSec', range: [1, 1000], section: 'Reads' },
+    { target: 'readers.arrivals', section: 'Reads' },
+    { target: 'readers.firstKey', range: [0, 10_000], section: 'Reads' },
     { target: 'shadows.ttlMs', range: [10, 120_000], section: 'Shadow caches' },
     { target: 'shadows.breaks', section: 'Shadow caches' },
     { target: 'db.serviceTimeMs', range: [1, 2000], section: 'Database', title: 'Read time' },

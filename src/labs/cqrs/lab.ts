@@ -92,6 +92,7 @@ export const lab: Lab = {
     { target: 'users.thinkTimeMs', range: [0, 10_000], section: 'Users' },
     { target: 'users.readRatio', section: 'Users' },
     { target: 'users.accounts', range: [1, 12], section: 'Users' },
+    { target: 'models.saveTimeMs', title: 'Save time of all', range: [0, 2000], section: 'Read models' },
     { target: 'names.saveTimeMs', title: 'Save time of names', range: [0, 2000], section: 'Read models' },
     {
       target: 'followers.saveTimeMs',

@@ -50,6 +50,7 @@ export const lab: Lab = {
     { target: 'clients.keyBits', range: [1, 128], section: 'Mistakes of clients' },
     { target: 'clients.doubleRatio', section: 'Mistakes of clients' },
     { target: 'clients.changeRatio', section: 'Mistakes of clients' },
+    { target: 'links.lossRatio', range: [0, 1], section: 'Traffic' },
     { target: 'clients.users', range: [1, 200], section: 'Traffic' },
     { target: 'clients.thinkTimeMs', range: [0, 10_000], section: 'Traffic' },
     {

@@ -6,8 +6,8 @@ export const beats: CureBeats = {
   harm: { says: 'requests that wait at s3', metric: 's3.queueLength', stat: 'last' },
   cure: { button: 'Send to the least busy', knobs: { 'lb.strategy': 'leastConnections' } },
   price: {
-    button: 'Let s2 fail at once',
-    inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1'],
+    button: 'Let s2 fail at once in a rush',
+    inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1', '0s spike clients 2x'],
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
   },
 };

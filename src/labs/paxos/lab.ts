@@ -39,6 +39,7 @@ export const lab: Lab = {
     { target: 'clients.sessions', section: 'Clients', range: [0, 50] },
     { target: 'clients.thinkTimeMs', section: 'Clients', range: [0, 10_000] },
     { target: 'clients.writeRatio', section: 'Clients' },
+    { target: 'clients.attemptTimeoutMs', section: 'Clients', range: [50, 10_000] },
     { target: 'clients.giveUpAfterMs', section: 'Clients', range: [0, 60_000] },
     ...['forgetsPromise', 'forgetsVotes', 'votesWithoutPromise', 'takesAnyValue'].map((param) => ({
       target: `servers.${param}`,

@@ -2,8 +2,9 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   break: {
-    button: 'Cut the primary off for 5 s',
-    inputs: ['0s..5s partition west,app1,db1 | east,app2,db2,db3,witness'],
+    button: 'Crash the primary',
+    inputs: ['0s crash db1'],
+    when: { gauge: 'db1.unsent', above: 2 },
   },
   harm: { says: 'confirmed writes lost', metric: 'lostWrites', stat: 'count' },
   cure: {

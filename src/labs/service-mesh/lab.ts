@@ -94,6 +94,7 @@ export const lab: Lab = {
     { target: 'control.breaker', section: 'Calls' },
     { target: 'control.timeoutMs', range: [100, 10_000], section: 'Calls' },
     { target: 'control.leaseMs', range: [600, 30_000], section: 'Calls' },
+    { target: 'bank1.failureRatio', title: 'bank1 fails', section: 'Traffic' },
     { target: 'bank.failureRatio', title: 'bank fails', section: 'Traffic' },
     { target: 'users.ratePerSec', range: [1, 400], section: 'Traffic' },
   ],

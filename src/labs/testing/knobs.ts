@@ -2,13 +2,13 @@
 import { parseParamTarget } from '../../kernel/input';
 import { conditionsOf, type ParamSpec, type ParamValue } from '../../kernel/params';
 import { nodeKinds } from '../../nodes/index';
-import { LATENCY_KNOB, type KnobValues } from '../../scenario/build';
+import { LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../../scenario/build';
 import type { Lab } from '../../scenario/types';
 
 /** A knob at one of its nodes. */
 export interface KnobPlace {
   node: string;
-  /** Null for the number of members and for the delay of all links. */
+  /** Null for the number of members and for the knobs of links. */
   spec: ParamSpec | null;
   value: ParamValue;
 }
@@ -21,6 +21,11 @@ export function placesOfKnob({ scenario }: Lab, target: string): KnobPlace[] {
       spec: null,
       value: latencyMs,
     }));
+  }
+  if (target === LOSS_KNOB) {
+    return scenario.links.flatMap(({ between, lossRatio }) =>
+      lossRatio === undefined ? [] : [{ node: between.join('->'), spec: null, value: lossRatio }],
+    );
   }
   const { node = '', param = '' } = parseParamTarget(target) ?? {};
   const members = scenario.nodes.filter(({ id, group }) => id === node || group === node);

@@ -1,9 +1,11 @@
 /** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
 import { kindName } from '../../kernel/kinds';
+import type { ApplicationState } from './application/state';
 import type { CacheNodeState } from './cache/state';
 import type { CacheLevelState } from './cache-level/state';
 import type { ShadowState } from './shadow-caches/index';
 
+export const APPLICATION = kindName<ApplicationState>('application');
 export const CACHE = kindName<CacheNodeState>('cache');
 export const CACHE_LEVEL = kindName<CacheLevelState>('cache-level');
 export const SHADOW_CACHES = kindName<ShadowState>('shadow-caches');

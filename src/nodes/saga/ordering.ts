@@ -1,5 +1,5 @@
 /** The common parts of orchestrators and participants of an order: the order, and the places of the participants. */
-import { real, int, ref } from '../../kernel/params';
+import { real, int, onOff, ref } from '../../kernel/params';
 import { US_PER_MS } from '../../kernel/time';
 import type { Order, OrderRequest } from './messages';
 
@@ -56,6 +56,14 @@ export const repeatParams = {
     logScale: true,
   }),
 };
+
+export const compensates = onOff({
+  title: 'Compensation',
+  help: 'When a step is refused, the earlier steps of the order are undone. Without this, the money and the goods stay held.',
+  default: true,
+  breaks: 'Nobody undoes the earlier steps of a refused order.',
+  restarts: true,
+});
 
 /** The wait after this many attempts. */
 export function waitUs(params: { retryMs: number; retryCapMs: number }, attempts: number): number {

@@ -10,6 +10,8 @@ export type ShownStep = Pick<SagaStep, 'id' | 'at' | 'nature' | 'does'>;
 
 export type OrchestratorPicture = {
   role: 'orchestrator';
+  /** It lets no step be undone. */
+  abandons?: true;
   plan: readonly ShownStep[];
   sagas: readonly ShownSaga[];
 };
@@ -30,6 +32,8 @@ export type ShownSaga = {
 /** The data of a participant about choreographed sagas. */
 export type ParticipantPicture = {
   role: 'participant';
+  /** It lets no step be undone. */
+  abandons?: true;
   plan: readonly ShownStep[];
   /** The service whose steps the participant does. */
   service: string;

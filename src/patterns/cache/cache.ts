@@ -235,6 +235,12 @@ export function remove(state: CacheState, key: CacheKey): boolean {
   return true;
 }
 
+/** An entry expires at this time at the latest. */
+export function expireBy(state: CacheState, key: CacheKey, atUs: number): void {
+  const slot = state.slotOf.get(key);
+  if (slot !== undefined) state.expiresAtUs[slot] = Math.min(state.expiresAtUs[slot], atUs);
+}
+
 /** Deletes all entries and cancels all leases. */
 export function clear(state: CacheState): void {
   state.leases.clear();

@@ -3,6 +3,7 @@ export {
   clear,
   createCache,
   entriesOf,
+  expireBy,
   lookup,
   peek,
   readOrStore,

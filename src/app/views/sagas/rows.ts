@@ -56,7 +56,10 @@ export function sagasOf(glances: readonly Glance<Shown>[], nowUs: number): Sagas
   const rows = [...leads.flatMap(orchestratedRows), ...choreographedRows(plan, parts)]
     .map((row) => {
       if (!FILTERS.open(row.state)) return row;
-      const standsStill = (isLeadDown && !row.choreographed) || nowUs - progressUs(row) > STILL_US;
+      const isAbandoned =
+        row.state === 'compensating' && (row.choreographed ? parts : leads).every(({ abandons }) => abandons);
+      const standsStill =
+        isAbandoned || (isLeadDown && !row.choreographed) || nowUs - progressUs(row) > STILL_US;
       return standsStill ? stopped(row, parts) : row;
     })
     .sort((a, b) => b.beganAtUs - a.beganAtUs || b.id - a.id);

@@ -6,6 +6,7 @@ import { defineNodeKind, type Face } from '../../../kernel/contract';
 import type { Timer } from '../../../kernel/message';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { APPLICATION } from '../kinds';
 import { applicationParams, LOADING } from './params';
 import type { ApplicationContext, ApplicationState } from './state';
 import { askAgain, begin, onOutcome, warmUp, type Callee } from './tasks';
@@ -18,6 +19,7 @@ function boot(ctx: ApplicationContext): ApplicationState {
     flights: new Map(),
     sharing: 0,
     renewing: new Set(),
+    loads: new Map(),
     warming: { next: 0, left: 0 },
   };
   warmUp(ctx, state);
@@ -78,7 +80,7 @@ function face(state: ApplicationState, params: ApplicationContext['params']): Fa
 export const policies = [timeoutPolicy];
 
 export const kind = defineNodeKind({
-  kind: 'application',
+  kind: APPLICATION,
   title: 'Application',
   glyph: 'service',
   params: applicationParams,
@@ -93,6 +95,12 @@ export const kind = defineNodeKind({
       type: 'histogram',
       unit: 'ms',
       help: 'time from the request of a write to its answer, good or bad',
+      better: 'less',
+    },
+    needlessLoads: {
+      type: 'counter',
+      unit: 'loads',
+      help: 'loads of a key that this or another server was already loading',
       better: 'less',
     },
     inProgress: {

@@ -53,6 +53,8 @@ export type ApplicationState = {
   sharing: number;
   /** Keys that are loaded again while the cache serves their copy. */
   renewing: Set<number>;
+  /** For each key, the number of its loads from the database that are in progress. */
+  loads: Map<number, number>;
   /** Warm-up: the next key to load, and the number of keys left. */
   warming: { next: number; left: number };
 };

@@ -11,6 +11,7 @@ import {
   type StepEnd,
 } from '../../../patterns/caching-strategies/index';
 import type { CacheMessages, GetBody } from '../messages';
+import { beginLoad, endLoad } from './loads';
 import type { ApplicationContext, ApplicationState, Reason, Task } from './state';
 
 /** Keys of policies: for calls to the cache, to the database, and to a cache that may ask the database. */
@@ -86,6 +87,7 @@ function goOn(ctx: ApplicationContext, state: ApplicationState, id: number, task
     end(ctx, state, id, task);
     return;
   }
+  if (task.step === 'readDatabase') beginLoad(ctx, state, task.key);
   const waits = task.step !== 'fillCache';
   callFor(ctx, task, task.step, waits ? id : NOBODY);
   if (waits) return;
@@ -183,6 +185,7 @@ export function onOutcome(ctx: ApplicationContext, state: ApplicationState, call
   const id = Number(call.data);
   const task = state.tasks.get(id);
   if (!task) return;
+  if (task.step === 'readDatabase') endLoad(state, task.key);
   noteAnswer(ctx, task, call);
   let ended = endOf(call);
   if (call.type === 'get' && isGood(call.status)) {

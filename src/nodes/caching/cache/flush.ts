@@ -33,6 +33,7 @@ export function flush(ctx: CacheContext, state: CacheNodeState): number {
   const batch = takeBatch(state.buffer, ctx.params.flushBatch);
   if (batch.length === 0) return 0;
   ctx.count('flushes');
+  ctx.gauge('unsentWrites', state.buffer.waiting.size);
   ctx.call(ctx.params.database, 'write', { batch }, { policies: DATABASE, data: FLUSH });
   return batch.length;
 }

@@ -27,11 +27,15 @@ import { face, inspect } from './face';
 import { changeInterval, endFlush, flush, isFlush, onFlushTimer, startFlushing } from './flush';
 import { cacheMetrics } from './metrics';
 import { cacheParams } from './params';
+import { expire } from './refreshing';
 import { endRequest, serve } from './requests';
 import { tellShadows } from './telling';
 import { chanceOf, DATABASE, showFill, ttlUsOf, type CacheContext, type CacheNodeState } from './state';
 
 export type { CacheNodeState } from './state';
+
+/** The key that clients ask for most often. */
+const HOT_KEY = 0;
 
 function boot(ctx: CacheContext): CacheNodeState {
   const { capacity, policy, ttlMode } = ctx.params;
@@ -122,6 +126,9 @@ export const kind = defineNodeKind({
   onTimer: onFlushTimer,
   onOutcome,
   onParams,
+  onLoss: (ctx, { buffer }) => {
+    ctx.count('writesLost', buffer.waiting.size);
+  },
   actions: {
     empty: {
       title: 'Empty the cache',
@@ -132,6 +139,17 @@ export const kind = defineNodeKind({
         clear(state.cache);
         state.refresh.facts.clear();
         showFill(ctx, state);
+        return null;
+      },
+    },
+    expire: {
+      title: 'Expire the hot key',
+      help: 'Ends the time to live of key 0, the most popular one. All other entries stay.',
+      done: 'The hot key expired in {me}',
+      isUnsearched: true,
+      run: (ctx, state) => {
+        if (!expire(ctx, state, HOT_KEY)) return 'The cache has no fresh copy of the hot key.';
+        ctx.log(`Key ${String(HOT_KEY)} expires in ${ctx.id}`);
         return null;
       },
     },

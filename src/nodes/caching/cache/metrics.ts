@@ -54,6 +54,19 @@ export const cacheMetrics = {
     help: 'acknowledged writes that are not in the database yet',
     better: 'less',
   },
+  unsentWrites: {
+    type: 'gauge',
+    of: 'memory',
+    unit: 'writes',
+    help: 'acknowledged writes that wait for the next flush',
+    better: 'less',
+  },
+  writesLost: {
+    type: 'counter',
+    unit: 'writes',
+    help: 'acknowledged writes that a crash deleted while they waited for a flush',
+    better: 'less',
+  },
   writesBuffered: {
     type: 'counter',
     unit: 'writes',

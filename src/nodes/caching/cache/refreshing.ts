@@ -1,7 +1,8 @@
 /** Fresh copies in a cache node: how long each copy lives, and which node loads it again. */
 import { US_PER_MS } from '../../../kernel/time';
-import { peek } from '../../../patterns/cache/index';
+import { expireBy, peek } from '../../../patterns/cache/index';
 import {
+  factsOf,
   isLocked,
   lifeOf,
   loaderOf,
@@ -51,6 +52,19 @@ export function whoLoads(
   state.toldToLoad.set(key, (state.toldToLoad.get(key) ?? 0) + 1);
   if (found !== null && !isStale) ctx.count('earlyRefreshes');
   return loader;
+}
+
+/** The time to live of a copy ends now, and its grace period begins. @returns false when there is no fresh copy */
+export function expire(ctx: CacheContext, { cache, refresh }: CacheNodeState, key: number): boolean {
+  const entry = peek(cache, key);
+  if (entry === null) return false;
+  const facts = factsOf(refresh, entry);
+  if ((facts?.freshUntilUs ?? entry.expiresAtUs) <= ctx.nowUs) return false;
+  const hasGrace = facts !== null && !facts.missing;
+  if (facts !== null) facts.freshUntilUs = ctx.nowUs;
+  if (!hasGrace) expireBy(cache, key, ctx.nowUs);
+  else if (!ctx.params.servesTooOld) expireBy(cache, key, ctx.nowUs + rulesOf(ctx).graceUs);
+  return true;
 }
 
 /** Facts about a value that the cache is to store. */

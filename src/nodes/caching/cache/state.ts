@@ -92,4 +92,5 @@ export function countEvicted(ctx: CacheContext, state: CacheNodeState, evicted: 
 export function showFill(ctx: CacheContext, state: CacheNodeState): void {
   ctx.gauge('entries', sizeOf(state.cache));
   ctx.gauge('dirtyWrites', dirtyCount(state.buffer));
+  ctx.gauge('unsentWrites', state.buffer.waiting.size);
 }

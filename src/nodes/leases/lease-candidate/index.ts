@@ -28,6 +28,7 @@ import {
 import type { LeaseMessages } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LEASE_CANDIDATE } from '../kinds';
+import { countLeaderless } from './leaderless';
 import { candidateParams } from './params';
 
 type CandidateContext = Context<typeof candidateParams, LeaseMessages>;
@@ -190,6 +191,12 @@ export const kind = defineNodeKind({
   params: candidateParams,
   metrics: {
     ...leaseMetrics,
+    leaderlessMs: {
+      type: 'counter',
+      unit: 'ms',
+      help: 'time in which no running candidate believed that it leads; add it over all candidates',
+      better: 'less',
+    },
     tooLate: {
       type: 'counter',
       unit: 'jobs',
@@ -199,8 +206,17 @@ export const kind = defineNodeKind({
   },
   boot,
   onMessage: () => undefined,
-  onTimer,
-  onOutcome,
+  onTimer: (ctx, state, timer) => {
+    onTimer(ctx, state, timer);
+    countLeaderless(ctx);
+  },
+  onOutcome: (ctx, state, end: Ended<LeaseMessages>) => {
+    onOutcome(ctx, state, end);
+    countLeaderless(ctx);
+  },
+  onLoss: (ctx) => {
+    countLeaderless(ctx, ctx.id);
+  },
   onParams: usePolicies,
   actions: {
     resign: {
@@ -214,6 +230,7 @@ export const kind = defineNodeKind({
         state.note = 'stepped down as planned';
         ctx.log(state.note);
         ctx.setTimer('start', ctx.params.ttlMs * US_PER_MS);
+        countLeaderless(ctx);
         return null;
       },
     },

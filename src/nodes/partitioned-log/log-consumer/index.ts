@@ -170,6 +170,13 @@ export const kind = defineNodeKind({
       help: 'topic partitions that the consumer reads',
       better: 'neither',
     },
+    inHand: {
+      type: 'gauge',
+      of: 'memory',
+      unit: 'records',
+      help: 'records of the batch in progress that are not handled yet',
+      better: 'neither',
+    },
     resets: {
       type: 'counter',
       unit: 'resets',

@@ -128,6 +128,7 @@ function work(ctx: LogConsumerContext, poll: Poll, reading: Reading): void {
   else for (let i = 0; i < count; i++) takesUs += ctx.sample('service', time);
   const batches = reading.batches.filter(({ from, to }) => to > poll.from && from < offset);
   const effect: EffectBody = { partition: poll.partition, from: poll.from, to: offset, batches };
+  ctx.gauge('inHand', ahead(reading.batches, poll.from, poll.upTo, Infinity).count);
   ctx.work('handling', takesUs, effect);
 }
 
@@ -192,6 +193,7 @@ function dropDone(reading: Reading): void {
 
 function endPoll(ctx: LogConsumerContext, state: LogConsumerState): void {
   state.poll = null;
+  ctx.gauge('inHand', 0);
   ctx.cancelTimer(state.limit);
   state.limit = NO_EVENT;
   if (state.hangs) {

@@ -36,6 +36,7 @@ import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
 import { askable } from '../../serving/routing';
 import { STORE_CLIENT } from '../kinds';
 import { face, inspect } from './face';
+import { allHistories, countWrongAnswers, observedOf, storeAsked } from './observed';
 import { storeClientParams } from './params';
 import { goOnByScript, purposeIn } from './script';
 import { isStale, newestKnown, noteWritten, type Known } from './staleness';
@@ -61,13 +62,17 @@ export type StoreClientState = Sessions & {
   calls: Map<number, number>;
   /** For each key, the newest write that was acknowledged to any session. */
   known: Map<number, Known>;
+  /** The store that it asks. */
+  store: string;
 };
 
 /** The data that the kernel returns at the end of a call. */
 type Pending = {
   readonly place: number;
   readonly serial: number;
+  /** The newest write that was acknowledged before the call: to this client, and to any client. */
   readonly atLeast: Known | null;
+  readonly confirmed: Known | null;
 };
 
 function createClient(): StoreClientState {
@@ -80,6 +85,7 @@ function createClient(): StoreClientState {
     avoided: new Map(),
     calls: new Map(),
     known: new Map(),
+    store: '',
   };
 }
 
@@ -96,6 +102,8 @@ function restart(ctx: StoreContext, durable: Plain): StoreClientState {
 
 function start(ctx: StoreContext, state: StoreClientState): StoreClientState {
   usePolicies(ctx);
+  state.store = storeAsked(ctx, ctx.params.to);
+  countWrongAnswers(ctx, state.store, state.durable.history);
   openSessions(ctx, state);
   return state;
 }
@@ -131,7 +139,14 @@ function begin(ctx: StoreContext, state: StoreClientState, place: number, kind: 
     kind === 'read' ? { $shared: true, kind, key } : { $shared: true, kind, key, value: request };
   beginOperation(ctx, state, place, request, operation);
   const { serial } = state.sessions[place];
-  const data: Pending = { place, serial, atLeast: newestKnown(state.known, key) };
+  const { known, deleted } = observedOf(ctx, state.store);
+  if (kind === 'delete') deleted.add(key);
+  const data: Pending = {
+    place,
+    serial,
+    atLeast: newestKnown(state.known, key),
+    confirmed: newestKnown(known, key),
+  };
   const call = ctx.call(nodeFor(ctx, state, place), kind, bodyOf(ctx, state, place, operation), {
     policies: ASK,
     request,
@@ -165,7 +180,8 @@ function bodyOf(
 }
 
 function onOutcome(ctx: StoreContext, state: StoreClientState, end: Ended<ClientMessages>): void {
-  const { place, serial, atLeast } = end.data as Pending;
+  const pending = end.data as Pending;
+  const { place, serial } = pending;
   const open = state.durable.open[place];
   if (open === null || state.sessions[place].serial !== serial) return;
   const { operation } = open;
@@ -173,7 +189,7 @@ function onOutcome(ctx: StoreContext, state: StoreClientState, end: Ended<Client
     state.avoided.delete(end.to);
     const { answer } = end;
     const { versions, maybeOld } = answer;
-    if (operation.kind === 'read') noteRead(ctx, state, place, operation.key, answer, atLeast);
+    if (operation.kind === 'read') noteRead(ctx, state, operation.key, answer, pending);
     else noteWrite(ctx, state, place, end.to, versions, open.invokedUs, operation.key);
     const values = valuesOf(versions);
     const value = values.length > 1 ? values : (values.at(0) ?? null);
@@ -184,6 +200,7 @@ function onOutcome(ctx: StoreContext, state: StoreClientState, end: Ended<Client
   } else {
     endBadly(ctx, state, place, end);
   }
+  countWrongAnswers(ctx, state.store, state.durable.history);
   ctx.endRequest(end.status, open.invokedUs);
   if (ctx.params.script === 0) think(ctx, state, place);
 }
@@ -199,10 +216,9 @@ function seenBy({ seen }: StoreClientState, place: number, key: number): Seen {
 function noteRead(
   ctx: StoreContext,
   state: StoreClientState,
-  place: number,
   key: number,
   { versions, forgotten = [] }: ClientAnswer,
-  atLeast: Known | null,
+  { place, atLeast, confirmed }: Pending,
 ): void {
   const seen = seenBy(state, place, key);
   const { own } = seen;
@@ -213,7 +229,8 @@ function noteRead(
   if (values.length > 1) ctx.count('siblingReads');
   if (own !== null && !includes('lastWriteWins', found, [own]) && !includes('vectorClocks', found, [own]))
     ctx.count('ownWritesMissed');
-  if (isStale(state.durable.history, found, atLeast)) {
+  if (isStale(allHistories(ctx), found, confirmed)) ctx.count('outdatedReads');
+  if (isStale([state.durable.history], found, atLeast)) {
     ctx.count('staleReads');
     if (atLeast?.deleted && values.length > 0) ctx.count('deletedReads');
   }
@@ -233,7 +250,9 @@ function noteWrite(
   seen.versions = mergeVersions('vectorClocks', seen.versions, versions);
   seen.own = versions[0];
   const [{ value, deleted }] = versions;
-  noteWritten(state.known, key, { $shared: true, value, deleted: deleted === true, begunUs });
+  const written: Known = { $shared: true, value, deleted: deleted === true, begunUs };
+  noteWritten(state.known, key, written);
+  noteWritten(observedOf(ctx, state.store).known, key, written);
   state.pins.set(place, { node, untilUs: ctx.nowUs + ctx.params.pinMs * US_PER_MS });
 }
 
@@ -275,6 +294,16 @@ export const kind = defineNodeKind({
       'reads that returned older data than the newest write acknowledged to this client before the read',
       'less',
     ),
+    outdatedReads: counter(
+      'reads',
+      'reads that returned older data than a write acknowledged to any client before the read',
+      'less',
+    ),
+    wrongAnswers: counter(
+      'operations',
+      'answers that contradict earlier answers of the store to any client',
+      'less',
+    ),
     deletedReads: counter(
       'reads',
       'stale reads that returned a value although the newest write known to this client was a delete',
@@ -292,6 +321,7 @@ export const kind = defineNodeKind({
   onOutcome,
   onParams: (ctx, state) => {
     usePolicies(ctx);
+    state.store = storeAsked(ctx, ctx.params.to);
     resumeSessions(ctx, state);
   },
   actions: {

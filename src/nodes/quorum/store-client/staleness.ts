@@ -29,15 +29,14 @@ const LOOKED_BACK = 400;
 
 /** Tells whether a read is stale: all its values had been acknowledged before the newest known write began. */
 export function isStale(
-  history: AppendLog<OperationRecord>,
+  histories: readonly AppendLog<OperationRecord>[],
   versions: readonly Version[],
   atLeast: Known | null,
 ): boolean {
   if (atLeast === null) return false;
   return versions.every(({ value }) => {
     if (value >= atLeast.value) return false;
-    const writtenUs = acknowledgedUs(history, value);
-    return writtenUs !== null && writtenUs < atLeast.begunUs;
+    return histories.some((history) => (acknowledgedUs(history, value) ?? Infinity) < atLeast.begunUs);
   });
 }
 

@@ -46,6 +46,14 @@ export function ship(ctx: ReplicaContext, state: ReplicaState, to: string, progr
   const { store, term } = state.durable;
   const records: Records = shipTo(store, term, state.begins, progress);
   ctx.send(to, 'records', records, 100 + 100 * records.entries.length);
+  showUnsent(ctx, state);
+}
+
+/** Sets the gauge of the acknowledged writes that no replica has been sent. */
+export function showUnsent(ctx: ReplicaContext, { durable, followers }: ReplicaState): void {
+  let sent = followers.size === 0 ? Infinity : 0;
+  for (const { next } of followers.values()) sent = Math.max(sent, next - 1);
+  ctx.gauge('unsent', Math.max(0, durable.acknowledged - sent));
 }
 
 /** Stores the records of the primary. A primary of an older term gets the name of the new one. */
@@ -63,6 +71,7 @@ export function takeRecords(
     return;
   }
   hearOf(ctx, state, { term: records.term, primary: message.from });
+  showUnsent(ctx, state);
   const { missing, upTo, discarded, kept } = receive(store, records);
   if (discarded > 0) noteDiscarded(ctx, state, discarded, kept);
   if (missing) {

@@ -26,6 +26,13 @@ export const replicaMetrics = {
   ...stationMetrics,
   writes: { ...writes, help: 'writes accepted as primary', better: 'neither' },
   discarded: { ...writes, help: 'writes deleted because the new primary lacks them', better: 'less' },
+  unsent: {
+    type: 'gauge',
+    of: 'knowledge',
+    unit: 'writes',
+    help: 'writes that it has acknowledged as primary and has not sent to any replica',
+    better: 'less',
+  },
   toApply: {
     type: 'gauge',
     of: 'disk',

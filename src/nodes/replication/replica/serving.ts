@@ -11,7 +11,7 @@ import {
   write,
   type Entry,
 } from '../../../patterns/replication/index';
-import { ship } from './copying';
+import { ship, showUnsent } from './copying';
 import { holdsLease, noteResumed } from './leading';
 import type { Lead, ReplicaAnswer, ReplicationMessages } from '../messages';
 import { countLostAtAnswer } from './losses';
@@ -121,6 +121,7 @@ function acknowledge(
   const { durable } = state;
   durable.acknowledged = index;
   countLostAtAnswer(ctx, durable);
+  showUnsent(ctx, state);
   ctx.observe('waitsForReplicasMs', (ctx.nowUs - sinceUs) / US_PER_MS);
   ctx.reply(message, 'completed', answerOf(state, entryAt(durable.store, index)));
   if (state.promotion !== null) noteResumed(ctx, state);

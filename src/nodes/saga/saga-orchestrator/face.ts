@@ -14,6 +14,7 @@ export const orchestratorMetrics = {
   sagasDone: counter('sagas', 'sagas that completed all steps', 'more'),
   sagasCompensated: counter('sagas', 'sagas that were compensated', 'less'),
   sagasToPerson: counter('sagas', 'sagas handed over to a person', 'less'),
+  abandoned: counter('orders', 'orders that were given up, and whose steps nobody undoes', 'less'),
   sagasResumed: counter('sagas', 'sagas continued after a crash'),
   retries: counter('attempts', 'steps requested again because of a failure or a missing answer'),
   sagaMs: { type: 'histogram', unit: 'ms', help: 'time from the start of a saga to its end', better: 'less' },
@@ -52,7 +53,11 @@ export function face(state: OrchestratorState, params: OrchestratorContext['para
           : { text: 'calls each step', tone: 'muted' },
     meters: [
       { label: 'done a second', text: { metric: 'sagasDone', stat: 'rate' } },
-      { label: 'compensating', text: String(compensating), tone: compensating > 0 ? 'warn' : 'calm' },
+      {
+        label: params.compensates ? 'compensating' : 'left half done',
+        text: String(compensating),
+        tone: compensating > 0 ? 'warn' : 'calm',
+      },
       { label: 'need a person', text: String(persons), tone: persons > 0 ? 'bad' : 'calm' },
     ],
     note: note === '' ? undefined : note,
@@ -83,15 +88,22 @@ const TOLD = 300;
 
 type OrchestratorDisk = OrchestratorState | Pick<OrchestratorState, 'durable'>;
 
-export const picture: Picture<Sagas, OrchestratorDisk> = { name: 'sagas', draw: drawSagas };
+export const picture: Picture<Sagas, OrchestratorDisk, OrchestratorContext['params']> = {
+  name: 'sagas',
+  draw: drawSagas,
+};
 
 /** The data for the view of sagas. While the node is down, they come from its log. */
-function drawSagas(given: OrchestratorDisk): OrchestratorPicture {
+function drawSagas(
+  given: OrchestratorDisk,
+  { compensates }: OrchestratorContext['params'],
+): OrchestratorPicture {
   const state = 'sagas' in given ? given : createState(given.durable?.log ?? null);
   const { sagas, ended } = state;
   const shown = ended.items.slice(Math.max(0, ended.length - TOLD), ended.length);
   return {
     role: 'orchestrator',
+    ...(!compensates && { abandons: true }),
     plan: ORDER_SAGA.map((step) => ({ ...step })),
     sagas: [...shown, ...sagas.values()].map((saga) => ({
       id: saga.id,

@@ -29,6 +29,7 @@ import { orchestratorParams } from './params';
 import {
   applyEntry,
   createState,
+  isAbandoned,
   needingPerson,
   orderIn,
   underwayKey,
@@ -57,7 +58,9 @@ function restart(ctx: OrchestratorContext, durable: Plain): OrchestratorState {
   usePolicies(ctx);
   const { log } = durable as { log: AppendLog<SagaEntry> };
   const state = createState(log);
-  const resumed = [...state.sagas.values()].filter(({ mode }) => mode !== 'needsPerson');
+  const resumed = [...state.sagas.values()].filter(
+    (saga) => saga.mode !== 'needsPerson' && !isAbandoned(ctx.params, saga),
+  );
   if (resumed.length > 0) {
     ctx.count('sagasResumed', resumed.length);
     say(ctx, state, `${counted(resumed.length, 'saga')} continued from the log`);
@@ -186,6 +189,11 @@ function countEnd(ctx: OrchestratorContext, state: OrchestratorState, saga: Saga
   if (saga.mode === 'needsPerson' && from !== 'needsPerson') {
     ctx.count('sagasToPerson');
     say(ctx, state, `${name} needs a person: ${sayLeft(saga).join(', ')}`, { detail: true });
+  } else if (isAbandoned(ctx.params, saga) && from !== 'compensating') {
+    ctx.count('abandoned');
+    say(ctx, state, `${name} is left half done: ${ORDER_SAGA[saga.at].id} ${saga.steps[saga.at]}`, {
+      detail: true,
+    });
   } else if (saga.mode === 'compensating' && from === 'forward') {
     say(ctx, state, `${name} is compensated: ${ORDER_SAGA[saga.at].id} ${saga.steps[saga.at]}`, {
       detail: true,
@@ -198,6 +206,7 @@ function countEnd(ctx: OrchestratorContext, state: OrchestratorState, saga: Saga
 
 /** Sends the requests that a saga needs now, unless they are already open. */
 function ask(ctx: OrchestratorContext, state: OrchestratorState, saga: Saga): void {
+  if (isAbandoned(ctx.params, saga)) return;
   const { fireAndForget, undoOrder } = ctx.params;
   for (const one of asksOf(saga, ORDER_SAGA, undoOrder)) {
     const key = underwayKey(saga, one.step);

@@ -1,5 +1,5 @@
 import { choice, int, onOff, real } from '../../../kernel/params';
-import { placeParams, repeatParams } from '../ordering';
+import { compensates, placeParams, repeatParams } from '../ordering';
 
 export const orchestratorParams = {
   ...placeParams,
@@ -41,6 +41,7 @@ export const orchestratorParams = {
     breaks: 'The progress of a saga is not stored on disk.',
     restarts: true,
   }),
+  compensates,
   undoOrder: choice({
     title: 'Order of compensation',
     help: 'In which order the steps are undone.',

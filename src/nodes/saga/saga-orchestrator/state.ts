@@ -100,3 +100,8 @@ export function underwayKey({ id }: { id: number }, step: number): string {
 export function needingPerson({ sagas }: Pick<OrchestratorState, 'sagas'>): Saga[] {
   return [...sagas.values()].filter(({ mode }) => mode === 'needsPerson');
 }
+
+/** Tells whether the steps of a saga must be undone, and this orchestrator undoes nothing. */
+export function isAbandoned({ compensates }: OrchestratorContext['params'], { mode }: Saga): boolean {
+  return mode === 'compensating' && !compensates;
+}

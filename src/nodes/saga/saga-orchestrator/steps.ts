@@ -16,7 +16,7 @@ import { counted, lasting, linked } from '../../serving/phrases';
 import type { SagaMessages } from '../messages';
 import { waitUs } from '../ordering';
 import { failureWords, orderName, placeOf, sagaLetter, stepName, taskOf, type Failure } from '../wording';
-import { underwayKey, type OrchestratorContext, type OrchestratorState } from './state';
+import { isAbandoned, underwayKey, type OrchestratorContext, type OrchestratorState } from './state';
 
 type Params = OrchestratorContext['params'];
 
@@ -114,6 +114,8 @@ function entered(turn: Entered, me: string, isAssumed: boolean): Step {
     const left = counted(leftOf(saga, ORDER_SAGA).length, 'step');
     return { says: `${me} leaves ${order} to a person, with ${left} to settle.`, ends: true };
   }
+  if (isAbandoned(params, saga))
+    return { says: `${me} gives ${order} up, and undoes none of its steps.`, ends: true };
   if (hasEnded(saga)) return { says: ending(turn, me, isAssumed), ends: true };
   if (saga.mode === from) {
     const did = isAssumed ? 'undone without an answer' : entry.event === 'undone' ? 'undone' : 'completed';

@@ -17,6 +17,11 @@ export const participantMetrics = {
   effects: counter('steps', 'steps done'),
   undone: counter('steps', 'steps undone'),
   refusals: counter('orders', 'orders refused'),
+  abandoned: counter(
+    'orders',
+    'choreographed orders that were given up here, and whose steps nobody undoes',
+    'less',
+  ),
   failures: counter('attempts', 'commands and events that failed', 'less'),
   repeats: counter('commands', 'repeated commands and events that changed nothing'),
   retries: counter('events', 'events sent again'),
@@ -108,12 +113,16 @@ type Disk = Pick<ParticipantState, 'durable'>;
 export const picture: Picture<Sagas, Disk, ParticipantContext['params']> = { name: 'sagas', draw: drawPart };
 
 /** The data about choreographed sagas. They come from the disk, which is available while the node is down. */
-function drawPart({ durable }: Disk, { role }: ParticipantContext['params']): ParticipantPicture {
+function drawPart(
+  { durable }: Disk,
+  { role, compensates }: ParticipantContext['params'],
+): ParticipantPicture {
   const { books, outbox, parked } = durable;
   const own: Holding[] = [];
   for (const holding of books.holdings.values()) if (holding.choreographed) own.push(holding);
   return {
     role: 'participant',
+    ...(!compensates && { abandons: true }),
     plan: ORDER_SAGA.map((step) => ({ ...step })),
     service: role,
     held: [...books.held],

@@ -160,7 +160,8 @@ function book(
   note(ctx, state, told, performed, isNew, choreographed);
   const goesOn = choreographed && (performed.effect || isNew);
   const news = goesOn ? newsAfter(ORDER_SAGA, told, performed.answer) : undefined;
-  if (news) tell(ctx, state, news, told.order);
+  if (news?.undo && !params.compensates) ctx.count('abandoned');
+  else if (news) tell(ctx, state, news, told.order);
   else if (goesOn) observeEnd(ctx, state, told.saga);
   if (ctx.isHeard) ctx.step(sayBooked, { ...performed, params, told, before, refuses, orchestrator, news });
   return performed;

@@ -1,5 +1,5 @@
 import { choice, int, onOff, real } from '../../../kernel/params';
-import { placeParams, repeatParams } from '../ordering';
+import { compensates, placeParams, repeatParams } from '../ordering';
 import { stationParams } from '../../serving/station-params';
 
 function share(title: string, help: string) {
@@ -68,6 +68,7 @@ export const participantParams = {
     'Failing compensation',
     'Share of orders whose step can never be undone, for example because an account was closed. Each of them needs a person.',
   ),
+  compensates,
   idempotent: onOff({
     title: 'Idempotency keys',
     help: 'A repeated command changes nothing. Without keys, a lost answer causes a second effect.',

@@ -75,6 +75,8 @@ export const sayBooked: Wording<Booked> = (booked, me, nodes) => {
   const stuck = stuckWithout(nodes.find(({ id }) => id === orchestrator));
   if (stuck) return { ...stuck, says: `${did} ${stuck.says}`, of };
   const step = { of, notices: !effect };
+  if (news?.undo && !params.compensates)
+    return { ...step, says: `${did} It tells nobody, so the earlier steps stay.`, ends: true };
   if (news) return { ...step, says: `${did} It tells {${placeOf(params, news.step)}} to ${taskOf(news)}.` };
   if (news === undefined)
     return { ...step, says: orchestrator ? `${did} It answers {${orchestrator}}.` : did };

@@ -85,6 +85,12 @@ export const serviceMetrics = {
     help: 'requests that its sidecar refused because a certificate was missing or had run out',
     better: 'less',
   },
+  untracedErrors: {
+    type: 'counter',
+    unit: 'requests',
+    help: 'failed requests whose trace began here and was left out by head sampling',
+    better: 'less',
+  },
   refusedFiles: {
     type: 'counter',
     unit: 'files',

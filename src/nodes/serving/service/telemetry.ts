@@ -136,6 +136,7 @@ export function recordRequest(
   const log = error && JSON.stringify({ ...fields, ms: Math.round(tookMs), trace_id: traceId, span_id: id });
   // Logs are not sampled.
   if (log) ctx.log(log, { detail: true });
+  if (!isSampled && error !== '' && parentId === '') ctx.count('untracedErrors');
   if (!isSampled) return;
   telemetry.lastSpan = {
     $shared: true,

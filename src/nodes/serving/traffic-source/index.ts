@@ -95,7 +95,8 @@ function currentRate(ctx: SourceContext): number {
 function drawArrival(ctx: SourceContext, state: SourceState): void {
   const area = ctx.params.arrivals === 'poisson' ? ctx.sample('arrivals', UNIT_EXPONENTIAL) : 1;
   state.rate = currentRate(ctx);
-  state.nextUs = nextArrivalUs(shapeOf(ctx.params), state.rate, state.nextUs, area);
+  const fromUs = Math.max(state.nextUs, ctx.params.startSec * US_PER_S);
+  state.nextUs = nextArrivalUs(shapeOf(ctx.params), state.rate, fromUs, area);
 }
 
 const UNIT_EXPONENTIAL = { name: 'exponential', mean: 1, cv: 1 } as const;

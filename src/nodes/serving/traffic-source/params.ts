@@ -61,6 +61,16 @@ export const sourceParams = {
     logScale: true,
     when: open,
   }),
+  startSec: real({
+    title: 'Start of traffic',
+    help: 'No request is sent before this time of the run. Until then a cache can be warmed up.',
+    unit: 's',
+    min: 0,
+    max: 3600,
+    default: 0,
+    restarts: true,
+    when: { param: 'mode', is: ['open'] },
+  }),
   arrivals: choice({
     title: 'Arrivals',
     help: 'How the time between two requests varies.',

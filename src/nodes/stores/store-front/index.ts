@@ -50,6 +50,7 @@ function take(ctx: FrontContext, state: FrontState, message: QueryRequest): void
   const { change } = step;
   const shards = ctx.places(ctx.params.shards);
   const shard = shards[shardOf(change.account, shards.length)];
+  ctx.count('writeCalls');
   ctx.call(shard, 'change', { change }, { policies: SHARD, serving: message, data: id });
 }
 
@@ -98,6 +99,14 @@ export const kind = defineNodeKind({
   title: 'Front of a database',
   glyph: 'database',
   params: frontParams,
+  metrics: {
+    writeCalls: {
+      type: 'counter',
+      unit: 'calls',
+      help: 'calls to shards for writes: single writes, and the steps of two-phase commit',
+      better: 'less',
+    },
+  },
   boot: (ctx) => start(ctx, { numbered: 0, committed: new Map() }),
   restart: (ctx, durable) => start(ctx, durable as FrontState['durable']),
   expects: { received: { query: 'step' }, answers: { fetch: 'ids', change: 'ids', settle: 'vote' } },

@@ -89,6 +89,7 @@ function carryOut(
       const open = says === 'prepare' ? [...state.transactions.keys()] : [];
       const origin = message ? { serving: message } : { request: plan.request };
       const options = { policies: SHARD, data: [id, effect.to], ...origin };
+      ctx.count('writeCalls');
       ctx.call(shard, 'settle', { transaction: id, says, changes, open }, options);
     } else if (effect.record === 'committed') {
       state.durable.committed.set(id, plan);

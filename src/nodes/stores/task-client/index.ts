@@ -105,8 +105,7 @@ function proceed(ctx: ClientContext, state: TaskClientState, request: number, jo
   state.durable.measures = state.durable.measures.map((one) =>
     one.database === database && one.rules === rules ? withTask(one, task, cost) : one,
   );
-  if (task === 'orders' || task === 'friends')
-    ctx.observe(`${task}Ms.${rules.family}`, (ctx.nowUs - job.startedAtUs) / US_PER_MS);
+  if (task !== 'profile') ctx.observe(`${task}Ms.${rules.family}`, (ctx.nowUs - job.startedAtUs) / US_PER_MS);
   finish(ctx, state, request, job, 'completed');
 }
 
@@ -163,12 +162,14 @@ const adviser: Picture<Adviser, TaskClientState> = {
 
 const times = Object.fromEntries(
   FAMILIES.flatMap((family) =>
-    Object.entries({ orders: 'the newest orders', friends: 'friends of friends' }).map(
-      ([task, what]): [string, MetricSpec] => [
-        `${task}Ms.${family}`,
-        { type: 'histogram', unit: 'ms', help: `time to get ${what} from this family`, better: 'less' },
-      ],
-    ),
+    Object.entries({
+      orders: 'get the newest orders from',
+      friends: 'get friends of friends from',
+      transfer: 'move money in',
+    }).map(([task, what]): [string, MetricSpec] => [
+      `${task}Ms.${family}`,
+      { type: 'histogram', unit: 'ms', help: `time to ${what} this family`, better: 'less' },
+    ]),
   ),
 );
 

@@ -46,7 +46,7 @@ function onMessage(ctx: CollectorContext, state: CollectorState, message: Receiv
       state.undecided.set(traceId, [span]);
       ctx.setTimer('decision', ctx.params.waitMs * US_PER_MS, traceId);
     } else keep(ctx, state, span);
-  }
+  } else if (span.parentId === '' && span.error !== '') ctx.count('untracedErrors');
   ctx.gauge('undecided', state.undecided.size);
 }
 
@@ -132,6 +132,12 @@ export const kind = defineNodeKind({
     },
     kept: { type: 'counter', unit: 'traces', help: 'traces kept', better: 'neither' },
     errorsKept: { type: 'counter', unit: 'traces', help: 'kept traces of failed requests', better: 'more' },
+    untracedErrors: {
+      type: 'counter',
+      unit: 'requests',
+      help: 'failed requests whose trace was dropped before the error arrived',
+      better: 'less',
+    },
     slowKept: {
       type: 'counter',
       unit: 'traces',

@@ -2,13 +2,8 @@
 import type { SeenNode, SeenWorld } from '../../../../kernel/kinds';
 import { logItem } from '../../../../kernel/plain';
 import type { ClientOperation, OperationRecord } from '../../../serving/client-history';
-import {
-  contradicted,
-  createRegisterTold,
-  replacedBefore,
-  type RegisterTold,
-} from '../../../../patterns/linearizability/index';
 import { operationsOf } from '../../../serving/promises/support/histories';
+import { createJudged, judgeRecord, writtenBy, type Judged } from '../../anomalies';
 import { diskOf, historyOf } from './quorum';
 
 /** Operations of a client by their results. */
@@ -22,7 +17,7 @@ export interface Tally {
   answeredSplit: number;
 }
 
-export interface StoreScore {
+export interface StoreScore extends Judged {
   /**
    * Some links between its nodes are cut now. The other fields have the time since then, and the time of the last
    * partition's end.
@@ -30,16 +25,6 @@ export interface StoreScore {
   split: boolean;
   splitSinceUs: number;
   splitUntilUs: number;
-  /** For each key, the answers without the mark *possibly old*. */
-  registers: Map<number, RegisterTold>;
-  /** Number of unmarked answers that contradict earlier ones, and the first of them in words. */
-  anomalies: number;
-  firstAnomaly: string;
-  /** The values that contradict each other in the first anomaly. */
-  firstValues: readonly (number | string)[];
-  /** Number of marked answers, and the number of them that were really old. */
-  marked: number;
-  markedOld: number;
   /** Number of keys with conflicting versions that its nodes have found, and the number of settled ones. */
   conflicts: number;
   settled: number;
@@ -112,12 +97,7 @@ function storeOf({ stores }: Scores, world: SeenWorld, group: string): StoreScor
         split: false,
         splitSinceUs: -1,
         splitUntilUs: -1,
-        registers: new Map<number, RegisterTold>(),
-        anomalies: 0,
-        firstAnomaly: '',
-        firstValues: [],
-        marked: 0,
-        markedOld: 0,
+        ...createJudged(),
         conflicts: 0,
         settled: 0,
       }),
@@ -148,50 +128,7 @@ function count(tally: Tally, store: StoreScore, record: OperationRecord, deleted
     tally.askedSplit++;
     tally.answeredSplit += Number(good);
   }
-  // Operations without an effect are ignored, and so are reads without an answer.
-  const { kind } = record.operation;
-  if (!good && (record.outcome !== 'unknown' || (kind !== 'write' && kind !== 'delete'))) return;
-  // After several deletes a key is always empty, so it is unknown which delete a reader has seen.
-  const foundNothing = kind === 'read' && record.result?.value === null;
-  if (!foundNothing || !deleted.has(record.operation.key)) judge(store, record);
-}
-
-/** The value of a register before its first write. */
-const NOTHING = 0;
-
-function judge(store: StoreScore, record: OperationRecord): void {
-  const { operation, result, invokedUs, returnedUs, client } = record;
-  const { key } = operation;
-  let register = store.registers.get(key);
-  if (register === undefined) store.registers.set(key, (register = createRegisterTold(NOTHING)));
-  const value = operation.kind === 'read' ? (result?.value ?? NOTHING) : writtenBy(operation);
-  if (result?.maybeOld) {
-    store.marked++;
-    store.markedOld += Number(isOld(register, value, invokedUs));
-    return;
-  }
-  if (typeof value === 'object') {
-    noteAnomaly(
-      store,
-      `${client} was told two values of key ${String(key)} at once: ${value.join(' and ')}.`,
-      value,
-    );
-    return;
-  }
-  const other = contradicted(register, value, invokedUs, returnedUs);
-  if (other === null) return;
-  const held = (one: number | string): string =>
-    typeof one === 'string' ? 'a delete' : one === NOTHING ? 'nothing' : String(one);
-  noteAnomaly(
-    store,
-    `${client} was told that key ${String(key)} holds ${held(value)}, after ${held(other)} had taken its place.`,
-    [value, other],
-  );
-}
-
-/** The unique value of an operation in a register. */
-function writtenBy(operation: Exclude<ClientOperation, { kind: 'read' }>): number | string {
-  return operation.kind === 'delete' ? `delete ${String(operation.value)}` : operation.value;
+  judgeRecord(store, record, deleted);
 }
 
 /** The times at which clients asked for the writes of these values. */
@@ -202,18 +139,4 @@ export function timesOfWrites({ nodes }: SeenWorld, values: StoreScore['firstVal
     .flatMap(({ record: { operation, invokedUs } }) =>
       operation.kind !== 'read' && values.includes(writtenBy(operation)) ? invokedUs : [],
     );
-}
-
-function noteAnomaly(store: StoreScore, says: string, values: StoreScore['firstValues']): void {
-  if (store.anomalies++ === 0) store.firstValues = [...values];
-  store.firstAnomaly ||= says;
-}
-
-/**
- * Tells whether the value of a marked answer had already been replaced. Such an answer does not contradict later
- * ones.
- */
-function isOld(register: RegisterTold, value: number | string | readonly number[], askedUs: number): boolean {
-  const [one] = typeof value === 'object' ? value : [value];
-  return replacedBefore(register, one, askedUs) !== null;
 }
