@@ -55,7 +55,7 @@ export const lab: Lab = {
     ],
   },
   knobs: [
-    { target: 'auth.tokenSec', range: [1, 3600], section: 'Tokens' },
+    { target: 'auth.tokenSec', range: [3, 3600], section: 'Tokens' },
     { target: 'gateway.leewaySec', range: [0, 60], section: 'Tokens' },
     { target: 'gateway.fetchMs', range: [100, 60_000], section: 'Tokens' },
     { target: 'gateway.checksAlgorithm', section: 'Checks' },
