@@ -52,6 +52,10 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/guide',
     'scenario/guide-file',
     'scenario/first-break',
+    // Beats as data.
+    'labs/beats',
+    'labs/routes',
+    'scenario/beats',
     'scenario/main-knobs',
     // A part that somebody opens, and a lab around it.
     'scenario/file',

@@ -4,7 +4,6 @@
  */
 import type { InvariantStanding } from '../kernel/invariant';
 import type { Plain } from '../kernel/plain';
-import type { AskedColumns } from '../run/asked-columns';
 import type { ChartData } from '../run/charts';
 import type { Glance, NodeDetails, PictureAsk, ShownFace } from '../run/faces';
 import type { Divergence } from '../run/divergence';
@@ -28,6 +27,7 @@ import type { Fact } from '../scenario/guide';
 import type { ChartSpec, Scenario } from '../scenario/types';
 import type { Opened } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
+import type { ChartStretch, StoryRequests } from './story';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -41,13 +41,6 @@ export interface Position {
   us: number;
   /** Number of handled events. It distinguishes moments with the same time. */
   events: number;
-}
-
-/** The period that charts show, and the part of it that each point of a rate or share covers. */
-export interface ChartStretch {
-  fromUs: number;
-  toUs: number;
-  stepUs: number;
 }
 
 /** The result of one run of a sweep. */
@@ -70,7 +63,7 @@ export interface SentFile {
 type Nothing = { readonly nothing?: undefined };
 
 /** The requests of the page. Each gets one answer. */
-export interface Requests {
+export interface Requests extends StoryRequests {
   /** Starts a run, or opens it at a saved position. */
   open: { ask: { lab: string; spec: RunSpec; at: Position | null }; answer: Opened };
   close: { ask: Nothing; answer: null };
@@ -115,14 +108,6 @@ export interface Requests {
   charts: {
     ask: { specs: readonly ChartSpec[] } & ChartStretch;
     answer: ChartData[];
-  };
-  /**
-   * The fate of the requests of some clients, by the time they were asked, and the lines of some charts below them.
-   * `clients` is null for all.
-   */
-  story: {
-    ask: { columnUs: number; lanes: readonly ChartSpec[]; clients: readonly string[] | null } & ChartStretch;
-    answer: { columns: AskedColumns; lanes: ChartData[] };
   };
   inspect: { ask: { node: string }; answer: NodeDetails };
   /**
@@ -368,6 +353,7 @@ export type { ClusterWords } from '../kernel/cluster-words';
 export type { ChartEdge, Glyph, MachineView, ModeChange, ModeChart, Shown, Tone } from '../kernel/contract';
 export type { NumberSpec, ParamSpec, ParamValue } from '../kernel/params';
 export type { Opened, OpenedNode } from './opened';
+export type { BeatAsk, ChartStretch, StagedBeat, Story, StoryAsk, Track } from './story';
 export type { Plain } from '../kernel/plain';
 export type { AskedColumns } from '../run/asked-columns';
 export type { ChartData, ChartLine } from '../run/charts';

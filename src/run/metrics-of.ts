@@ -45,6 +45,18 @@ export function placeOf(model: Model, name: string): MetricPlace {
   return place;
 }
 
+/** The metrics that a pattern names. @throws Error when there is none, which is an error in the lab */
+export function metricsOf({ catalog }: Model, pattern: string): string[] {
+  const source = pattern
+    .replaceAll('.', '\\.')
+    .replaceAll('*', '[^.]*')
+    .replace(/\{(.*?)\}/g, (_, list: string) => `(${list.replaceAll(',', '|')})`);
+  const wanted = new RegExp(`^${source}$`);
+  const names = [...catalog.places.keys(), ...Object.keys(DERIVED)].filter((name) => wanted.test(name));
+  if (names.length === 0) throw new Error(`There is no metric called ${pattern}.`);
+  return names;
+}
+
 /** Tells whether a run of the model has a metric with this name. */
 export function hasMetric(model: Model, name: string): boolean {
   return model.catalog.places.has(name) || Object.hasOwn(DERIVED, name);

@@ -1,5 +1,6 @@
 /** The three beats of a lab as data: its own trouble, the cure, and what the cure costs. */
 import type { KnobValues } from './build';
+import type { Invitation } from './types';
 
 /** A number of a run, in a window that counts from the press. */
 export interface Figure {
@@ -25,14 +26,44 @@ export interface Trouble {
   when?: { gauge: string; above: number };
 }
 
+/**
+ * The lab's own words for a beat. In sentences `{api}` is a node, and `{#total request|requests}` a number of the run
+ * with its words. `{#total.before}` is that of the other run at the same moment.
+ */
+export interface BeatWords {
+  /** The trouble as it stands on its band in the chart: `api stalls`. */
+  trouble?: string;
+  /** The line while the beat plays. It states no outcome. */
+  during?: string;
+  /** The line once the run has borne out the claim. */
+  outcome?: string;
+  /** The time from the press at which the outcome is told, and the run pauses. By default the end of the window. */
+  atSec?: number;
+  /** The names of the two runs, as they stand behind a number: `with LRU`. */
+  before?: string;
+  now?: string;
+}
+
+/** What the large chart counts downwards, from the press on, and what it counts upwards in place of answers. */
+export interface Counted extends Figure {
+  opposite?: Pick<Figure, 'says' | 'metric'>;
+}
+
 interface Pressed {
   /** The words on the main button. */
   button: string;
+  words?: BeatWords;
 }
 
 interface Opened {
   /** The knobs that switch the defence off. */
   opening?: KnobValues;
+  /** The line before the first press. It is true of the opening knobs. */
+  invitation?: Invitation;
+  /** What differs in the chart from the harm. */
+  chart?: Partial<Counted>;
+  /** More numbers for the sentences, by name. */
+  figures?: Readonly<Record<string, Figure>>;
 }
 
 /** A pattern that cures something. */
@@ -41,7 +72,12 @@ export interface CureBeats extends Opened {
   /** `atLeast`: the smallest harm that shows the trouble, where that is not three. */
   harm: Figure & { atLeast?: number };
   /** Other knobs, or the figure of a rival that stands beside the harmed system. */
-  cure: Pressed & { knobs?: KnobValues; rival?: Figure };
+  cure: Pressed & {
+    knobs?: KnobValues;
+    rival?: Figure;
+    /** The name of the cure, as it stands behind "with" and "without": `a budget`. */
+    setting?: string;
+  };
   price: Pressed & {
     figure: Figure;
     rival?: Figure;
@@ -51,6 +87,8 @@ export interface CureBeats extends Opened {
     pitfall?: KnobValues;
     /** The cure does nothing against the second trouble. */
     isLimit?: true;
+    /** What differs in the chart from the figure. */
+    chart?: Partial<Counted>;
   };
 }
 
@@ -93,6 +131,28 @@ export function beatsOf(beats: Beats): Beat[] {
   return 'harm' in beats ? ofCure(beats) : ofProtocol(beats);
 }
 
+function pressed({ button, words }: Pressed): Pressed {
+  return { button, words };
+}
+
+/** Stats that have a value for each stretch of time. */
+const CHARTED: readonly Figure['stat'][] = ['count', 'max', 'last', 'mean', 'p95'];
+
+/**
+ * What the chart counts in a run of a beat. Null for failed requests, where the figure is no harm or has no course.
+ * @param figure the figure of that run
+ */
+export function countedOf(beats: Beats, id: Beat['id'], figure: Figure): Counted | null {
+  const isCure = 'harm' in beats;
+  const own = isCure && id === 'price' ? beats.price.chart : beats.chart;
+  const isRival = isCure && id !== 'break' && figure === beats[id].rival;
+  const says = figure.says.replace(/ (in the last|in|after) [\d.]+ s$/, '');
+  // Words such as "after it is well" are true of the figure's window only.
+  const fromSec = says === figure.says ? figure.fromSec : undefined;
+  const counted = { says, metric: figure.metric, stat: figure.stat, fromSec, ...(!isRival && own) };
+  return CHARTED.includes(counted.stat) && (isCure || own?.metric !== undefined) ? counted : null;
+}
+
 function ofCure({ opening = {}, break: trouble, harm, cure, price }: CureBeats): Beat[] {
   const { inputs, when } = trouble;
   const knobs = { ...opening, ...cure.knobs };
@@ -106,9 +166,9 @@ function ofCure({ opening = {}, break: trouble, harm, cure, price }: CureBeats):
       }
     : { before: { ...broken, figure }, now: { ...cured, figure: paid } };
   return [
-    { id: 'break', button: trouble.button, claim: 'harms', now: broken, before: { ...broken, inputs: [] } },
-    { id: 'cure', button: cure.button, claim: 'cures', now: cured, before: broken },
-    { id: 'price', button: price.button, claim: price.isLimit ? 'remains' : 'costs', ...priced },
+    { id: 'break', ...pressed(trouble), claim: 'harms', now: broken, before: { ...broken, inputs: [] } },
+    { id: 'cure', ...pressed(cure), claim: 'cures', now: cured, before: broken },
+    { id: 'price', ...pressed(price), claim: price.isLimit ? 'remains' : 'costs', ...priced },
   ];
 }
 
@@ -129,14 +189,14 @@ function ofProtocol({ opening = {}, holds, limit, rule }: ProtocolBeats): Beat[]
     ? { ...kept, turned: rule.knobs }
     : { ...kept, knobs: { ...kept.knobs, ...rule.knobs } };
   return [
-    { id: 'break', button: holds.button, claim: 'goesOn', now: held, before: { ...held, inputs: [] } },
+    { id: 'break', ...pressed(holds), claim: 'goesOn', now: held, before: { ...held, inputs: [] } },
     {
       id: 'cure',
-      button: limit.button,
+      ...pressed(limit),
       claim: 'stops',
       now: stopped,
       before: { ...stopped, inputs: holds.inputs },
     },
-    { id: 'price', button: rule.button, claim: 'isUnsafe', now: lost, before: kept },
+    { id: 'price', ...pressed(rule), claim: 'isUnsafe', now: lost, before: kept },
   ];
 }

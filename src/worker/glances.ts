@@ -1,28 +1,28 @@
 /** Requests about many nodes at once: for charts, and for views that show nodes side by side. */
-import type { Answer, RequestMessage } from '../protocol/messages';
+import type { Answer, RequestMessage, Requests, Story, StoryAsk } from '../protocol/messages';
 import { askedColumns } from '../run/asked-columns';
 import { chartData } from '../run/charts';
 import { givesPicture, glanceAt } from '../run/faces';
+import { clientsOf, harmColumns } from '../run/harm-columns';
 import type { Session } from '../run/session';
 
 export function chartsOf(
   { model, sim, playheadUs }: Session,
-  { specs, fromUs, toUs, stepUs }: RequestMessage & { type: 'charts' },
+  { specs, fromUs, toUs, stepUs }: Requests['charts']['ask'],
 ): Answer<'charts'> {
   const { metrics } = sim.world;
   const endUs = Math.min(toUs, playheadUs);
   return specs.map((spec) => chartData(model, metrics, spec, fromUs, endUs, stepUs));
 }
 
-export function storyOf(
-  session: Session,
-  { lanes, columnUs, clients, ...stretch }: RequestMessage & { type: 'story' },
-): Answer<'story'> {
+export function storyOf(session: Session, ask: StoryAsk): Story {
   const { sim, playheadUs, model } = session;
-  const of = clients?.flatMap((id) => model.nodeIndex.get(id) ?? []);
+  const of = clientsOf(session, ask.counted) ?? ask.clients?.flatMap((id) => model.nodeIndex.get(id) ?? []);
+  const columns = askedColumns(sim.world.metrics, ask, ask.columnUs, playheadUs, of);
   return {
-    columns: askedColumns(sim.world.metrics, stretch, columnUs, playheadUs, of),
-    lanes: chartsOf(session, { ...stretch, type: 'charts', specs: lanes }),
+    columns,
+    harm: harmColumns(session, columns, of, ask),
+    lanes: chartsOf(session, { ...ask, specs: ask.lanes }),
   };
 }
 

@@ -210,6 +210,9 @@ export class Host {
         return chartsOf(session, message);
       case 'story':
         return storyOf(session, message);
+      case 'beat':
+      case 'ghost':
+        return PARTS.beats.code.answerBeat(run, message, this.options.post);
       case 'inspect':
         return PARTS.inspecting.code.inspectNode(session.sim, nodeIn(run, message.node), session.playheadUs);
       case 'glances':

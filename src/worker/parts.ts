@@ -52,6 +52,7 @@ export const PARTS = {
   lacks: new Part(() => import('../scenario/lacks')),
   stills: new Part(() => import('./stills')),
   steps: new Part(() => import('./steps')),
+  beats: new Part(() => import('./beats')),
   telling: new Part(() => import('./teller')),
 };
 
@@ -115,6 +116,9 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       return PARTS.longTasks.load();
     case 'prepare':
       return Promise.all(Object.values(PARTS).flatMap((part) => part.load() ?? []));
+    case 'beat':
+    case 'ghost':
+      return together(PARTS.beats.load(), PARTS.longTasks.load(), PARTS.telling.load());
     case 'lacks':
       return PARTS.lacks.load();
     case 'still':

@@ -5,8 +5,7 @@ import type { Lab } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { useAimAt } from '../canvas/aimed';
 import { controller } from '../run/controller';
-import { select, useLab } from '../run/store';
-import { WIDE } from '../shell/sheet';
+import { useLab } from '../run/store';
 import styles from './speaking-line.module.css';
 
 /**
@@ -57,14 +56,9 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
 /** The longest simulated time for which a break waits for its moment. */
 const WAITS_US = 3_000_000;
 
-/** Breaks a thing and selects it, so that its actions are at hand. */
 async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
   if (when) await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
-  const { opened } = useLab.getState();
-  void controller.act(next);
-  // On a narrow screen the actions would cover the chart. A node that acts is not the victim.
-  if (next.action !== 'do' && matchMedia(WIDE).matches && opened?.nodes.some(({ id }) => id === next.target))
-    select({ kind: 'node', id: next.target });
+  await controller.act(next);
 }
 
 function titleOf({ action, target, args }: Break): string {

@@ -6,10 +6,10 @@ import { select, useLab, type LabState } from '../run/store';
 import styles from './speaking-line.module.css';
 
 /** Ends all open faults. Unlike *Undo*, it leaves the past as it was. */
-export function CureButton() {
+export function CureButton({ isMain = true }: { isMain?: boolean }) {
   const title = useLab(cureOf);
   return (
-    <Button className={styles.break} onClick={cure}>
+    <Button className={isMain ? styles.break : styles.stays} onClick={cure}>
       <HeartPulse size={18} aria-hidden="true" /> {title}
     </Button>
   );

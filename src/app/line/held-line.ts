@@ -1,5 +1,6 @@
 /** The line on the screen: what the run says now, held long enough to be read. */
 import { create } from 'zustand';
+import { beatOn, beatTold, useBeats } from '../beats/store';
 import { useLab } from '../run/store';
 import { hold, type Held } from './hold';
 
@@ -11,7 +12,9 @@ export const useHeldLine = create<{ held: Held | null }>(() => ({ held: null }))
 /** Keeps the line in step with the run. @returns what ends it */
 export function followLine(): () => void {
   const look = (): void => {
-    const { told, life } = useLab.getState();
+    const state = useLab.getState();
+    const { life } = state;
+    const told = beatTold(state) ?? state.told;
     const { held } = useHeldLine.getState();
     const next = hold(held, told, performance.now(), life !== 'running');
     if (next !== held) useHeldLine.setState({ held: next });
@@ -19,10 +22,13 @@ export function followLine(): () => void {
   look();
   const timer = setInterval(look, EVERY_MS);
   const end = useLab.subscribe((state, before) => {
-    if (state.told !== before.told || state.life !== before.life) look();
+    if (state.told !== before.told || state.life !== before.life || beatOn(state) !== beatOn(before)) look();
+    else if (state.position !== before.position && beatOn(state)) look();
   });
+  const endBeats = useBeats.subscribe(look);
   return () => {
     clearInterval(timer);
     end();
+    endBeats();
   };
 }

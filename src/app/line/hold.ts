@@ -9,7 +9,7 @@ const CALMED_MS = 3_000;
 const ALOUD_MS = 1_000;
 
 /** News that does not wait. */
-const URGENT: readonly Told['rule'][] = ['promise', 'outage', 'healing'];
+const URGENT: readonly Told['rule'][] = ['promise', 'outage', 'healing', 'beat'];
 const LOSSES: readonly Told['rule'][] = ['loses', 'waits', 'outage'];
 const CALM: readonly Told['rule'][] = ['early', 'none', 'needless', 'unaffected', 'well'];
 const FAILURES: readonly Told['rule'][] = ['loses', 'outage', 'until', 'over', 'promise'];
@@ -31,10 +31,11 @@ export interface Held {
 export function hold(held: Held | null, told: Told | null, nowMs: number, atOnce: boolean): Held {
   const fresh: Held = { told, sinceMs: nowMs };
   if (!held?.told || !told) return held && held.told === told ? held : fresh;
-  if (textOf(held.told) === textOf(told)) return held;
+  if (textOf(held.told) === textOf(told) && held.told.aboutInput === told.aboutInput) return held;
   // Numbers change in place, together with those on the cards.
   if (wordsOf(held.told) === wordsOf(told)) return { told, sinceMs: held.sinceMs };
-  const isNews = told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule);
+  const isNews =
+    told.aboutInput !== held.told.aboutInput || URGENT.includes(told.rule) || held.told.rule === 'beat';
   return atOnce || isNews || nowMs - held.sinceMs >= standsFor(held.told, told)
     ? fresh
     : (countedOn(held, held.told, told) ?? fresh);

@@ -1,9 +1,12 @@
 import { Undo2 } from 'lucide-react';
-import { useEffect } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import type { Told } from '../../protocol/messages';
 import { labEntries } from '../../labs/index';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
+import { BeatButton } from '../beats/beat-button';
+import { BeatSteps } from '../beats/beat-steps';
+import { useBeatPlace, useInvitation } from '../beats/store';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
 import { ShowMe } from '../guide/show-me';
@@ -52,13 +55,15 @@ function Invitation() {
   const hasArrived = useShare((share) => share.hasArrived);
   const isOwn = useShare(({ home }) => home?.lab !== lab);
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
+  const invitation = useInvitation();
+  const { isOffered } = useBeatPlace();
   if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
   return (
     <>
       <p className={styles.words}>
-        {lab?.invitation ? (
+        {invitation ? (
           <>
-            {lab.invitation.is} <span className={styles.try}>{lab.invitation.try}</span>
+            {invitation.is} <span className={styles.try}>{invitation.try}</span>
           </>
         ) : lab && isOwn ? (
           <>
@@ -68,11 +73,11 @@ function Invitation() {
           summary
         )}
       </p>
-      <div className={styles.buttons}>
+      <Buttons>
         <ShowMe />
         <StepByStepButton />
-        <BreakButton isFirst />
-      </div>
+        {isOffered ? <BeatButton /> : <BreakButton isFirst />}
+      </Buttons>
     </>
   );
 }
@@ -80,14 +85,17 @@ function Invitation() {
 function Telling({ told }: { told: Told }) {
   const last = useHistory(({ past }) => past.at(-1)?.words);
   const isHealed = useLab((state) => healRefusal(state) !== null);
-  const why = whyOf(told);
+  // The line of a beat names the beat, so the deed is that of the run's own line.
+  const ofRun = useLab((state) => (told.rule === 'beat' ? state.told : told));
+  const { isOffered, staged } = useBeatPlace();
+  const why = ofRun && whyOf(ofRun);
   return (
     <>
       <p className={styles.words}>
         <Words parts={told.parts} isBad={told.tone === 'bad'} />
       </p>
-      <div className={styles.buttons}>
-        {last !== undefined && (
+      <Buttons>
+        {last !== undefined && !staged && (
           <Button onClick={() => void undo()} title={`Undo ${last}`}>
             <Undo2 size={16} aria-hidden="true" /> Undo
           </Button>
@@ -97,10 +105,21 @@ function Telling({ told }: { told: Told }) {
             Why?
           </Button>
         )}
-        <StepThroughButton input={told.aboutInput} />
-        {isHealed ? <BreakButton /> : <CureButton />}
-      </div>
+        {ofRun && <StepThroughButton input={ofRun.aboutInput} />}
+        {!isHealed && !staged && <CureButton isMain={!isOffered} />}
+        {isOffered ? <BeatButton /> : isHealed && <BreakButton />}
+      </Buttons>
     </>
+  );
+}
+
+/** The buttons of the line, below the steps of the beats. */
+function Buttons({ children }: { children: ReactNode }) {
+  return (
+    <div className={styles.side}>
+      <BeatSteps />
+      <div className={styles.buttons}>{children}</div>
+    </div>
   );
 }
 

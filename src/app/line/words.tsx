@@ -13,7 +13,17 @@ export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; is
 /** A punctuation mark stays in the line of the name before it. */
 const MARK = /^[.,:;]/;
 
-function Part({ part: { text, link }, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
+function Part({ part, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
+  const { text, link, mark } = part;
+  if (mark)
+    return (
+      <span className={styles.whole}>
+        <b className={styles.number} data-mark={mark}>
+          {text}
+        </b>
+        {next?.text.match(MARK)}
+      </span>
+    );
   if (!link) return text.replace(MARK, '');
   const isLoss = 'asked' in link;
   const go = (): void => {

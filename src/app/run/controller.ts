@@ -63,9 +63,10 @@ export class RunController {
   /**
    * Opens a lab: where it is told to, paused, and else running, with some seconds already in the past.
    * @param start another place to begin at, and what it comes from
+   * @param knobs the knobs of a run without such a place
    * @returns whether it could be opened there
    */
-  async openLab(labId: string, lab: Lab, start: RunStart | null = null): Promise<boolean> {
+  async openLab(labId: string, lab: Lab, start: RunStart | null = null, knobs = {}): Promise<boolean> {
     this.leave();
     useLab.setState({ labId, lab, speed: lab.scenario.pace });
     if (start) {
@@ -74,7 +75,7 @@ export class RunController {
       if (opened || this.runs > run) return opened;
       useLab.setState({ failure: null });
     }
-    await this.open(startOf(lab));
+    await this.open(startOf(lab, knobs));
     return false;
   }
 
@@ -140,8 +141,7 @@ export class RunController {
   }
 
   /** Opens another run in place of the one on screen. Undo returns to it, and `words` names the undone action. */
-  async openInstead(words: string, start: RunStart): Promise<boolean> {
-    const place = this.place();
+  async openInstead(words: string, start: RunStart, place = this.place()): Promise<boolean> {
     if (!(await this.open(start))) return false;
     if (place?.trial?.beside) this.closeBeside(place.trial.beside.run);
     // Older undo actions would no longer be correct in this run.

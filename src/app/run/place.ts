@@ -27,14 +27,17 @@ export function positionOf(frame: Frame) {
 }
 
 /** A lab opens this far into its run, so that there is something to see at once. */
-const OPENS_AT_SEC = 10;
+export const OPENS_AT_SEC = 10;
 
 /** The run with which a lab opens: as its data say, with some seconds already in the past. */
-export function startOf({ scenario, invariants, opensAtSec = OPENS_AT_SEC }: Lab): RunStart {
+export function startOf(
+  { scenario, invariants, opensAtSec = OPENS_AT_SEC }: Lab,
+  knobs: RunSpec['knobs'],
+): RunStart {
   const log = createLog();
   const us = opensAtSec * 1_000_000;
   const at = us > 0 ? { branch: log.current, us, events: Number.MAX_SAFE_INTEGER } : null;
-  return { spec: { scenario, knobs: {}, seed: scenario.seed, invariants, log }, at };
+  return { spec: { scenario, knobs, seed: scenario.seed, invariants, log }, at };
 }
 
 /** The changes by a frame besides the position. A frame holds only new data. */

@@ -2,6 +2,7 @@
 import type { Frame, RunSpec } from '../../protocol/messages';
 import { createLog } from '../../run/log';
 import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../scenario/moment';
+import { beatOn, isCalm } from '../beats/store';
 import { isLed, useGuide } from '../guide/store';
 import { controller } from '../run/controller';
 import { placeOf } from '../run/place';
@@ -101,6 +102,8 @@ function takeRun(state: LabState, latest: Frame | null): Taken | null {
   if (!home || !here || !state.spec) return null;
   // The run of a guide can be had again from the guide.
   if (isLed(useGuide.getState()) && useGuide.getState().run === runOf(state.spec)) return null;
+  // So can the opening of a lab and its beats.
+  if ((isCalm(state) || beatOn(state)) && isPlain(here, home.lab.scenario.seed)) return null;
   const moment = writeMoment(here);
   const work = workIn(moment);
   const run = followed.get(runOf(state.spec)) ?? follow(state.spec, here);
@@ -109,6 +112,11 @@ function takeRun(state: LabState, latest: Frame | null): Taken | null {
   const nothing = workOf({ ...here, scenario: null, knobs: {}, seed, log: createLog() });
   // An unchanged experiment needs no draft, because the user can start it again.
   return work === nothing || (place.trial && !run.changed) ? null : { run, moment };
+}
+
+/** Tells whether a run has the lab's seed, one branch and no bookmarks. */
+function isPlain({ seed, log }: Moment, ownSeed: number): boolean {
+  return seed === ownSeed && log.branches.length === 1 && !log.bookmarks?.length;
 }
 
 function follow(spec: RunSpec, here: Moment): Followed {

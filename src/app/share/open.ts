@@ -2,9 +2,12 @@
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
 import { isSameRun, OTHER_VERSION } from '../../run/made-with';
+import type { Beats } from '../../scenario/beats';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
 import type { Lab } from '../../scenario/types';
+import { recogniseBeat } from '../beats/player';
+import { enterBeats } from '../beats/store';
 import { GuideCard } from '../guide/lazy-card';
 import { withGuides } from '../guide/with-guides';
 import { loadOrSay } from '../loading/on-demand';
@@ -15,7 +18,7 @@ import type { Placed } from '../run/place';
 import { notify, select, useLab } from '../run/store';
 import { untilThere } from '../run/until-there';
 import { setOpenViews } from '../views/open-views';
-import { pathOf } from './address';
+import { formOf, pathOf } from './address';
 import { codeOf, readLink } from './link';
 import { startOf, type MomentStart } from './start';
 import { useShare } from './state';
@@ -30,8 +33,13 @@ const SLOW_MS = 600;
 /** A moment of another lab, which is opened first. */
 let waiting: { moment: Moment; name: string; placed?: Placed } | null = null;
 
-/** Opens a lab at the moment of the address, or otherwise at its beginning. */
-export async function enterLab(id: string, lab: Lab, alive: () => boolean): Promise<void> {
+/** Opens a lab at the moment of the address, or otherwise at its beginning. A bare address has the opening knobs. */
+export async function enterLab(
+  id: string,
+  lab: Lab,
+  alive: () => boolean,
+  beats: Beats | null = null,
+): Promise<void> {
   const code = codeOf(location.hash, id);
   const linked = code === null ? null : await readLink(id, code);
   if (!alive()) return;
@@ -42,6 +50,8 @@ export async function enterLab(id: string, lab: Lab, alive: () => boolean): Prom
   const home = { id, lab, revision: labRevision(lab) };
   const awaitsGuide = namesGuide(id);
   useShare.setState({ home, awaitsGuide, offer: null, arrival: null, shared: null });
+  const isBare = !moment && formOf(location.hash).length === 0 && /^\/[\w-]+\/?$/.test(pathOf(location.hash));
+  enterBeats(lab, beats, isBare);
   const whole = brought && useShare.getState().whole;
   useShare.setState({ whole: whole?.moment.lab === id ? null : whole });
   if (left) {
@@ -59,7 +69,7 @@ export async function enterLab(id: string, lab: Lab, alive: () => boolean): Prom
   const name = brought?.name ?? 'The link';
   const placed = brought?.placed;
   const opened = await replaying(moment?.us, () =>
-    controller.openLab(id, lab, start && { ...start, name, placed }),
+    controller.openLab(id, lab, start && { ...start, name, placed }, isBare ? beats?.opening : {}),
   );
   if (!alive()) return;
   if (linked?.ok === false) notify(linked.problem, 'bad');
@@ -149,6 +159,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
         known && there && isSameRun(moment, { ...there.position, hash: there.hash }) ? null : OTHER_VERSION,
     },
   });
+  void recogniseBeat();
 }
 
 /** The selection of the moment, as far as its elements exist. */

@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
+import { loadBeats } from '../../labs/beats';
 import { loadLab } from '../../labs/index';
+import { followBeats } from '../beats/follow';
 import { beforeReload } from '../loading/reload';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
@@ -27,12 +29,12 @@ export function useArrival(labId: string, keepsRuns: boolean): string | null {
     const load = async () => {
       const loading = loadLab(labId);
       if (loading) controller.prepare();
-      return loading;
+      return Promise.all([loading, keepsRuns ? loadBeats(labId) : null]);
     };
     untilThere('The lab', load, alive)
-      .then(async (lab) => {
+      .then(async ([lab, beats]) => {
         if (!alive() || !lab) return;
-        await enterLab(labId, lab, alive);
+        await enterLab(labId, lab, alive, beats);
         if (!alive()) return;
         if (keepsRuns) {
           endDrafts = keepDrafts();
@@ -53,6 +55,7 @@ export function useArrival(labId: string, keepsRuns: boolean): string | null {
     };
   }, [labId, keepsRuns]);
   useEffect(() => beforeReload(linkAddress), []);
+  useEffect(followBeats, []);
   useForgottenArrival();
   return problem;
 }

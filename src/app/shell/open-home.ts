@@ -1,3 +1,4 @@
+import { openingKnobs } from '../beats/store';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { useShare } from '../share/state';
@@ -6,5 +7,5 @@ import { useShare } from '../share/state';
 export function openHome(): void {
   const { labId, lab } = useLab.getState();
   const own = useShare.getState().home?.lab ?? lab;
-  if (own) void controller.openLab(labId, own);
+  if (own) void controller.openLab(labId, own, null, openingKnobs());
 }

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { stopUs } from '../../scenario/guide';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
+import { useInvitation } from '../beats/store';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
 import { GuideChart } from '../guide/guide-chart';
@@ -69,7 +70,8 @@ export function Stage() {
 function Caption() {
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const told = useHeldLine(({ held }) => held?.told);
-  const invitation = useLab(({ lab }) => lab?.invitation?.is ?? lab?.scenario.title);
+  const title = useLab(({ lab }) => lab?.scenario.title);
+  const invitation = useInvitation()?.is ?? title;
   const step = useLab((state) => state.step);
   // At a stop its caption stands until the speaker takes a step.
   const stepped = step && (!stop || step.at.us !== stopUs(stop)) ? textOf(step) : undefined;

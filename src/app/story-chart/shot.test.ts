@@ -13,6 +13,7 @@ const storyOf = (seconds: number) => ({
     answered: Array<number>(seconds).fill(5),
     givenUp: Array<number>(seconds).fill(0),
   },
+  harm: { failed: [], own: null, opposite: null, sinceUs: Infinity, total: 0 },
   lanes: [],
 });
 const log = { branches: [], current: 'b0' } as never;

@@ -1,23 +1,47 @@
 import type { CureBeats } from '../../scenario/beats';
 
+const FAILED = 'clients.requests.{failed,rejected,timedOut,dropped}';
+
 export const beats: CureBeats = {
   opening: { 'clients.retryBackoff': 'immediate', 'clients.retryBudget': false, 'api.queueCapacity': 10000 },
-  break: { button: 'Stall the API for 2 s', inputs: ['0s..2s slow api 1000'] },
-  harm: {
-    says: 'requests failed in the last 2 s',
-    metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
-    stat: 'count',
-    fromSec: 6,
-    toSec: 8,
+  invitation: {
+    is: 'Clients send api thirty requests a second. They try each one up to three times, with no retry budget.',
+    try: 'Stall api for two seconds. Will it recover?',
   },
-  cure: { button: 'Give retries a budget', knobs: { 'clients.retryBudget': true } },
+  figures: { tries: { says: 'tries', metric: 'api.requests.arrived', stat: 'count' } },
+  break: {
+    button: 'Stall the API for 2 s',
+    inputs: ['0s..2s slow api 1000'],
+    words: {
+      trouble: 'api stalls',
+      during:
+        '{api} stalls for 2 s, and {clients} try again after each timeout. So far: {#tries try|tries} at {api}, {#total request|requests} failed.',
+      outcome:
+        '{api} is well again, but the retries keep it down. It works for callers who have gone: {#total requests} failed.',
+    },
+  },
+  harm: { says: 'requests failed in the last 2 s', metric: FAILED, stat: 'count', fromSec: 6, toSec: 8 },
+  cure: {
+    button: 'Give retries a budget',
+    setting: 'a budget',
+    knobs: { 'clients.retryBudget': true },
+    words: {
+      during:
+        'Same stall, but each retry costs a token. Tries that reach {api}: {#tries.before without a budget}, {#tries with it}.',
+      outcome:
+        'Same stall: {#tries.before tries without a budget}, {#tries with it}. The tokens ran out, the retries stopped, and {api} has caught up.',
+    },
+  },
   price: {
-    button: 'Fail three calls in ten',
+    button: 'What does it cost?',
     inputs: ['0s set api.failureRatio 0.3'],
-    figure: {
-      says: 'requests failed',
-      metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
-      stat: 'count',
+    figure: { says: 'requests failed', metric: FAILED, stat: 'count' },
+    words: {
+      trouble: 'three tries in ten fail',
+      during:
+        'Now {api} only fails three tries in ten. Requests failed so far: {#total.before without a budget}, {#total with it}.',
+      outcome:
+        'The price: the budget also stops retries that would have worked. {#total.before failed without a budget}, {#total with it}.',
     },
   },
 };

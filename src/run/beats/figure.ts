@@ -1,22 +1,9 @@
 /** Reads the figure of a beat from a run. */
-import type { Model } from '../../kernel/model';
 import { US_PER_S } from '../../kernel/time';
 import type { Figure } from '../../scenario/beats';
-import { DERIVED, placeOf } from '../metrics-of';
+import { metricsOf, placeOf } from '../metrics-of';
 import type { Session } from '../session';
 import { viewOf } from '../view';
-
-/** The metrics that a pattern names. @throws Error when there is none, which is an error in the lab */
-function metricsOf({ catalog }: Model, pattern: string): string[] {
-  const source = pattern
-    .replaceAll('.', '\\.')
-    .replaceAll('*', '[^.]*')
-    .replace(/\{(.*?)\}/g, (_, list: string) => `(${list.replaceAll(',', '|')})`);
-  const wanted = new RegExp(`^${source}$`);
-  const names = [...catalog.places.keys(), ...Object.keys(DERIVED)].filter((name) => wanted.test(name));
-  if (names.length === 0) throw new Error(`There is no metric called ${pattern}.`);
-  return names;
-}
 
 function sum(values: readonly number[]): number {
   return values.reduce((all, value) => all + value, 0);

@@ -13,12 +13,14 @@ const CLEARLY = 3;
 /** A price is at least so many times the figure without the cure. */
 const DEARER = 1.2;
 
+type Result = Pick<Played, 'value' | 'broken'>;
+
 /** Promises of progress break by design while a protocol stands still. */
-function isSafe({ broken }: Played): boolean {
+function isSafe({ broken }: Result): boolean {
   return broken.every((id) => id.endsWith('-in-time'));
 }
 
-type Claim = (now: Played, before: Played, least: number) => boolean;
+type Claim = (now: Result, before: Result, least: number) => boolean;
 
 /** Each claim, and the words behind the figures of its two runs. */
 const CLAIMS: Readonly<Record<Beat['claim'], readonly [holds: Claim, before: string, now: string]>> = {
@@ -35,14 +37,18 @@ const CLAIMS: Readonly<Record<Beat['claim'], readonly [holds: Claim, before: str
   ],
 };
 
+/** Tells whether the figures of two runs are as a beat claims. */
+export function bearsOut(beats: Beats, { claim }: Beat, now: Result, before: Result): boolean {
+  return CLAIMS[claim][0](now, before, ('harm' in beats ? beats.harm.atLeast : undefined) ?? CLEARLY);
+}
+
 export function judgeBeats(lab: Lab, beats: Beats, press: Press): BeatVerdict[] {
   const known = new Map<Play, Played>();
   const played = (one: Play): Played => {
-    const run = known.get(one) ?? play(lab, one, press, one.like && played(one.like));
+    const run = known.get(one) ?? play(lab, one, press, { like: one.like && played(one.like) });
     known.set(one, run);
     return run;
   };
-  const least = ('harm' in beats ? beats.harm.atLeast : undefined) ?? CLEARLY;
   return beatsOf(beats).map((beat) => {
     const [now, before] = [played(beat.now), played(beat.before)];
     const flaws = [
@@ -52,7 +58,7 @@ export function judgeBeats(lab: Lab, beats: Beats, press: Press): BeatVerdict[] 
         (id) => `The promise ${id} breaks before the press.`,
       ),
     ];
-    const held = CLAIMS[beat.claim][0](now, before, least) && flaws.length === 0;
+    const held = bearsOut(beats, beat, now, before) && flaws.length === 0;
     return {
       id: beat.id,
       button: beat.button,

@@ -1,10 +1,12 @@
-/** Plays one run of a beat without a page. Its inputs are given as the page gives them. */
+/** Plays one run of a beat without a page. The page shows the same run: it takes its inputs from here. */
 import type { Input } from '../../kernel/input';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { copyWorld, type SimNode } from '../../kernel/world';
 import type { Play } from '../../scenario/beats';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Lab } from '../../scenario/types';
-import { createLog } from '../log';
+import { checkpointAtTime } from '../checkpoints';
+import { createLog, EditProblem } from '../log';
 import { Session } from '../session';
 import { beginFigure, gaugeOf } from './figure';
 
@@ -24,23 +26,39 @@ export interface Played {
   broken: readonly string[];
   /** Sentences of inputs without an effect. */
   refusals: readonly string[];
+  /** The run at the end of the window. */
+  session: Session;
+}
+
+/** What the page adds to a play. */
+export interface Watched {
+  /** The run whose inputs it gets, when the play names one. */
+  like?: Played;
+  /** A run with the same start. Its past is not computed again. */
+  from?: Session;
+  /** Called often while the run is computed, with the time from the press once that has come. */
+  watch?: (session: Session, us: number | null) => void;
 }
 
 const WATCHED_SEC = 8;
 const WAITS_US = 3 * US_PER_S;
-const LOOK_EVERY_US = 100 * US_PER_MS;
+const WAITS_FOR_LEADER_US = 10 * US_PER_S;
+export const LOOK_EVERY_US = 100 * US_PER_MS;
 
-/** @param like the run whose inputs it gets, when the play names one */
 export function play(
-  lab: Lab,
+  lab: Pick<Lab, 'scenario' | 'invariants'>,
   { knobs, turned = {}, when, figure, ...own }: Play,
   press: Press,
-  like?: Played,
+  { like, from, watch }: Watched = {},
 ): Played {
   const { scenario, invariants } = lab;
   const spec = { scenario, knobs, seed: press.seed, invariants, log: createLog() };
   const session = new Session(spec, { clockMs: () => 0, recorded: false });
-  session.advance(like?.atUs ?? Math.round(press.atSec * US_PER_S));
+  const pressUs = like?.atUs ?? Math.round(press.atSec * US_PER_S);
+  if (from) takePast(session, from, pressUs);
+  while (!session.advance(Math.min(pressUs, session.playheadUs + US_PER_S)) || session.playheadUs < pressUs)
+    watch?.(session, null);
+  if (!like && own.inputs.some((text) => text.includes('$'))) waitForLeader(session);
   for (const [target, value] of Object.entries(turned)) session.act({ action: 'set', target, args: [value] });
   if (when && !like) waitFor(session, when);
   const [atUs, brokenBefore] = [session.playheadUs, brokenIn(session)];
@@ -54,10 +72,28 @@ export function play(
     session.advance(atUs + us);
     if (us === fromUs) read = beginFigure(session, figure);
     if (figure.stat === 'max' || us === toUs) value = read();
+    watch?.(session, us);
     for (const input of due) if (input.atUs === us) give(session, input);
   }
   const refusals = session.refusals.take().map(({ sentence }) => sentence);
-  return { value, atUs, inputs, brokenBefore, broken: brokenIn(session), refusals };
+  return { value, atUs, inputs, brokenBefore, broken: brokenIn(session), refusals, session };
+}
+
+/** Begins at the last checkpoint of another run before a time and before its first input. */
+function takePast(session: Session, { kept, branch }: Session, us: number): void {
+  const { world, nowUs } = checkpointAtTime(kept, Math.min(us, ...branch.inputs.map(({ atUs }) => atUs - 1)));
+  session.sim.restore(copyWorld(world));
+  session.advance(nowUs);
+}
+
+function waitForLeader(session: Session): void {
+  const lastUs = session.playheadUs + WAITS_FOR_LEADER_US;
+  while (!leaderOf(session) && session.playheadUs < lastUs)
+    session.advance(session.playheadUs + LOOK_EVERY_US);
+}
+
+function leaderOf({ sim }: Session): SimNode | undefined {
+  return sim.world.nodes.find((node) => node.up && node.mode === sim.kindOf(node).tells?.leads?.mode);
 }
 
 function waitFor(session: Session, { gauge, above }: NonNullable<Play['when']>): void {
@@ -76,12 +112,13 @@ function brokenIn({ model, sim }: Session): string[] {
   );
 }
 
-/** @throws Error when the input names a role, and nobody leads */
-function withRoles({ model, sim }: Session, text: string): string {
+/** @throws EditProblem when the input names a role, and nobody leads */
+function withRoles(session: Session, text: string): string {
+  const { model, sim } = session;
   if (!text.includes('$')) return text;
   const running = sim.world.nodes.filter(({ up }) => up);
-  const leader = running.find((node) => node.mode === sim.kindOf(node).tells?.leads?.mode);
-  if (!leader) throw new Error('Nobody leads at the press.');
+  const leader = leaderOf(session);
+  if (!leader) throw new EditProblem('Nobody leads at the press.');
   const { group } = model.nodes[leader.index];
   const others = running.filter((node) => node !== leader && model.nodes[node.index].group === group);
   return text.replaceAll('$leader', leader.id).replace(/\$(\d)/g, (_, n: string) => others[Number(n) - 1].id);

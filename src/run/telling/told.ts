@@ -11,6 +11,8 @@ export type ToldLink =
 export interface ToldPart {
   text: string;
   link?: ToldLink;
+  /** A number of a beat: of the other run, or of this one, where it may be a harm. */
+  mark?: 'before' | 'now' | 'harm';
 }
 
 /**
@@ -18,6 +20,7 @@ export interface ToldPart {
  * - `promise`, `outage`: too important to wait until the line before has been read.
  */
 export type ToldRule =
+  | 'beat'
   | 'promise'
   | 'action'
   | 'source'

@@ -1,0 +1,62 @@
+import { ArrowRight, Rewind, Scale, Zap } from 'lucide-react';
+import { navigate } from 'wouter/use-hash-location';
+import { labEntries } from '../../labs/index';
+import { nextLab } from '../../labs/routes';
+import { beatsOf, type Beat } from '../../scenario/beats';
+import { Button } from '../../ui/button';
+import { useAimAt } from '../canvas/aimed';
+import line from '../line/speaking-line.module.css';
+import { useLab } from '../run/store';
+import { stepTitles } from './beat-steps';
+import { cureTitle } from './line';
+import { playBeat } from './player';
+import { useBeatPlace } from './store';
+
+/** The main button: the next beat, the way back to the beats, or the next lab. It keeps the focus through all. */
+export function BeatButton() {
+  const { beats, staged, isCalm, next, isBusy } = useBeatPlace();
+  const following = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
+  const beat = beats ? beatsOf(beats)[next] : undefined;
+  useAimAt(useLab(({ faces }) => (isCalm && beat ? targetOf(beat, Object.values(faces)) : null)));
+  if (!beats) return null;
+  // The second click of a double click would skip a beat.
+  const once = (act: () => void) => (event: { detail: number }) => {
+    if (event.detail < 2) act();
+  };
+  if (!beat) {
+    return (
+      <Button
+        look="primary"
+        className={line.stays}
+        onClick={once(() => {
+          navigate(`/${following?.id ?? ''}`);
+        })}
+      >
+        {following ? `Next lab: ${following.title}` : 'All labs'} <ArrowRight size={18} aria-hidden="true" />
+      </Button>
+    );
+  }
+  const isLeft = !staged && !isCalm;
+  const isCure = 'harm' in beats && beat.id === 'cure';
+  const Icon = isLeft || isCure ? Rewind : 'harm' in beats && beat.id === 'price' ? Scale : Zap;
+  const title = isCure ? cureTitle(beats.cure) : beat.button;
+  return (
+    <Button className={line.break} aria-busy={isBusy} onClick={once(() => void playBeat(next))}>
+      <Icon size={18} aria-hidden="true" /> {isLeft ? `Back to “${stepTitles(beats)[next] ?? ''}”` : title}
+    </Button>
+  );
+}
+
+/** What the first input of a beat will hit. */
+function targetOf(
+  { now }: Beat,
+  faces: readonly { id: string; life: string; chip?: { text: string } | null }[],
+): string | null {
+  const [, action, ...words] = (now.inputs[0] ?? '').split(' ');
+  const target = action === 'partition' ? words.join(' ') : (words[0] ?? '');
+  if (target !== '$leader') return action === 'set' ? target.slice(0, target.lastIndexOf('.')) : target;
+  const role = useLab.getState().lab?.firstBreakRole;
+  return (
+    faces.find(({ life, chip }) => life === 'up' && role !== undefined && chip?.text === role)?.id ?? null
+  );
+}

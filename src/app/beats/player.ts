@@ -1,0 +1,112 @@
+/** Plays a beat: the worker makes it ready, the playhead runs back to the press, and the run goes on from there. */
+import type { StagedBeat } from '../../protocol/messages';
+import { changeBranch, createLog, currentBranch } from '../../run/log';
+import { beatsOf } from '../../scenario/beats';
+import { prefersStillness } from '../canvas/stillness';
+import { controller } from '../run/controller';
+import { remember } from '../run/history';
+import { OPENS_AT_SEC } from '../run/place';
+import { select, useLab, type RunPlace } from '../run/store';
+import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, sameKnobs, useBeats } from './store';
+
+const US_PER_S = 1_000_000;
+const RUNS_BACK_MS = 600;
+/** Each beat computes its runs from their start. After a later press that would take long, so the lab begins anew. */
+const LATEST_SEC = 120;
+
+export async function playBeat(index: number): Promise<void> {
+  const beats = beatsFor(useLab.getState());
+  if (!beats || useBeats.getState().isBusy) return;
+  controller.pause();
+  const place = controller.place();
+  if (!place) return;
+  useBeats.setState({ isBusy: true });
+  try {
+    const { opened, log } = useLab.getState();
+    const inputs = log && currentBranch(log).inputs;
+    // Meanwhile the visitor may have done something else.
+    const isWanted = (now = useLab.getState()): boolean =>
+      now.opened === opened && now.log !== null && currentBranch(now.log).inputs.length === inputs?.length;
+    const press = pressAt(place);
+    const staged = await controller.ask('beat', { beats, index, press });
+    if (!staged || !isWanted()) return;
+    select(null);
+    const words = `“${beatsOf(beats)[index]?.button ?? ''}”`;
+    const isHere = index === 0 && isCalm(useLab.getState()) && startOf(staged) === place.position.us;
+    if (isHere) await giveInputs(words, staged, place);
+    else {
+      await runBack(place.position.us, startOf(staged), isWanted);
+      if (isWanted()) await openAnew(words, staged, place);
+    }
+  } finally {
+    useBeats.setState({ isBusy: false });
+  }
+}
+
+/** The first press is at the playhead, and the later ones go back to it. */
+function pressAt({ spec, position, lab }: RunPlace): StagedBeat['press'] {
+  const state = useLab.getState();
+  const atSec = position.us / US_PER_S;
+  if (isCalm(state) && atSec <= LATEST_SEC) return { seed: spec.seed, atSec };
+  const known = beatOn(state) ?? useBeats.getState().last;
+  return known?.press ?? { seed: lab.scenario.seed, atSec: (lab.opensAtSec ?? OPENS_AT_SEC) + 1 };
+}
+
+function startOf({ press }: StagedBeat): number {
+  return Math.round(press.atSec * US_PER_S);
+}
+
+/** The calm run gets the trouble, and goes on. */
+async function giveInputs(words: string, staged: StagedBeat, { spec }: RunPlace): Promise<void> {
+  const log = changeBranch(spec.log, { inputs: staged.now.inputs, headUs: startOf(staged) });
+  const answer = await controller.ask('setLog', { log });
+  if (!answer) return;
+  useLab.setState({ log: answer.log });
+  remember({ words, log: answer.before });
+  noteBeat(spec, staged);
+  controller.play();
+}
+
+async function openAnew(words: string, staged: StagedBeat, place: RunPlace): Promise<void> {
+  const { scenario, invariants } = place.lab;
+  const log = createLog(staged.now.inputs);
+  const spec = { scenario, invariants, knobs: staged.now.knobs, seed: staged.press.seed, log };
+  const at = { branch: log.current, us: startOf(staged), events: Number.MAX_SAFE_INTEGER };
+  noteBeat(spec, staged);
+  await controller.openInstead(words, { spec, at }, place);
+}
+
+async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): Promise<void> {
+  if (fromUs <= toUs || prefersStillness()) return;
+  const startMs = performance.now();
+  for (let share = 0; share < 1 && isWanted();) {
+    await new Promise((resolve) => setTimeout(resolve, 16));
+    share = Math.min(1, (performance.now() - startMs) / RUNS_BACK_MS);
+    await controller.seek(fromUs + (toUs - fromUs) * share);
+  }
+}
+
+/** Finds out whether a link or a draft is the run of a beat, so that it has its line and its ghost again. */
+export async function recogniseBeat(): Promise<void> {
+  const state = useLab.getState();
+  const [beats, { spec }] = [beatsFor(state), state];
+  const first = spec && currentBranch(spec.log).inputs.at(0);
+  // A run with the released knobs stays as its link has always opened.
+  if (!beats || !first || sameKnobs(spec.knobs, {})) return;
+  const press = { seed: spec.seed, atSec: (first.atUs - 1) / US_PER_S };
+  if (press.atSec > LATEST_SEC) return;
+  const count = currentBranch(spec.log).inputs.length;
+  for (const [index, { now }] of beatsOf(beats).entries()) {
+    if (
+      !sameKnobs(now.knobs, spec.knobs) ||
+      now.inputs.length + Object.keys(now.turned ?? {}).length !== count
+    )
+      continue;
+    const staged = await controller.look('beat', { beats, index, press });
+    if (useLab.getState().spec !== spec) return;
+    if (staged && isRunOf(staged, useLab.getState())) {
+      noteBeat(spec, staged);
+      return;
+    }
+  }
+}

@@ -1,0 +1,37 @@
+/** The requests for the story chart, and for the beats that it shows. Types only. */
+import type { AskedColumns } from '../run/asked-columns';
+import type { BeatAsk, StagedBeat } from '../run/beats/stage';
+import type { ChartData } from '../run/charts';
+import type { HarmAsk, HarmColumns } from '../run/harm-columns';
+import type { ChartSpec } from '../scenario/types';
+
+export type { BeatAsk, StagedBeat, Track } from '../run/beats/stage';
+
+/** The period that charts show, and the part of it that each point of a rate or share covers. */
+export interface ChartStretch {
+  fromUs: number;
+  toUs: number;
+  stepUs: number;
+}
+
+export interface StoryAsk extends ChartStretch, HarmAsk {
+  columnUs: number;
+  lanes: readonly ChartSpec[];
+  /** Null for all. */
+  clients: readonly string[] | null;
+}
+
+/** The fate of the requests of some clients by the time they were asked, the harm, and the lines below them. */
+export interface Story {
+  columns: AskedColumns;
+  harm: HarmColumns;
+  lanes: ChartData[];
+}
+
+export interface StoryRequests {
+  story: { ask: StoryAsk; answer: Story };
+  /** Plays both runs of a beat to their end, unseen. */
+  beat: { ask: BeatAsk; answer: StagedBeat };
+  /** The story of the run with which a beat is compared. */
+  ghost: { ask: BeatAsk & { story: StoryAsk }; answer: Story };
+}

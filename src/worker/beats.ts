@@ -1,0 +1,21 @@
+/** Requests about the beats of a lab. Loaded at the first press. */
+import type { FromWorker, RequestMessage, StagedBeat, Story } from '../protocol/messages';
+import { runsOf, stageBeat } from '../run/beats/stage';
+import { storyOf } from './glances';
+import type { ShownRun } from './shown-run';
+
+/** A sign of life is sent at every so many looks of a play. */
+const LOOKS = 20;
+
+export function answerBeat(
+  { id, session }: ShownRun,
+  message: RequestMessage & { type: 'beat' | 'ghost' },
+  post: (message: FromWorker) => void,
+): StagedBeat | Story {
+  let looks = 0;
+  const alive = (): void => {
+    if (++looks % LOOKS === 0) post({ type: 'busy', run: id });
+  };
+  if (message.type === 'beat') return stageBeat(session, message, alive);
+  return storyOf(runsOf(session, message, alive)('before').session, message.story);
+}
