@@ -6,7 +6,15 @@ import { givesPicture, glanceAt } from '../run/faces';
 import { clientsOf, harmColumns } from '../run/harm-columns';
 import type { Session } from '../run/session';
 
-export function chartsOf(
+export function glance(
+  session: Session,
+  message: RequestMessage & { type: 'charts' | 'story' | 'glances' },
+): Answer<'charts' | 'story' | 'glances'> {
+  if (message.type === 'charts') return chartsOf(session, message);
+  return message.type === 'story' ? storyOf(session, message) : glancesOf(session, message);
+}
+
+function chartsOf(
   { model, sim, playheadUs }: Session,
   { specs, fromUs, toUs, stepUs }: Requests['charts']['ask'],
 ): Answer<'charts'> {
@@ -26,7 +34,7 @@ export function storyOf(session: Session, ask: StoryAsk): Story {
   };
 }
 
-export function glancesOf(
+function glancesOf(
   { model, sim }: Session,
   { nodes: ids, of }: RequestMessage & { type: 'glances' },
 ): Answer<'glances'> {

@@ -18,7 +18,7 @@ import { EditProblem } from '../run/log';
 import { ScenarioProblem } from '../scenario/build';
 import type { Claims } from '../scenario/types';
 import { formatInput } from '../scenario/words';
-import { chartsOf, glancesOf, storyOf } from './glances';
+import { glance } from './glances';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
 import { Line, loadFor, loading, NotLoaded, PARTS } from './parts';
@@ -59,7 +59,10 @@ const LOOKED_FOR_US = 600_000_000;
 /** Errors that tell the user why a request was refused. They leave the run as it was. */
 const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
 
-type AboutRun = Exclude<RequestMessage, { type: 'open' } | SearchMessage | SweepMessage | TaskMessage>;
+type AboutRun = Exclude<
+  RequestMessage,
+  { type: 'open' | 'close' } | SearchMessage | SweepMessage | TaskMessage
+>;
 
 export class Host {
   private readonly options: HostOptions;
@@ -152,6 +155,9 @@ export class Host {
     switch (message.type) {
       case 'open':
         return this.open(message);
+      case 'close':
+        this.runs.delete(this.run(message.run).id);
+        return null;
       case 'openSearch':
       case 'searchSeeds':
       case 'shrinkHit':
@@ -173,9 +179,6 @@ export class Host {
     const run = this.run(message.run);
     const { session } = run;
     switch (message.type) {
-      case 'close':
-        this.runs.delete(run.id);
-        return null;
       case 'step':
         return this.step(run, message);
       case 'protocolStep':
@@ -207,16 +210,14 @@ export class Host {
       case 'divergeFrom':
         return this.openLongTasks().divergeFrom(run, this.run(message.beside));
       case 'charts':
-        return chartsOf(session, message);
       case 'story':
-        return storyOf(session, message);
+      case 'glances':
+        return glance(session, message);
       case 'beat':
       case 'ghost':
         return PARTS.beats.code.answerBeat(run, message, this.options.post);
       case 'inspect':
         return PARTS.inspecting.code.inspectNode(session.sim, nodeIn(run, message.node), session.playheadUs);
-      case 'glances':
-        return glancesOf(session, message);
       case 'operations':
         return PARTS.operations.code.operationsAt(session, message);
       case 'message':

@@ -104,6 +104,7 @@ function headOf(beats: Beats, { id, button, now }: Beat, staged: StagedBeat): st
   if (!('harm' in beats) || id === 'break') return `${id === 'break' ? trouble : button}.`;
   const { cure, price } = beats;
   if (id === 'cure') return `${cure.rival ? `${trouble}. ${button}` : cureTitle(cure)}.`;
+  if (button.endsWith('?')) return price.inputs && trouble ? `${trouble}.` : 'The cure has a price.';
   if (price.pitfall) return `A pitfall: ${small(button)}.`;
   if (price.isLimit) return `A limit: ${small(button)}.`;
   return price.inputs && now.inputs.length > 0

@@ -210,7 +210,7 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['clients.retryAttempts', 'clients.retryBackoff', 'clients.retryBudget', 'api.queueCapacity'],
-  figure: { chart: 'queue', series: 'retry tokens', title: 'Retry budget' },
+  figure: { chart: 'queue', series: 'waiting', title: 'Queue of api' },
   views: ['space-time'],
   invariants: ['deadline-holds', 'no-lost-update'],
   outcomes: [
