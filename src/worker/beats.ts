@@ -1,11 +1,14 @@
 /** Requests about the beats of a lab. Loaded at the first press. */
 import type { FromWorker, RequestMessage, StagedBeat, Story } from '../protocol/messages';
+import { LOOK_EVERY_US } from '../run/beats/play';
 import { runsOf, stageBeat } from '../run/beats/stage';
 import { storyOf } from './glances';
 import type { ShownRun } from './shown-run';
 
 /** A sign of life is sent at every so many looks of a play. */
 const LOOKS = 20;
+/** A ghost runs on for so long after its end. Its last requests are decided then, and it shows no false recovery. */
+const SETTLES_US = 5_000_000;
 
 export function answerBeat(
   { id, session }: ShownRun,
@@ -17,5 +20,7 @@ export function answerBeat(
     if (++looks % LOOKS === 0) post({ type: 'busy', run: id });
   };
   if (message.type === 'beat') return stageBeat(session, message, alive);
-  return storyOf(runsOf(session, message, alive)('before').session, message.story);
+  const { session: ghost, atUs, numbers } = runsOf(session, message, alive)('before');
+  ghost.advance(atUs + numbers.figure.length * LOOK_EVERY_US + SETTLES_US);
+  return storyOf(ghost, message.story);
 }

@@ -1,12 +1,14 @@
 import { Dialog } from 'radix-ui';
 import { useEffect, useRef } from 'react';
 import { classes } from '../../ui/classes';
+import { useBeatPlace } from '../beats/store';
 import { useSize } from '../charts/use-size';
 import { GuideCard } from '../guide/lazy-card';
 import { isLed, useGuide } from '../guide/store';
 import { SpeakingLine } from '../line/speaking-line';
 import { Guard } from '../loading/guard';
 import { ToolContent } from '../panels/tool-panel';
+import { LOW } from '../story-chart/layout';
 import { Transport } from '../timeline/transport';
 import { TOOL_TITLES } from '../tools';
 import { ViewArea } from '../views/view-area';
@@ -17,6 +19,7 @@ import { Sidebar } from './lazy-sidebar';
 
 /** The usual height of the line with its buttons. */
 const LINE_PX = 180;
+const ROOM_FOR_CHART_PX = 680;
 
 /** A narrow screen: picture, line and time from top to bottom. The line stays in sight, and a tool is a sheet below. */
 export function Phone() {
@@ -29,6 +32,11 @@ export function Phone() {
   const roomPx = useSize(scroller)?.height ?? Infinity;
   const picturePx = useSize(picture)?.height ?? 0;
   const effectPx = useSize(effect)?.height ?? 0;
+  const time = useRef<HTMLDivElement>(null);
+  const timePx = useSize(time)?.height ?? 0;
+  // With the beats, the columns of the chart stay in sight too. Its lanes and the clock come by scrolling.
+  const { isOffered } = useBeatPlace();
+  const chartPx = isOffered && !isGuided && roomPx >= ROOM_FOR_CHART_PX ? LOW.bottom + 8 : 0;
   useEffect(() => {
     // The action bar pushes the line up, which must not hide what was tapped.
     picture.current?.querySelector(':focus')?.scrollIntoView({ block: 'nearest' });
@@ -38,20 +46,22 @@ export function Phone() {
       <div
         ref={scroller}
         className={styles.scroller}
-        style={{ ['--effect' as string]: `${String(effectPx)}px` }}
+        style={{ ['--effect' as string]: `${String(effectPx + chartPx)}px` }}
       >
         <div ref={picture} className={styles.picture}>
           <ViewArea />
         </div>
-        <div ref={effect} className={styles.effect}>
-          <Guard what="The line below the picture">
-            {hasGuide && <GuideCard />}
-            {!isGuided && picturePx + LINE_PX > roomPx && <ClientsRow />}
-            {!isGuided && <SpeakingLine />}
-          </Guard>
-        </div>
-        <div className={styles.time}>
-          <Guard what="The timeline">{!isGuided && <Transport />}</Guard>
+        <div className={styles.below} style={{ bottom: chartPx - timePx }}>
+          <div ref={effect} className={styles.effect}>
+            <Guard what="The line below the picture">
+              {hasGuide && <GuideCard />}
+              {!isGuided && chartPx === 0 && picturePx + LINE_PX > roomPx && <ClientsRow />}
+              {!isGuided && <SpeakingLine />}
+            </Guard>
+          </div>
+          <div ref={time} className={styles.time}>
+            <Guard what="The timeline">{!isGuided && <Transport />}</Guard>
+          </div>
         </div>
       </div>
       {open !== null && <Sheet id={open} />}

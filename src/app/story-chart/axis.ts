@@ -65,6 +65,20 @@ export function axisFor(needs: AxisNeeds, before: Axis | null): Axis {
   return { fromUs, toUs: fromUs + spanUs, columnUs };
 }
 
+/** The window of a beat takes at most this share of the axis, and ends at most here, before the name of its ghost. */
+const WINDOW = { takes: 0.64, endsAt: 0.78 };
+
+/** An axis that shows the whole window of a beat, and stands still while it plays; null once the playhead has left. */
+export function axisAround(window: Range, usual: Axis, playheadUs: number): Axis | null {
+  const columns = Math.round((usual.toUs - usual.fromUs) / usual.columnUs);
+  const leastUs = Math.max(usual.columnUs, (window.toUs - window.fromUs) / WINDOW.takes / columns);
+  const columnUs = COLUMNS_US.find((us) => us >= leastUs) ?? Math.ceil(leastUs / US_PER_S) * US_PER_S;
+  const spanUs = columns * columnUs;
+  const fromUs = Math.max(0, Math.ceil((window.toUs - WINDOW.endsAt * spanUs) / columnUs) * columnUs);
+  const fits = playheadUs >= fromUs && playheadUs <= fromUs + TURNS_AT * spanUs;
+  return fits ? { fromUs, toUs: fromUs + spanUs, columnUs } : null;
+}
+
 /** An axis from the start of the run, so that a cause and its late effect are seen together. */
 export function wholeAxis(playheadUs: number): Axis {
   const times = Math.max(1, Math.ceil(playheadUs / TURNS_AT / SPAN_US));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answeredPerSec, askedPerSec, columnOn, columnsOf } from './columns';
+import { answeredPerSec, askedPerSec, columnsOf } from './columns';
 
 /** Ten columns of half a second from 5 s on: four requests each, of which two of the sixth were lost, and the last wait. */
 const columns = {
@@ -13,11 +13,6 @@ const columns = {
 describe('columns of requests', () => {
   it('tell what is undecided', () => {
     expect(columnsOf(columns).map(({ undecided }) => undecided)).toEqual([0, 0, 0, 0, 0, 0, 0, 0, 3, 2]);
-  });
-
-  it('are found by a time inside', () => {
-    expect(columnOn(columns, 7_999_999)).toEqual({ atUs: 7_500_000, answered: 2, undecided: 0, givenUp: 2 });
-    expect([columnOn(columns, 4_999_999), columnOn(columns, 10_000_000)]).toEqual([null, null]);
   });
 
   it('give rates over two seconds, without what is still undecided', () => {

@@ -15,19 +15,13 @@ export interface Column {
   givenUp: number;
 }
 
-export function columnAt({ fromUs, columnUs, asked, answered, givenUp }: AskedColumns, i: number): Column {
+function columnAt({ fromUs, columnUs, asked, answered, givenUp }: AskedColumns, i: number): Column {
   const [all, good, bad] = [asked[i] ?? 0, answered[i] ?? 0, givenUp[i] ?? 0];
   return { atUs: fromUs + i * columnUs, answered: good, undecided: all - good - bad, givenUp: bad };
 }
 
 export function columnsOf(columns: AskedColumns): Column[] {
   return columns.asked.map((_, i) => columnAt(columns, i));
-}
-
-/** The column in which a time lies, or null when it is not there. */
-export function columnOn(columns: AskedColumns, us: number): Column | null {
-  const i = Math.floor((us - columns.fromUs) / columns.columnUs);
-  return i >= 0 && i < columns.asked.length ? columnAt(columns, i) : null;
 }
 
 /** Requests asked a second in the columns that are complete; null when there are too few. */

@@ -1,18 +1,21 @@
 /** Asks the worker for the chart: ten times a second at most while the run goes on, and once after each change else. */
-import type { ChartSpec } from '../../scenario/types';
+import type { Story, StoryAsk } from '../../protocol/messages';
 import { askFor } from '../charts/ranges';
 import { whereAbouts } from '../charts/view';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { useShownCards } from '../views/open-views';
-import { axisFor, wholeAxis, type Axis } from './axis';
+import { axisAround, axisFor, wholeAxis, type Axis } from './axis';
 import { askedPerSec } from './columns';
 import { nextShot, useStoryChart } from './shot';
+import type { Subject } from './subject';
 
 const EVERY_MS = 100;
 
 /** Keeps the chart up to date. @returns what ends it */
-export function feedStory(lanes: readonly ChartSpec[]): () => void {
+export function feedStory(subject: Subject): () => void {
+  const { lanes, counted, staged } = subject;
+  const ghostOf = ghostFeed(subject);
   let timer: ReturnType<typeof setTimeout> | undefined;
   let askedAtMs = -EVERY_MS;
   let asked: readonly unknown[] = [];
@@ -23,16 +26,17 @@ export function feedStory(lanes: readonly ChartSpec[]): () => void {
     timer = undefined;
     asking = true;
     askedAtMs = performance.now();
-    asked = situation();
+    asked = situation(subject);
     const { opened, log } = useLab.getState();
-    const axis = wantedAxis();
+    const axis = wantedAxis(subject);
     const { columnUs } = axis;
     const clients = shownClients();
-    const story = await controller.look('story', { ...askFor(axis), columnUs, lanes, clients });
+    const question = { ...askFor(axis), columnUs, lanes, clients, counted, sinceUs: staged?.now.atUs };
+    const [story, ghost] = await Promise.all([controller.look('story', question), ghostOf(question)]);
     asking = false;
     if (ended) return;
     if (story && opened === useLab.getState().opened)
-      useStoryChart.setState(({ shot }) => ({ shot: nextShot(axis, story, log, shot) }));
+      useStoryChart.setState(({ shot }) => ({ shot: nextShot({ axis, subject, story, ghost }, log, shot) }));
     plan();
   };
 
@@ -40,7 +44,7 @@ export function feedStory(lanes: readonly ChartSpec[]): () => void {
     const { life } = useLab.getState();
     if (life === 'loading' || life === 'failed' || document.hidden) return;
     if (timer !== undefined || asking || ended || useStoryChart.getState().width === 0) return;
-    const now = situation();
+    const now = situation(subject);
     if (now.every((part, i) => part === asked[i])) return;
     timer = setTimeout(() => void ask(), Math.max(0, askedAtMs + EVERY_MS - performance.now()));
   };
@@ -64,13 +68,27 @@ export function feedStory(lanes: readonly ChartSpec[]): () => void {
   };
 }
 
+/** Gives the story of the other run of a beat. It is whole, so it is asked for only when the axis changes. */
+function ghostFeed({ ghost, staged }: Subject): (ask: StoryAsk) => Promise<Story | null> {
+  let known: { key: string; story: Story | null } | null = null;
+  return async (ask) => {
+    if (!ghost || !staged || ask.fromUs > staged.endUs) return null;
+    const key = JSON.stringify(ask);
+    if (known?.key !== key || !known.story) {
+      const story = { ...ask, counted: ghost.counted };
+      known = { key, story: await controller.look('ghost', { ...ghost.ask, story }) };
+    }
+    return known.story;
+  };
+}
+
 /** Everything on which the answer depends: while it is the same, nothing is asked. */
-function situation(): readonly unknown[] {
+function situation(subject: Subject): readonly unknown[] {
   const { latest } = controller.frames;
   const { position, opened, log, speed } = useLab.getState();
   const { branch, us, events } = latest?.position ?? position;
   // The right width of columns is known only when the requests of the first ones are known.
-  const { columnUs } = wantedAxis();
+  const { columnUs } = wantedAxis(subject);
   const { cards } = useShownCards.getState();
   return [opened, log, branch, us, events, speed, useStoryChart.getState().width, columnUs, cards];
 }
@@ -84,9 +102,13 @@ function shownClients(): string[] | null {
   return clients.length > 0 ? clients.map(({ id }) => id) : null;
 }
 
-function wantedAxis(): Axis {
+function wantedAxis({ staged }: Subject): Axis {
   const { shot, width, isWhole } = useStoryChart.getState();
-  if (isWhole) return wholeAxis(whereAbouts().playheadUs);
+  const where = whereAbouts();
+  if (isWhole && !staged) return wholeAxis(where.playheadUs);
   const perSec = shot ? askedPerSec(shot.story.columns) : null;
-  return axisFor({ ...whereAbouts(), width, speed: useLab.getState().speed, perSec }, shot?.axis ?? null);
+  const axis = axisFor({ ...where, width, speed: useLab.getState().speed, perSec }, shot?.axis ?? null);
+  return (
+    (staged && axisAround({ fromUs: staged.now.atUs, toUs: staged.endUs }, axis, where.playheadUs)) ?? axis
+  );
 }

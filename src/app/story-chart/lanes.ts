@@ -1,4 +1,4 @@
-/** The two lanes below the requests: response time, and the lab's own figure. */
+/** The lanes below the requests: response time, the hit ratio of a cache, and the lab's own figure. */
 import type { ChartData } from '../../protocol/messages';
 import { isLevel, type ChartSpec, type Lab } from '../../scenario/types';
 import { isShare, shownUnit } from '../charts/shot';
@@ -18,6 +18,54 @@ export const RESPONSE_TIME: ChartSpec = {
     { label: 'p99', metric: 'responseTimeMs', stat: 'p99', overSec: 2 },
   ],
 };
+
+const THROUGHPUT: ChartSpec = {
+  id: 'throughput',
+  title: 'Answered',
+  unit: '/s',
+  help: 'Requests that get a good answer, per second.',
+  series: [{ label: '', metric: 'throughputPerSec', stat: 'rate' }],
+};
+
+const MOST_LANES = 3;
+
+/** The lanes of a lab. @param needsThroughput the columns above the axis are not the answers */
+export function lanesOf(
+  lab: Pick<Lab, 'charts' | 'figure' | 'scenario'>,
+  needsThroughput: boolean,
+): ChartSpec[] {
+  const [hits, own] = [hitRatioOf(lab), figureOf(lab)];
+  const lanes = [RESPONSE_TIME, needsThroughput && THROUGHPUT, hits, own?.title !== hits?.title && own];
+  return lanes.filter((lane) => !!lane).slice(0, MOST_LANES);
+}
+
+/** The share of reads that the caches answer; null without a cache. */
+function hitRatioOf({ charts, scenario }: Pick<Lab, 'charts' | 'scenario'>): ChartSpec | null {
+  const caches = scenario.nodes.filter(({ kind }) => kind === 'cache' || kind === 'cache-level');
+  const [first, second] = caches;
+  if (!first) return null;
+  const own = charts
+    .filter(({ title }) => title === 'Hit ratio')
+    .flatMap(({ series }) => series)
+    .find(({ metric }) => /(^|\.)hits$/.test(String(metric)));
+  const metric = caches.map(({ id }) => `${id}.hits`);
+  // Several caches are levels: a read hits at one of them, or at none.
+  const over = second && charts.flatMap(({ series }) => series).find((one) => one.over === 'reads')?.over;
+  const series = own ?? {
+    label: '',
+    stat: 'ratio',
+    ...(over ? { metric, over } : { metric: `${first.id}.hits`, over: `${first.id}.lookups` }),
+  };
+  const help = 'Share of the reads that a cache answers. Of several caches side by side, that of the best.';
+  return {
+    id: 'hit-ratio',
+    title: 'Hit ratio',
+    unit: '',
+    top: 1,
+    help,
+    series: [{ ...series, overSec: CARD_SEC }],
+  };
+}
 
 /**
  * The lab's own figure, as a chart with one series: the one that the lab names, or the first of its first chart that

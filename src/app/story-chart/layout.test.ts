@@ -1,33 +1,34 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LOW, stackFor, TALL } from './layout';
+import { LOW, squares, stackFor, TALL } from './layout';
 
-describe('the stack of requests', () => {
-  it('has squares of eight pixels for a usual lab, and larger ones where few ask', () => {
-    expect(stackFor(10, 3, 8, TALL)).toEqual({ bars: false, unit: 8, axis: 116 });
-    expect(stackFor(5, 0, 20, TALL)).toEqual({ bars: false, unit: 18, axis: 116 });
+describe('the squares', () => {
+  it('count one request each in a usual lab, and are larger where few ask', () => {
+    expect(stackFor({ up: 10, down: 3 }, 8, TALL, null)).toEqual({ unit: 5, up: 1, down: 1 });
+    expect(stackFor({ up: 5, down: 0 }, 20, TALL, null)).toEqual({ unit: 11, up: 1, down: 1 });
   });
 
-  it('has lower squares where many ask, and none where they could not be seen', () => {
-    expect(stackFor(16, 3, 8, TALL)).toEqual({ bars: false, unit: 5, axis: 116 });
-    expect(stackFor(8, 8, 8, TALL)).toEqual({ bars: false, unit: 7, axis: 84 });
-    expect([stackFor(20, 0, 8, TALL).bars, stackFor(60, 0, 8, TALL).bars]).toEqual([false, true]);
-    expect(stackFor(0, 60, 8, TALL).bars).toBe(true);
+  it('count several where many ask: the same above and below, unless the harm is something else', () => {
+    expect(stackFor({ up: 3, down: 60 }, 8, TALL, null)).toMatchObject({ up: 5, down: 5 });
+    expect(stackFor({ up: 60, down: 2 }, 8, TALL, 1)).toMatchObject({ up: 5, down: 1 });
+    expect(stackFor({ up: 6, down: 0.28 }, 8, TALL, 0.01)).toMatchObject({ up: 1, down: 0.05 });
   });
 
-  it('all requests have room, however many were answered or given up', () => {
+  it('all have room and can be seen, however much is counted', () => {
     const counts = fc.oneof(fc.nat(12), fc.nat(5_000));
+    const pitches = fc.integer({ min: 1, max: 30 });
     fc.assert(
       fc.property(
         counts,
         counts,
-        fc.integer({ min: 1, max: 30 }),
+        pitches,
         fc.constantFrom(TALL, LOW),
-        (up, down, pitch, heights) => {
-          const { unit, axis } = stackFor(up, down, pitch, heights);
-          expect(unit).toBeGreaterThan(0);
-          expect(axis - up * unit).toBeGreaterThanOrEqual(heights.top - 1);
-          expect(axis + down * unit).toBeLessThanOrEqual(heights.bottom + 1);
+        fc.constantFrom(null, 1),
+        (up, down, pitch, heights, least) => {
+          const stack = stackFor({ up, down }, pitch, heights, least);
+          expect(stack.unit).toBeGreaterThanOrEqual(4);
+          expect(heights.axis - squares(up, stack.up) * stack.unit).toBeGreaterThanOrEqual(heights.top);
+          expect(heights.axis + squares(down, stack.down) * stack.unit).toBeLessThanOrEqual(heights.bottom);
         },
       ),
     );

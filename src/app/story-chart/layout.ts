@@ -1,31 +1,28 @@
 /** The places of all parts of the chart, from top to bottom, in pixels. */
 
-/** Heights of a chart. Requests stand between `top` and `bottom`, with a line between answered and given up. */
+/** Heights of a chart. Squares stand between `top` and `bottom`, with the harm below `axis`. */
 export interface Heights {
   /** Top of the fault bands. */
   band: number;
   top: number;
+  axis: number;
   bottom: number;
-  /** Feet of the two lanes, and how high their lines rise. */
-  lanes: readonly [number, number];
-  lane: number;
+  /** Foot of the last lane. */
+  lanes: number;
   foot: number;
   /** Base line of the times. */
   times: number;
-  /** Rows that are always free for requests that were given up. */
-  spare: number;
   all: number;
 }
 
 export const TALL: Heights = {
   band: 8,
   top: 24,
+  axis: 81,
   bottom: 140,
-  lanes: [178, 219],
-  lane: 31,
+  lanes: 219,
   foot: 223,
   times: 236,
-  spare: 24,
   all: 240,
 };
 
@@ -33,55 +30,67 @@ export const TALL: Heights = {
 export const LOW: Heights = {
   band: 6,
   top: 20,
+  axis: 61,
   bottom: 106,
-  lanes: [136, 166],
-  lane: 22,
+  lanes: 166,
   foot: 170,
   times: 184,
-  spare: 18,
   all: 188,
 };
 
+/** The foot of a lane, and how high its line rises. @param count the lanes that share the room */
+export function laneBox(
+  index: number,
+  count: number,
+  { bottom, lanes }: Heights,
+): { foot: number; rise: number } {
+  const step = (lanes - bottom) / Math.max(2, count);
+  return { foot: Math.round(bottom + (index + 1) * step), rise: Math.round(step * 0.76) };
+}
+
 /** Squares are made for so many, so that they seldom change their size. */
-const ROWS = [5, 8, 11, 14, 17, 20];
+const ROWS = [5, 8, 11];
 /** Lower than this, with the gap to the next, nobody sees squares. */
 const LEAST_UNIT = 4;
 
-/** The scale of the stacked requests. */
+/** The scale of the squares. Those above and below the axis have the same size. */
 export interface Stack {
-  /** All columns are bars: there are too many requests for squares. */
-  bars: boolean;
-  /** Height of one request. */
+  /** Height of one square. */
   unit: number;
-  /** The line between those that were answered and those that were given up. */
-  axis: number;
+  /** What one square counts, above and below the axis. */
+  up: number;
+  down: number;
 }
 
 /**
- * Makes room for the highest columns. All columns have one scale, so that they can be compared.
- * @param up most requests of a column that were answered or are undecided
- * @param down most requests of a column that were given up
+ * Makes room for the highest columns.
+ * @param most the largest values of a column
  * @param pitch width of a column
+ * @param least the smallest value of a square below; null where both sides count requests, and so have one scale
  */
-export function stackFor(up: number, down: number, pitch: number, heights: Heights): Stack {
-  const room = heights.bottom - heights.top;
-  const unitFor = (above: number, below: number): number =>
-    Math.min((room - heights.spare) / Math.max(1, above), room / Math.max(1, above + below));
-  const rows = ROWS.find((count) => count >= up) ?? up;
-  const unit = Math.floor(Math.min(unitFor(rows, down), Math.max(pitch, 8)));
-  if (unit >= LEAST_UNIT) return stackOf(unit, down, false, heights);
-  const [above, below] = [roundUp(up), roundUp(down)];
-  return stackOf(unitFor(above, below), below, true, heights);
+export function stackFor(
+  most: Omit<Stack, 'unit'>,
+  pitch: number,
+  heights: Heights,
+  least: number | null,
+): Stack {
+  const room = heights.axis - heights.top - 1;
+  const fitting = Math.floor(room / LEAST_UNIT);
+  const up = roundUp((least === null ? Math.max(most.up, most.down) : most.up) / fitting, 1);
+  const down = least === null ? up : roundUp(most.down / fitting, least);
+  const needed = Math.max(squares(most.up, up), squares(most.down, down));
+  const rows = Math.min(fitting, ROWS.find((count) => count >= needed) ?? fitting);
+  return { unit: Math.floor(Math.min(room / rows, Math.max(pitch, 8))), up, down };
 }
 
-function stackOf(unit: number, below: number, bars: boolean, { bottom, spare }: Heights): Stack {
-  return { bars, unit, axis: bottom - Math.max(spare, Math.ceil(below * unit)) };
+/** The number of squares for a value. Whatever is more than nothing has one. */
+export function squares(value: number, each: number): number {
+  return value > 0 ? Math.max(1, Math.round(value / each)) : 0;
 }
 
-const ROUND = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10];
-
-function roundUp(count: number): number {
-  if (count < 1) return 0;
-  const power = 10 ** Math.floor(Math.log10(count));
-  return power * (ROUND.find((one) => one * power >= count) ?? 10);
+/** The next of 1, 2, 5, 10, … or of their tenths. */
+function roundUp(value: number, least: number): number {
+  if (value <= least) return least;
+  const power = 10 ** Math.floor(Math.log10(value));
+  return Number((power * ([1, 2, 5].find((one) => one * power >= value) ?? 10)).toPrecision(1));
 }

@@ -1,7 +1,9 @@
 import type { ChartSpec } from '../../scenario/types';
+import { numberAt, written } from '../beats/line';
 import { formatNumber } from '../format';
-import { answeredPerSec, columnOn } from './columns';
+import { answeredPerSec } from './columns';
 import { hurts, laneAt, RESPONSE_TIME, steadyAt, type Lane, type LanePoint } from './lanes';
+import { laneBox } from './layout';
 import type { Picture } from './picture';
 import type { StoryShot } from './shot';
 import styles from './story-chart.module.css';
@@ -9,45 +11,86 @@ import styles from './story-chart.module.css';
 interface NumbersProps {
   picture: Picture;
   shot: StoryShot;
-  figure: ChartSpec | null;
+  playheadUs: number;
   /** The playhead, or the time that is pointed at. */
   atUs: number;
-  pointed: boolean;
 }
 
 /** Names and numbers left of the axis, always at the same place. */
-export function Numbers({ picture, shot, figure, atUs, pointed }: NumbersProps) {
-  const { stack, heights, now, ahead, lanes, clips } = picture;
+export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
+  const { heights, lanes, clips, subject, isOwn } = picture;
   const rate = answeredPerSec(shot.story.columns, atUs);
-  const givenUp = pointed ? (columnOn(shot.story.columns, atUs)?.givenUp ?? 0) : 0;
-  const some = [...now, ...ahead].some((column) => column.givenUp > 0);
-  const [times, own] = lanes;
+  const opposite = isOwn ? subject.counted?.opposite : undefined;
   const faults = clips
     .filter(({ lasts }) => lasts)
     .map(({ input }) => input.atUs / 1e6)
     .sort((a, b) => a - b);
   return (
     <div className={styles.numbers} style={{ height: heights.all }}>
-      <div className={styles.rate} style={{ top: stack.axis - 37 }}>
-        <b>{rate === null ? '–' : formatNumber(Number(rate.toPrecision(2)))} /s</b>
-        <span>answered</span>
+      <div className={styles.rate} style={{ bottom: heights.all - heights.axis + 2 }}>
+        {!opposite && <b>{rate === null ? '–' : formatNumber(Number(rate.toPrecision(2)))} /s</b>}
+        <span>{opposite?.says ?? 'answered'}</span>
       </div>
-      <div className={styles.givenUp} style={{ top: stack.axis + 3 }} data-some={some}>
-        {givenUp > 0 ? `${String(givenUp)} failed` : 'failed'}
-      </div>
-      {times && (
-        <TimeNumbers
-          lane={times.now}
-          atUs={atUs}
-          foot={heights.lanes[0]}
-          faults={faults}
-          isSilent={rate === 0}
-        />
+      <Total picture={picture} shot={shot} playheadUs={playheadUs} />
+      {lanes.map(({ now: lane }, i) => {
+        const [spec, { foot }] = [subject.lanes[i], laneBox(i, lanes.length, heights)];
+        return spec && i > 0 ? (
+          <FigureNumber key={spec.id} lane={lane} spec={spec} atUs={atUs} foot={foot} />
+        ) : (
+          <TimeNumbers key={i} lane={lane} atUs={atUs} foot={foot} faults={faults} isSilent={rate === 0} />
+        );
+      })}
+      <Key picture={picture} />
+    </div>
+  );
+}
+
+/** The harm since the press. While a beat plays, it is the number of its line. */
+function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
+  const { subject, isOwn, now, heights } = picture;
+  const { counted, staged } = subject;
+  const { harm } = shot.story;
+  const isCounted = counted !== null && (isOwn || (harm.own === null && staged !== null));
+  const isInBeat = staged !== null && playheadUs >= staged.now.atUs && playheadUs <= staged.endUs;
+  const ofBeat = isInBeat ? numberAt(staged, staged.now, 'total', playheadUs) : NaN;
+  const inView = now.reduce((sum, { down }) => sum + down, 0);
+  const total = !isCounted ? inView : Number.isNaN(ofBeat) ? harm.total : ofBeat;
+  const says = counted && (isOwn || harm.own === null) ? counted.says : 'failed';
+  return (
+    <div
+      className={styles.total}
+      style={{ top: heights.axis + 1 }}
+      data-some={total > 0 && (!isOwn || harm.sinceUs <= playheadUs)}
+      role="group"
+      aria-label="Harm"
+    >
+      <b>{total < 10_000 ? written(total) : formatNumber(total)}</b> <span>{says}</span>
+    </div>
+  );
+}
+
+/** What one square is. */
+function Key({ picture: { stack, heights, isOwn, subject, now } }: Pick<NumbersProps, 'picture'>) {
+  const unit = /^m?s /.exec(subject.counted?.says ?? '')?.[0] ?? '';
+  return (
+    <div className={styles.key} style={{ top: heights.times - 13 }}>
+      <i aria-label="One square" role="img" /> = {written(stack.up)}
+      {!isOwn && (
+        <span>
+          {stack.up === 1 ? ' request, at the time it was sent' : ' requests, at the time they were sent'}
+        </span>
       )}
-      {own && figure && <FigureNumber lane={own.now} spec={figure} atUs={atUs} foot={heights.lanes[1]} />}
-      <div className={styles.axis} style={{ top: heights.times - 13 }}>
-        Time at which a request was sent
-      </div>
+      {isOwn && (
+        <>
+          {!subject.counted?.opposite && <span>{stack.up === 1 ? ' answer' : ' answers'}</span>}
+          <i data-is="harm" aria-label="One square of harm" role="img" /> = {written(stack.down)} {unit}
+          {now.some(({ failed }) => failed > 0) && (
+            <span>
+              <i data-is="failed" /> failed
+            </span>
+          )}
+        </>
+      )}
     </div>
   );
 }
@@ -58,7 +101,7 @@ interface LaneProps {
   foot: number;
 }
 
-const TEXT_ABOVE_FOOT = 23;
+const TEXT_ABOVE_FOOT = 19;
 /** From so many milliseconds on, times are written in seconds. */
 const MANY_MS = 1000;
 
@@ -77,20 +120,18 @@ function TimeNumbers({
 }: LaneProps & { faults: readonly number[]; isSilent: boolean }) {
   const [half, most] = [lane.line, lane.edge].map((points) => laneAt(points, atUs / 1e6));
   const inSec = (most?.value ?? 0) >= MANY_MS;
-  const written = (point: LanePoint | null | undefined): string =>
+  const time = (point: LanePoint | null | undefined): string =>
     point ? (inSec ? short(point.value / 1000) : formatNumber(Math.round(point.value))) : '–';
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={RESPONSE_TIME.help}>
-      <span className={styles.title} data-named="true">
-        {RESPONSE_TIME.title}
-      </span>
+      <span className={styles.title}>{RESPONSE_TIME.title}</span>
       {(half || most) && !isSilent ? (
         <>
           <span className={styles.second} data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
-            p50 <b>{written(half)}</b>
+            p50 <b>{time(half)}</b>
           </span>
           <span data-hurts={hurts(lane.edge, atUs / 1e6, faults)}>
-            p99 <b>{written(most)}</b> {inSec ? 's' : 'ms'}
+            p99 <b>{time(most)}</b> {inSec ? 's' : 'ms'}
           </span>
         </>
       ) : (

@@ -1,11 +1,11 @@
 import { useEffect, useRef, type PointerEvent } from 'react';
+import { written } from '../beats/line';
 import { pixelRatioOf } from '../canvas/fit-canvas';
 import { formatSince } from '../format';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { useTimeSlider } from '../timeline/time-slider';
 import { pixelOf } from './axis';
-import { columnOn } from './columns';
 import { paint, readInk, type Ink } from './paint';
 import type { Picture } from './picture';
 import { useStoryChart } from './shot';
@@ -79,20 +79,21 @@ function Playhead({ picture: { axis, width, heights } }: { picture: Picture }) {
   return <div ref={line} className={styles.playhead} style={{ height: heights.foot }} />;
 }
 
-const WORDS_WIDTH = 190;
+const WORDS_WIDTH = 280;
 
 /** The time that is pointed at, and what became of the requests that were asked then. */
 function Cursor({ picture }: { picture: Picture }) {
   const us = useStoryChart((state) => state.cursorUs);
-  const columns = useStoryChart((state) => state.shot?.story.columns);
-  if (us === null || !columns) return null;
+  if (us === null) return null;
   const { axis, width, heights } = picture;
   const x = pixelOf(axis, width, us);
-  const column = columnOn(columns, us);
+  const column = picture.now.findLast(({ atUs }) => atUs <= us && us < picture.endUs);
+  const own = picture.isOwn ? picture.subject.counted : null;
   const parts = column
     ? [
-        `${String(column.answered)} answered`,
-        ...(column.givenUp > 0 ? [`${String(column.givenUp)} failed`] : []),
+        `${written(column.up)} ${own?.opposite?.says ?? 'answered'}`,
+        ...(column.down > 0 ? [`${written(column.down)} ${own?.says ?? 'failed'}`] : []),
+        ...(column.failed > 0 ? [`${String(column.failed)} failed`] : []),
         ...(column.undecided > 0 ? [`${String(column.undecided)} waiting`] : []),
       ]
     : [];

@@ -3,6 +3,7 @@ import type { Axis } from './axis';
 import { TALL } from './layout';
 import { pictureOf } from './picture';
 import { nextShot } from './shot';
+import { subjectOf } from './subject';
 
 const axis: Axis = { fromUs: 0, toUs: 24_000_000, columnUs: 1_000_000 };
 const storyOf = (seconds: number) => ({
@@ -16,6 +17,8 @@ const storyOf = (seconds: number) => ({
   harm: { failed: [], own: null, opposite: null, sinceUs: Infinity, total: 0 },
   lanes: [],
 });
+const subject = subjectOf(null, null, null);
+const shotOf = (seconds: number) => ({ axis, subject, story: storyOf(seconds), ghost: null });
 const log = { branches: [], current: 'b0' } as never;
 const around = {
   width: 960,
@@ -24,15 +27,14 @@ const around = {
   headUs: 0,
   told: null,
   showsLosses: false,
-  figure: null,
 };
 
 it('who goes back still sees what came after, until another input makes another future', () => {
-  const far = nextShot(axis, storyOf(12), log, null);
+  const far = nextShot(shotOf(12), log, null);
   expect(pictureOf({ shot: far, ...around }).ahead).toEqual([]);
-  const back = nextShot(axis, storyOf(7), log, far);
+  const back = nextShot(shotOf(7), log, far);
   const { now, ahead } = pictureOf({ shot: back, ...around });
   expect([now.length, ahead.map(({ atUs }) => atUs / 1e6)]).toEqual([7, [7, 8, 9, 10, 11]]);
-  const other = nextShot(axis, storyOf(7), { ...(log as object) } as never, back);
+  const other = nextShot(shotOf(7), { ...(log as object) } as never, back);
   expect(pictureOf({ shot: other, ...around }).ahead).toEqual([]);
 });

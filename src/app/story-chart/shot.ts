@@ -1,13 +1,15 @@
 /** The chart at one moment: everything that is drawn, and what has been seen of the time after it. */
 import { create } from 'zustand';
-import type { Answer, InputLog } from '../../protocol/messages';
+import type { InputLog, Story } from '../../protocol/messages';
 import type { Axis } from './axis';
-
-type Story = Answer<'story'>;
+import type { Subject } from './subject';
 
 export interface StoryShot {
   axis: Axis;
+  subject: Subject;
   story: Story;
+  /** The other run of the beat on screen, whole. */
+  ghost: Story | null;
   /**
    * The same run as it was when it had come further: it is drawn faint after the playhead, so that one who went
    * back sees where to return to.
@@ -45,15 +47,15 @@ export function endOf({ columns }: Story): number {
 
 /** The shot after a new answer of the worker. */
 export function nextShot(
-  axis: Axis,
-  story: Story,
+  fresh: Omit<StoryShot, 'ahead'>,
   log: InputLog | null,
   before: StoryShot | null,
 ): StoryShot {
-  const known = before?.ahead;
+  const { story } = fresh;
+  const known = before?.subject === fresh.subject ? before.ahead : null;
   const stays =
     known?.log === log &&
     known.story.columns.columnUs === story.columns.columnUs &&
     endOf(known.story) > endOf(story);
-  return { axis, story, ahead: stays ? known : { story, log } };
+  return { ...fresh, ahead: stays ? known : { story, log } };
 }

@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
+import { beatOn, useBeats } from '../beats/store';
 import { useSize } from '../charts/use-size';
 import { useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
 import { feedStory } from './feed';
-import { figureOf, RESPONSE_TIME } from './lanes';
 import { LOW, TALL } from './layout';
 import { Numbers } from './numbers';
 import { usePointed } from '../line/pointed';
@@ -11,6 +11,7 @@ import { pictureOf } from './picture';
 import { Plot } from './plot';
 import { useStoryChart } from './shot';
 import styles from './story-chart.module.css';
+import { subjectOf } from './subject';
 import { WholeRun } from './whole-run';
 
 interface StoryChartProps {
@@ -40,27 +41,19 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
   const told = useLab((state) => state.told);
   const showsLosses = usePointed(({ at }) => at !== null && 'asked' in at);
   const shownUs = useLab((state) => state.position.us);
-  const figure = useMemo(() => (lab ? figureOf(lab) : null), [lab]);
+  const staged = useLab(beatOn);
+  // Experiments and talks are about requests, and a bare chart has no words for anything else.
+  const isPlain = useLab(({ trial }) => trial !== null) || (isBare && !staged);
+  const beats = useBeats((state) => (state.lab === lab && !isPlain ? state.beats : null));
+  const subject = useMemo(() => subjectOf(lab, beats, staged), [lab, beats, staged]);
   const heights = isLow ? LOW : TALL;
   useEffect(() => {
     useStoryChart.setState({ width, isWhole: isBare });
   }, [width, isBare]);
-  useEffect(() => feedStory(figure ? [RESPONSE_TIME, figure] : [RESPONSE_TIME]), [figure]);
+  useEffect(() => feedStory(subject), [subject]);
   const picture = useMemo(
-    () =>
-      shot && width > 0
-        ? pictureOf({
-            shot,
-            figure,
-            width,
-            heights,
-            clips,
-            headUs,
-            told,
-            showsLosses,
-          })
-        : null,
-    [shot, figure, width, heights, clips, headUs, told, showsLosses],
+    () => (shot && width > 0 ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses }) : null),
+    [shot, width, heights, clips, headUs, told, showsLosses],
   );
   if (isBare) {
     return (
@@ -74,13 +67,7 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
       <div className={styles.parts}>
         {children !== undefined && <div className={styles.side}>{children}</div>}
         {picture && shot ? (
-          <Numbers
-            picture={picture}
-            shot={shot}
-            figure={figure}
-            atUs={cursorUs ?? shownUs}
-            pointed={cursorUs !== null}
-          />
+          <Numbers picture={picture} shot={shot} playheadUs={shownUs} atUs={cursorUs ?? shownUs} />
         ) : (
           <div style={{ height: heights.all }} />
         )}

@@ -1,0 +1,43 @@
+/** What the chart is about: the harm that it counts, its lanes, and the run with which a beat compares it. */
+import type { BeatAsk, StagedBeat } from '../../protocol/messages';
+import { beatsOf, countedOf, type Beats, type Counted } from '../../scenario/beats';
+import type { ChartSpec, Lab } from '../../scenario/types';
+import { namesOf, troubleOf } from '../beats/line';
+import { lanesOf } from './lanes';
+
+export interface Subject {
+  /** The lab's own harm; null for failed requests. */
+  counted: Counted | null;
+  lanes: readonly ChartSpec[];
+  /** The beat on screen, and the label of its band. */
+  staged: StagedBeat | null;
+  trouble: string;
+  ghost: {
+    ask: BeatAsk;
+    counted: Counted | null;
+    /** Its total at its end; null where the chart does not count what the beat compares. */
+    total: number | null;
+    name: string;
+  } | null;
+}
+
+export function subjectOf(lab: Lab | null, beats: Beats | null, staged: StagedBeat | null): Subject {
+  const beat = beats && beatsOf(beats)[staged?.index ?? 0];
+  const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
+  const lanes = lab ? lanesOf(lab, counted?.opposite !== undefined) : [];
+  if (!beat || !staged) return { counted, lanes, staged, trouble: '', ghost: null };
+  const other = countedOf(beats, beat.id, beat.before.figure);
+  const ghost = {
+    ask: { beats, index: staged.index, press: staged.press },
+    counted: other,
+    total: other && (staged.before.numbers.total?.at(-1) ?? null),
+    name: other && other.says !== counted?.says ? other.says : namesOf(beats, beat).before,
+  };
+  return {
+    counted,
+    lanes,
+    staged,
+    trouble: troubleOf(beats, staged),
+    ghost: beat.id === 'break' ? null : ghost,
+  };
+}
