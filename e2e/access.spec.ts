@@ -9,6 +9,7 @@ import {
   openAt,
   openFile,
   openLab,
+  openReleased,
   openTool,
   placeOf,
   showTimeTools,
@@ -185,8 +186,9 @@ test('a shared link shows the same picture, line and selection in a fresh browse
   page,
   browser,
 }) => {
-  await openLab(page, 'load-balancing');
+  await openReleased(page, 'load-balancing');
   await button(page, 'Crash s2').click();
+  await node(page, 's2').click();
   await expect(line(page)).toContainText('got no answer');
   await button(page, 'Pause').click();
   await button(page, 'Share').click();

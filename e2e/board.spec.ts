@@ -1,11 +1,10 @@
 /** The board, with the beliefs of members that gossip. */
-import { expect, goTo, isAlive, test } from './support';
+import { expect, goTo, isAlive, openReleased, test } from './support';
 
 test('the board counts the lists in which a crashed member is accused, and a click selects a member', async ({
   page,
 }) => {
-  await page.goto('/#/gossip');
-  await isAlive(page);
+  await openReleased(page, 'gossip');
   const board = page.getByRole('region', { name: 'Board' });
   await page.getByRole('button', { name: 'Crash m7' }).click();
   await expect(board.getByRole('button', { name: 'm7: down' })).toHaveCount(2);

@@ -1,6 +1,6 @@
-/** The first minute of somebody new: one picture, one sentence, one thing to break, and what followed from it. */
+/** The first minute of somebody who comes by a link: one picture, one sentence, one thing to break, and what followed from it. */
 import type { Page } from '@playwright/test';
-import { barriers, expect, node, openLab, test, testedLabs } from './support';
+import { barriers, expect, node, openLab, openReleased, test, testedLabs } from './support';
 
 /** Font sizes of the words on the screen that are smaller than 12 px, with the words. */
 function smallWords(page: Page): Promise<string[]> {
@@ -33,7 +33,7 @@ for (const [width, height] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    await openLab(page, 'load-balancing');
+    await openReleased(page, 'load-balancing');
     await expect(line(page)).toContainText('Crash one');
     expect(await smallWords(page)).toEqual([]);
     expect(await page.getByRole('button').count()).toBeLessThan(30);
@@ -45,7 +45,8 @@ for (const [width, height] of [
     await expect(node(page, 'lb')).toContainText('3 of 4 in use');
     expect(await barriers(page)).toEqual([]);
 
-    // The bar at the thing offers the cure.
+    // The bar at the thing offers the cure, and only when it is asked for.
+    await expect(page.getByRole('toolbar', { name: 's2' })).toBeHidden();
     await node(page, 's2').click();
     await page.getByRole('toolbar', { name: 's2' }).getByRole('button', { name: 'Restart' }).click();
     await expect(line(page)).toContainText('s2 restarted.');
@@ -54,7 +55,7 @@ for (const [width, height] of [
 }
 
 test('undo takes the crash back, and the invitation stands there again', async ({ page }) => {
-  await openLab(page, 'load-balancing');
+  await openReleased(page, 'load-balancing');
   await page.getByRole('button', { name: 'Crash s2' }).click();
   await expect(line(page)).toContainText('s2 crashed.');
   await line(page).getByRole('button', { name: 'Undo' }).click();
@@ -78,7 +79,7 @@ test('every lab invites to break something, and says what followed', async ({ pa
 test('cards explain themselves, and show what the button will hit and who broke a promise', async ({
   page,
 }) => {
-  await openLab(page, 'cache-stampede');
+  await openReleased(page, 'cache-stampede');
   const marked = (mark: string) => page.locator(`.react-flow__node > [class*="${mark}"]`);
   await expect(marked('aimed')).toHaveText(/^cache/);
   await node(page, 'db').hover();

@@ -1,6 +1,17 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { barriers, command, expect, goTo, node, openFile, openLab, press, test } from './support';
+import {
+  barriers,
+  command,
+  expect,
+  goTo,
+  node,
+  openFile,
+  openLab,
+  openReleased,
+  press,
+  test,
+} from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const cardOf = (page: Page) => page.getByRole('region', { name: 'Guide' });
@@ -35,7 +46,7 @@ test('a newcomer is shown a lab, goes astray and comes back', async ({ page }) =
 
 test('a teacher sends a task, and gets the result back', async ({ page }) => {
   const card = cardOf(page);
-  await openLab(page, 'load-balancing');
+  await openReleased(page, 'load-balancing');
   await button(page, 'Crash s2').click();
   await goTo(page, 30);
   await command(page, 'Make a guide');

@@ -3,12 +3,12 @@ import {
   action,
   clip,
   expect,
-  MAIN,
   goTo,
   inspect,
+  MAIN,
   node,
   openAt,
-  openLab,
+  openReleased,
   openTool,
   placeOf,
   setSpeed,
@@ -16,7 +16,7 @@ import {
 } from './support';
 
 test('crash a server, watch the balancer route around it, and bring it back', MAIN, async ({ page }) => {
-  await openLab(page, 'load-balancing');
+  await openReleased(page, 'load-balancing');
   await inspect(page, 's2');
   await action(page, 'Crash').click();
   await expect(node(page, 's2')).toContainText('crashed');

@@ -8,11 +8,12 @@ import {
   fact,
   goTo,
   isAlive,
-  testedLabs,
   LABS,
+  momentLink,
   openTool,
   spoiltWords,
   test,
+  testedLabs,
 } from './support';
 
 /** The trace hash of a lab after half a minute to which nobody does anything, as the unit tests hold Node to it. */
@@ -46,7 +47,12 @@ for (const id of testedLabs) {
     await more.getByRole('button', { name: 'Light theme' }).click();
     // Of a second theme only the colours are new.
     expect(await barriers(page, undefined, ['color-contrast'])).toEqual([]);
-    expect(await fact(page, 'trace hash')).toBe(goldenHash(id));
+    // The bare address has the opening knobs, and a link those that were released.
+    await page.goto(
+      momentLink(id, { s: Number(await fact(page, 'seed')), i: [], b: [[[], 30e6]], t: [30e6, 9e9] }),
+    );
+    await expect(page.getByRole('button', { name: 'Play from here' })).toBeVisible();
+    await expect.poll(() => fact(page, 'trace hash')).toBe(goldenHash(id));
 
     await command(page, 'experiment');
     await expect(page.getByRole('status').filter({ hasText: ': under way' })).toBeVisible();

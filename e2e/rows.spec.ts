@@ -1,8 +1,8 @@
 /** The first pictures that are rows: orders, partitions, transactions and events. */
-import { barriers, expect, openAt, openLab, test } from './support';
+import { barriers, expect, openAt, openReleased, test } from './support';
 
 test('a service is crashed from the head of its column, and orders get stuck', async ({ page }) => {
-  await openLab(page, 'saga');
+  await openReleased(page, 'saga');
   const view = page.getByRole('region', { name: 'Sagas' });
   await view.getByRole('button', { name: 'shipping' }).click();
   await page.getByRole('button', { name: /^Crash( shipping)?$/ }).click();
@@ -13,7 +13,7 @@ test('a service is crashed from the head of its column, and orders get stuck', a
 });
 
 test('the first break of two-phase commit blocks a trip', async ({ page }) => {
-  await openLab(page, 'two-phase-commit');
+  await openReleased(page, 'two-phase-commit');
   await page.getByRole('button', { name: 'Crash coordinator' }).click();
   await expect(page.getByRole('table', { name: 'Transactions' })).toContainText(/[3-9]\.\d s blocked/);
   await page.keyboard.press('k');

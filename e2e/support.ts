@@ -173,6 +173,12 @@ export async function openAt(
   await clock(page).toBe(second);
 }
 
+/** Opens a lab by a link, and lets it play: it has the released knobs, and its button is the first break. */
+export async function openReleased(page: Page, id: string): Promise<void> {
+  await openAt(page, id, 10);
+  await page.getByRole('button', { name: 'Play from here' }).click();
+}
+
 /** An expectation about the simulated time, in seconds. It is checked until it holds. */
 export function clock(page: Page): ReturnType<typeof expect.poll<number>> {
   return expect.poll(() => seconds(page), { intervals: [100] });

@@ -14,10 +14,12 @@ import { useBeatPlace } from './store';
 
 /** The main button: the next beat, the way back to the beats, or the next lab. It keeps the focus through all. */
 export function BeatButton() {
-  const { beats, staged, isCalm, next, isBusy } = useBeatPlace();
+  const { beats, staged, isCalm, next, isBusy, isOffered } = useBeatPlace();
   const following = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
   const beat = beats ? beatsOf(beats)[next] : undefined;
-  useAimAt(useLab(({ faces }) => (isCalm && beat ? targetOf(beat, Object.values(faces)) : null)));
+  useAimAt(
+    useLab(({ faces }) => (isOffered && isCalm && beat ? targetOf(beat, Object.values(faces)) : null)),
+  );
   if (!beats) return null;
   // The second click of a double click would skip a beat.
   const once = (act: () => void) => (event: { detail: number }) => {
@@ -36,7 +38,7 @@ export function BeatButton() {
       </Button>
     );
   }
-  const isLeft = !staged && !isCalm;
+  const isLeft = isOffered && !staged && !isCalm;
   const isCure = 'harm' in beats && beat.id === 'cure';
   const Icon = isLeft || isCure ? Rewind : 'harm' in beats && beat.id === 'price' ? Scale : Zap;
   const title = isCure ? cureTitle(beats.cure) : beat.button;

@@ -1,5 +1,6 @@
 /** The page plays the beats of every lab as they are tested, and leaves them at any other act. */
 import { describe, expect, it, vi } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { loadBeats } from '../../labs/beats';
 import { labEntries } from '../../labs/index';
 import { nextLab, ROUTES } from '../../labs/routes';
@@ -53,15 +54,32 @@ it('every lab is on exactly one route, and leads to the next', () => {
   ]);
 });
 
-it('in every lab the page shows the very runs that are judged, and tells them in whole words', async () => {
-  const { enter, press, seek, line, state, hash, notices } = await openBeats();
-  for (const { id } of testedLabs.filter((one) => loadBeats(one.id) !== null)) {
+it('the sentences of every lab name nodes and numbers that it has', async () => {
+  for (const { id } of testedLabs) {
+    const [{ lab }, beats] = [await openLab(id), await loadBeats(id)];
+    expect(beats, id).not.toBeNull();
+    for (const { words, now } of beats ? beatsOf(beats) : []) {
+      const numbers = ['total', 'figure', ...Object.keys(beats?.figures ?? {})].map((name) => `#${name}`);
+      const roles = now.inputs.join(' ').match(/\$\w+/g) ?? [];
+      const known = [...lab.scenario.nodes.map((node) => node.id), ...numbers, ...roles];
+      for (const [, name] of `${words?.during ?? ''} ${words?.outcome ?? ''}`.matchAll(/\{([^ .}]*)/g))
+        expect(known, id).toContain(name);
+    }
+  }
+});
+
+/** A short run of all tests plays one lab of each form: a second trouble, a protocol, a wait, a rival, a pitfall. */
+const FORMS = ['retries', 'raft', 'work-queue', 'sync-vs-async', 'graphql-n-plus-one'];
+const isSample = !isLong && testedLabs.length === labEntries.length;
+
+it('the page shows the very runs that are judged, and tells them in whole words', async () => {
+  const { enter, press, seek, line, hash, notices } = await openBeats();
+  for (const { id } of testedLabs.filter((one) => !isSample || FORMS.includes(one.id))) {
     const { lab, beats } = await enter(id);
     const at = { seed: lab.scenario.seed, atSec: 11 };
     await seek(at.atSec * 1e6);
     for (const [index, beat] of beatsOf(beats).entries()) {
       const { now, toldUs, endUs, held } = await press(index);
-      const nodes = state().opened?.nodes.map((node) => node.id);
       expect(held, `${id}, ${beat.id}`).toBe(true);
       for (const us of [now.atUs + 500_000, toldUs]) {
         await seek(us);
@@ -69,10 +87,6 @@ it('in every lab the page shows the very runs that are judged, and tells them in
           us === toldUs ? /^$|[{}#$]|– |NaN|undefined/ : /[{}#$]|NaN/,
         );
       }
-      const named = `${beat.words?.during ?? ''} ${beat.words?.outcome ?? ''}`.matchAll(/\{([^#$}]+)\}/g);
-      for (const [, node] of named) expect(nodes, `${id}, ${beat.id}`).toContain(node);
-      const numbers = `${beat.words?.during ?? ''} ${beat.words?.outcome ?? ''}`.matchAll(/\{#(\w+)/g);
-      for (const [, name] of numbers) expect(Object.keys(now.numbers), `${id}, ${beat.id}`).toContain(name);
       // The cured run has the inputs of the broken one, so it proves both.
       if (index !== 1) continue;
       await seek(endUs);

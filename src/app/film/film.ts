@@ -1,4 +1,5 @@
 /** Makes a film from a second run beside the one on screen, which stays where it is. */
+import { invitationOf } from '../beats/store';
 import { fileName } from '../export/names';
 import { saveBlob } from '../export/save';
 import { controller } from '../run/controller';
@@ -24,7 +25,7 @@ export async function saveFilm(
   try {
     const [atUs = 0] = times;
     await Promise.all([document.fonts.ready, controller.ask('runUntil', { us: atUs }, run)]);
-    const camera = new Camera(place.lab, opened);
+    const camera = new Camera({ ...place.lab, invitation: invitationOf(useLab.getState()) }, opened);
     const { take, finish, ending } = encode(camera);
     let taken = 0;
     for (const us of times) {

@@ -95,9 +95,14 @@ function Telling({ told }: { told: Told }) {
         <Words parts={told.parts} isBad={told.tone === 'bad'} />
       </p>
       <Buttons>
-        {last !== undefined && !staged && (
-          <Button onClick={() => void undo()} title={`Undo ${last}`}>
-            <Undo2 size={16} aria-hidden="true" /> Undo
+        {last !== undefined && (
+          <Button
+            onClick={() => void undo()}
+            title={`Undo ${last}`}
+            aria-label="Undo"
+            className={classes(isOffered && styles.small)}
+          >
+            <Undo2 size={16} aria-hidden="true" /> {!isOffered && 'Undo'}
           </Button>
         )}
         {why && (

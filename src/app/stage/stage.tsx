@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { stopUs } from '../../scenario/guide';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
+import { BeatButton } from '../beats/beat-button';
 import { useInvitation } from '../beats/store';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
@@ -145,6 +146,7 @@ function Controls() {
     <div className={classes(styles.controls, !isShown && styles.faded)}>
       <Notices />
       <span>PageDown: next · PageUp: back · N: one step · Home: this stop again · B: blank</span>
+      {!hasGuide && <BeatButton />}
       <Button refusal={isLast ? 'This is the last stop.' : null} onClick={() => void goOn()}>
         {hasGuide ? 'Next stop' : 'Start the talk'}
       </Button>

@@ -66,7 +66,7 @@ export function axisFor(needs: AxisNeeds, before: Axis | null): Axis {
 }
 
 /** The window of a beat takes at most this share of the axis, and ends at most here, before the name of its ghost. */
-const WINDOW = { takes: 0.64, endsAt: 0.78 };
+const WINDOW = { takes: 0.64, endsAt: 0.8 };
 
 /** An axis that shows the whole window of a beat, and stands still while it plays; null once the playhead has left. */
 export function axisAround(window: Range, usual: Axis, playheadUs: number): Axis | null {

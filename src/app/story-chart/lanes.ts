@@ -112,13 +112,20 @@ export function timeLane({ lines }: ChartData): Lane {
   return { line, edge, top: highest([...line, ...edge]), steps: false, unit: 'ms' };
 }
 
+/** When no request of so long a time was answered, those that are still undecided give no hope. */
+const LATELY_SEC = 4;
+
 /** Percentiles look some seconds back. Their lines have a gap where all of the newest requests have failed. */
 export function whileAnswered(lane: Lane, columns: readonly Column[]): Lane {
   const gapped = (point: LanePoint): LanePoint => {
     const newest = columns.filter(({ atUs }) => atUs < point.sec * 1e6 && atUs >= (point.sec - 1) * 1e6);
+    const lately = columns.filter(
+      ({ atUs }) => atUs < point.sec * 1e6 && atUs >= (point.sec - LATELY_SEC) * 1e6,
+    );
+    const isFailing = (some: readonly Column[]): boolean =>
+      some.some(({ givenUp }) => givenUp > 0) && some.every(({ answered }) => answered === 0);
     const isSilent =
-      newest.some(({ givenUp }) => givenUp > 0) &&
-      newest.every(({ answered, undecided }) => answered + undecided === 0);
+      isFailing(lately) || (isFailing(newest) && newest.every(({ undecided }) => undecided === 0));
     return isSilent ? { sec: point.sec, value: NaN } : point;
   };
   return { ...lane, line: lane.line.map(gapped), edge: lane.edge.map(gapped) };

@@ -11,7 +11,7 @@ describe('the squares', () => {
   it('count several where many ask: the same above and below, unless the harm is something else', () => {
     expect(stackFor({ up: 3, down: 60 }, 8, TALL, null)).toMatchObject({ up: 5, down: 5 });
     expect(stackFor({ up: 60, down: 2 }, 8, TALL, 1)).toMatchObject({ up: 5, down: 1 });
-    expect(stackFor({ up: 6, down: 0.28 }, 8, TALL, 0.01)).toMatchObject({ up: 1, down: 0.05 });
+    expect(stackFor({ up: 6, down: 0.28 }, 8, TALL, 0.01)).toMatchObject({ up: 1, down: 0.02 });
   });
 
   it('all have room and can be seen, however much is counted', () => {

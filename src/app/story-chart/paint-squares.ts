@@ -62,7 +62,7 @@ export function paintColumns(
 /** The outline of the other run: of its harm, or of its answers where it has no figure of harm. */
 export function ghostPath({ ghost, subject, stack, pitch, axis: range, width, heights }: Picture): Path2D {
   const path = new Path2D();
-  const isUp = subject.ghost?.total === null && ghost.every(({ down }) => down === 0);
+  const isUp = subject.ghost?.total === null;
   const highest = heights.axis - heights.top;
   for (const [i, { atUs, up, down }] of ghost.entries()) {
     const x = Math.round(pixelOf(range, width, atUs)) - 0.5;

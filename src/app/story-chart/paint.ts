@@ -74,9 +74,17 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
   const end = pixelOf(axis, width, picture.endUs);
   let taken = 0;
   to.font = `650 12px ${ink.sans}`;
-  for (const { x, width: wide, label } of layoutBands(named, axis, width, headUs, 1)) {
-    to.fillStyle = ink.you2;
-    to.fillRect(x, heights.band, wide, height);
+  const bands = layoutBands(named, axis, width, headUs, 1);
+  const ground = new Path2D();
+  for (const { id, x, width: wide } of bands) {
+    // A knob that a beat turns is its trouble, and lasts.
+    const isTurned =
+      subject.staged && clips.some(({ input, endsAtUs }) => input.id === id && endsAtUs === null);
+    ground.rect(x, heights.band, isTurned ? Math.max(wide, pixelOf(axis, width, headUs) - x) : wide, height);
+  }
+  to.fillStyle = ink.you2;
+  to.fill(ground);
+  for (const { x, label } of bands) {
     to.fillStyle = ink.you;
     // A fault that began before the axis does has no beginning here.
     if (x > 0) to.fillRect(x - 1, heights.band, 2, height);

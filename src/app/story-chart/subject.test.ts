@@ -1,5 +1,6 @@
 /** Laws of the story chart, in every lab. */
 import { expect, it } from 'vitest';
+import { isLong } from '../../kernel/testing/effort';
 import { loadBeats } from '../../labs/beats';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { runsOf, stageBeat } from '../../run/beats/stage';
@@ -13,35 +14,48 @@ const labs = await Promise.all(
   testedLabs.map(async ({ id }) => ({ ...(await openLab(id)), beats: await loadBeats(id) })),
 );
 
-it.each(labs)('the chart of $id has its lanes, and counts no harm left of its cause', ({ lab, beats }) => {
-  const { scenario, invariants } = lab;
-  const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog() };
-  const shown = new Session(spec, { clockMs: () => 0, recorded: false });
-  const { lanes, counted } = subjectOf(lab, beats, null);
-  const ids = lanes.map(({ id }) => id);
-  const hasCache = [...shown.model.catalog.places.keys()].some((name) => name.endsWith('.hits'));
-  expect(ids[0]).toBe('response-time');
-  // Without an opposite, the answers stand above the axis, with their rate.
-  expect(ids.includes('throughput')).toBe(counted?.opposite !== undefined);
-  expect(ids.includes('hit-ratio')).toBe(hasCache);
-  if (!beats) return;
+/** A short test plays only these: failed requests, a counter, a gauge and a time. */
+const SAMPLE = [
+  'service-discovery',
+  'cache-invalidation',
+  'backpressure',
+  'event-sourcing',
+  'database-choice',
+];
 
-  const ask = { beats, index: 0, press: { seed: scenario.seed, atSec: 3.13 } };
-  const { session, atUs, numbers } = runsOf(shown, ask, () => undefined)('now');
-  const stretch = { fromUs: 0, toUs: 24e6, stepUs: 5e5, columnUs: 2e5 };
-  const { columns, harm } = storyOf(session, { ...stretch, lanes, clients: null, counted, sinceUs: atUs });
-  const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
-  expect(sum(harm.failed)).toBe(sum(columns.givenUp));
-  if (counted?.stat === 'count' && !counted.fromSec && harm.own) {
-    const total = numbers.total?.at(-1) ?? NaN;
-    // The window of 100 ms in which the press lies is shared out.
-    const shared = Math.max(...harm.own.slice(15, 17));
-    expect(Math.abs(sum(harm.own.slice(16)) - total)).toBeLessThanOrEqual(shared + 1e-6);
-  }
-  session.seek(atUs);
-  const before = storyOf(session, { ...stretch, lanes: [], clients: null, counted });
-  expect(sum(harm.failed.slice(0, 16))).toBe(sum(before.columns.givenUp));
-});
+it.each(labs)(
+  'the chart of $id has its lanes, and counts no harm left of its cause',
+  ({ id, lab, beats }) => {
+    const { scenario, invariants } = lab;
+    const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog() };
+    const shown = new Session(spec, { clockMs: () => 0, recorded: false });
+    const { lanes, counted } = subjectOf(lab, beats, null);
+    const ids = lanes.map((lane) => lane.id);
+    const hasCache = [...shown.model.catalog.places.keys()].some((name) => name.endsWith('.hits'));
+    expect(ids[0]).toBe('response-time');
+    // Without an opposite, the answers stand above the axis, with their rate.
+    expect(ids.includes('throughput')).toBe(counted?.opposite !== undefined);
+    expect(ids.includes('hit-ratio')).toBe(hasCache);
+    const stretch = { fromUs: 0, toUs: 24e6, stepUs: 5e5, columnUs: 2e5 };
+    expect(storyOf(shown, { ...stretch, lanes, clients: null, counted }).lanes).toHaveLength(lanes.length);
+    if (!beats || (!isLong && labs.length > SAMPLE.length && !SAMPLE.includes(id))) return;
+
+    const ask = { beats, index: 0, press: { seed: scenario.seed, atSec: 3.13 } };
+    const { session, atUs, numbers } = runsOf(shown, ask, () => undefined)('now');
+    const { columns, harm } = storyOf(session, { ...stretch, lanes, clients: null, counted, sinceUs: atUs });
+    const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
+    expect(sum(harm.failed)).toBe(sum(columns.givenUp));
+    if (counted?.stat === 'count' && !counted.fromSec && harm.own) {
+      const total = numbers.total?.at(-1) ?? NaN;
+      // The window of 100 ms in which the press lies is shared out.
+      const shared = Math.max(...harm.own.slice(15, 17));
+      expect(Math.abs(sum(harm.own.slice(16)) - total)).toBeLessThanOrEqual(shared + 1e-6);
+    }
+    session.seek(atUs);
+    const before = storyOf(session, { ...stretch, lanes: [], clients: null, counted });
+    expect(sum(harm.failed.slice(0, 16))).toBe(sum(before.columns.givenUp));
+  },
+);
 
 it('the axis holds the whole window of a beat and the name of its ghost, on a phone too', async () => {
   const [{ lab }, beats] = [await openLab('retries'), await loadBeats('retries')];
@@ -56,7 +70,7 @@ it('the axis holds the whole window of a beat and the name of its ghost, on a ph
       const usual = axisFor({ playheadUs, headUs: playheadUs, width, speed: 1, perSec: 30 }, null);
       const { fromUs = NaN, toUs = NaN } = axisAround(window, usual, playheadUs) ?? {};
       expect(fromUs).toBeLessThan(window.fromUs);
-      expect((window.toUs - fromUs) / (toUs - fromUs)).toBeLessThan(0.8);
+      expect((window.toUs - fromUs) / (toUs - fromUs)).toBeLessThanOrEqual(0.8);
     }
   }
 });

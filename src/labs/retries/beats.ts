@@ -3,7 +3,13 @@ import type { CureBeats } from '../../scenario/beats';
 const FAILED = 'clients.requests.{failed,rejected,timedOut,dropped}';
 
 export const beats: CureBeats = {
-  opening: { 'clients.retryBackoff': 'immediate', 'clients.retryBudget': false, 'api.queueCapacity': 10000 },
+  opening: {
+    'clients.retryBackoff': 'immediate',
+    'clients.retryBudget': false,
+    'api.queueCapacity': 10000,
+    // The updaters are not in the first picture. Their conflicts would set the response time.
+    'updaters.updaters': 1,
+  },
   invitation: {
     is: 'Clients send api thirty requests a second. They try each one up to three times, with no retry budget.',
     try: 'Stall api for two seconds. Will it recover?',

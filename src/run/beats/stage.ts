@@ -35,7 +35,7 @@ export interface StagedBeat extends Omit<BeatAsk, 'beats'> {
   endUs: number;
   /** The runs bear out the claim at both times. */
   held: boolean;
-  /** The trouble in a few words; empty when there is none. */
+  /** The trouble in a few words; empty where the words of the button say it better. */
   trouble: string;
   /** The nodes that `$leader`, `$1`, … have turned out to be. */
   roles: Readonly<Record<string, string>>;
@@ -117,7 +117,10 @@ export function stageBeat(shown: Session, ask: BeatAsk, alive: () => void): Stag
       bearsOut(beats, beat, now, before) &&
       bearsOut(beats, beat, then(now), then(before)) &&
       now.refusals.length + before.refusals.length === 0,
-    trouble: branch.inputs.length === 1 ? textOf(done(model, branch.inputs[0])) : '',
+    trouble:
+      branch.inputs.length === 1 && branch.inputs[0].action !== 'set'
+        ? textOf(done(model, branch.inputs[0]))
+        : '',
     roles: rolesIn(beat.now.inputs, now.inputs),
   };
 }

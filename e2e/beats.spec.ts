@@ -1,0 +1,109 @@
+/** The three beats on the main button: break, cure and price, and those of a protocol. */
+import type { Page } from '@playwright/test';
+import {
+  barriers,
+  clock,
+  command,
+  expect,
+  fact,
+  goTo,
+  MAIN,
+  node,
+  openLab,
+  openReleased,
+  press,
+  setSpeed,
+  test,
+} from './support';
+
+const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
+const button = (page: Page, name: string) => line(page).getByRole('button', { name, exact: true });
+const step = (page: Page) => line(page).locator('[aria-current="step"]');
+
+test(
+  'Retries: break, cure and price lead to the next lab, and a link shows the cure',
+  MAIN,
+  async ({ page }) => {
+    await openLab(page, 'retries');
+    await expect(line(page)).toContainText('no retry budget');
+    await goTo(page, 11);
+    await setSpeed(page, '5×');
+    await button(page, 'Stall the API for 2 s').click();
+    await expect(line(page)).toContainText('the retries keep it down');
+    await clock(page).toBe(19);
+    await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
+    const harm = page.getByRole('group', { name: 'Harm' });
+    const failed = Number(await harm.locator('b').innerText());
+    await expect(line(page)).toContainText(`${String(failed)} requests failed`);
+
+    await button(page, 'Same moment, with a budget').click();
+    await expect(line(page)).toContainText(/\d+ tries without a budget, \d+ with it.*has caught up/);
+    await expect(step(page)).toHaveText('2Cure');
+    await expect.poll(async () => Number(await harm.locator('b').innerText())).toBeLessThan(failed);
+    expect(await barriers(page)).toEqual([]);
+    const cured = await line(page).locator('p').innerText();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const link = await page.getByLabel('Link to this moment').inputValue();
+    await page.keyboard.press('Escape');
+
+    await button(page, 'What does it cost?').click();
+    await expect(line(page)).toContainText('The price:');
+    await button(page, 'Next lab: Cache stampede').click();
+    await expect(page).toHaveTitle(/^Cache stampede/);
+    await page.goto(link);
+    await expect(line(page).locator('p')).toHaveText(cured);
+  },
+);
+
+test('a protocol holds, stops and loses a rule; another act leaves the beats, and they are taken up again', async ({
+  page,
+}) => {
+  await openLab(page, 'raft');
+  await goTo(page, 11);
+  await setSpeed(page, '1×');
+  await button(page, 'Crash the leader').click();
+  await expect(line(page)).toContainText('The protocol holds.');
+  await button(page, 'Crash three of five').click();
+  await expect(line(page)).toContainText('The protocol stops');
+  await page.getByRole('button', { name: 'Heal everything' }).click();
+  await expect(step(page)).toHaveCount(0);
+  await button(page, 'Back to “Stops”').click();
+  await expect(step(page)).toHaveText('2Stops');
+  await button(page, 'Step 3: Loses a rule').click();
+  await expect(page.getByRole('button', { name: /^Promise broken/ })).toBeVisible();
+  await press(page, 'ControlOrMeta+z');
+  await expect(step(page)).toHaveText('2Stops');
+});
+
+test('links, embedded labs, the stage and experiments keep the released knobs', async ({ page }) => {
+  await openReleased(page, 'retries');
+  await expect(line(page)).toContainText('within a retry budget');
+  for (const form of ['embed', 'stage']) {
+    await page.goto('about:blank');
+    await page.goto(`/#/retries/${form}`);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('within a retry budget');
+  }
+  const hashes: string[] = [];
+  for (const open of [openLab, openReleased]) {
+    await page.goto('about:blank');
+    await open(page, 'retries');
+    await command(page, 'experiment');
+    await expect(page.getByRole('status').filter({ hasText: ': under way' })).toBeVisible();
+    await goTo(page, 1);
+    hashes.push(await fact(page, 'trace hash'));
+  }
+  expect(hashes[0]).toBe(hashes[1]);
+});
+
+test('on a phone the steps, the line, the button and the harm are in sight together', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 812 });
+  await openLab(page, 'retries');
+  await button(page, 'Stall the API for 2 s').click();
+  const parts = [
+    step(page),
+    button(page, 'Same moment, with a budget'),
+    page.getByRole('group', { name: 'Harm' }),
+  ];
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
+  await expect(node(page, 'clients')).toBeInViewport();
+});
