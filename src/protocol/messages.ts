@@ -21,6 +21,7 @@ import type { Told } from '../run/telling/told';
 import type { SweepPlan } from '../run/sweep-plan';
 import type { RunSummary } from '../run/view';
 import type { Until } from '../run/until';
+import type { Replay, ReplayAsk } from '../run/replay/story';
 import type { Why, WhyAsk } from '../run/why';
 import type { TraceQuery, TraceRow } from '../run/rows';
 import type { Fact } from '../scenario/guide';
@@ -122,6 +123,7 @@ export interface Requests extends StoryRequests {
   trace: { ask: TraceQuery; answer: TraceRow[] };
   /** The chain of causes of an event or message, back to its roots; null when it does not exist. */
   why: { ask: WhyAsk; answer: Why | null };
+  replay: { ask: ReplayAsk; answer: Replay | null };
   /** Recently ended requests, and the journey of one of them. */
   journeys: { ask: { of: JourneyAsk }; answer: ShownJourneys };
   /** A part of the trace, packed for drawing. */
@@ -373,6 +375,7 @@ export type { SweepPlan } from '../run/sweep-plan';
 export type { Told, ToldLink, ToldPart } from '../run/telling/told';
 export type { RunSummary } from '../run/view';
 export type { Awaited, Until } from '../run/until';
+export type { Bar, Caption, Leg, Replay, ReplayAsk } from '../run/replay/story';
 export type { EntryName, Why, WhyAsk, WhyStep } from '../run/why';
 export type { EntryRow, TraceQuery, TraceRow } from '../run/rows';
 

@@ -103,7 +103,7 @@ function faultOnLink(
   return clip ? past.entryOfInput(clip.input) : null;
 }
 
-function touchesLink(action: string, target: string, from: string, to: string): boolean {
+export function touchesLink(action: string, target: string, from: string, to: string): boolean {
   if (action === 'isolate') return target === from || target === to;
   if (action === 'partition') {
     const sides = parseSides(target);

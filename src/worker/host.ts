@@ -223,6 +223,7 @@ export class Host {
       case 'message':
       case 'trace':
       case 'why':
+      case 'replay':
       case 'journeys':
       case 'spaceTime':
       case 'shiviz':

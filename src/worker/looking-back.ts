@@ -2,6 +2,7 @@
 import type { Answer, RequestMessage } from '../protocol/messages';
 import type { Session } from '../run/session';
 import { showJourneys } from '../run/journeys';
+import { replayOf } from '../run/replay/index';
 import { traceRows } from '../run/rows';
 import { shivizLog } from '../run/shiviz';
 import { explainWhy } from '../run/why';
@@ -11,7 +12,7 @@ import { packSpaceTime } from './space-time';
 /** With more events ShiViz becomes unusably slow. */
 const SHIVIZ_EVENTS = 5_000;
 
-type LookingBack = 'message' | 'trace' | 'why' | 'journeys' | 'spaceTime' | 'shiviz';
+type LookingBack = 'message' | 'trace' | 'why' | 'replay' | 'journeys' | 'spaceTime' | 'shiviz';
 
 export function lookBack(
   session: Session,
@@ -24,6 +25,8 @@ export function lookBack(
       return session.recorder ? traceRows(session.model, session.recorder, message) : [];
     case 'why':
       return explainWhy(session, message);
+    case 'replay':
+      return replayOf(session, message);
     case 'journeys':
       return showJourneys(session, message.of);
     case 'spaceTime':

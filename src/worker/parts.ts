@@ -130,6 +130,7 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
     case 'message':
     case 'trace':
     case 'why':
+    case 'replay':
     case 'journeys':
     case 'spaceTime':
     case 'shiviz':

@@ -40,7 +40,7 @@ function clamp(value: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, value));
 }
 
-function nearestIn({ x, y, width, height }: Box, to: Point): Point {
+export function nearestIn({ x, y, width, height }: Box, to: Point): Point {
   return { x: clamp(to.x, x, x + width), y: clamp(to.y, y, y + height) };
 }
 

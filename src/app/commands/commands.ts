@@ -74,6 +74,7 @@ export function keyCommands(state: LabState): Command[] {
     ...guideCommands(state),
     ...digitCommands(state),
     ...compareCommands(state),
+    ...whyCommands(state).filter(({ shortcut }) => shortcut !== undefined),
     make('fit', 'Show everything', requestFit),
     make('palette', 'All commands', togglePalette),
     make('stage', 'Present', enterStage),

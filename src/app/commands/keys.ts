@@ -49,6 +49,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
     commands: { PageDown: 'next stop', PageUp: 'previous stop' },
     always: true,
   },
+  { group: 'Time', title: 'Why? Replay the latest harmed request', commands: { w: 'why' } },
   { group: 'Time', title: 'Bookmark this moment', commands: { b: 'bookmark' } },
   { group: 'Time', title: 'Run until something happens', commands: { u: 'run until' } },
   {

@@ -24,6 +24,8 @@ const BREAKS_ALLOWED = 3;
 export class RunController {
   readonly frames = new FrameBus();
   readonly pinnedRun = new PinnedRun();
+  /** Set while the past is only shown: an act first returns to the moment that was left. */
+  comeBack: (() => Promise<void>) | null = null;
   private client: WorkerClient | null = null;
   private runs = 0;
   private run: RunId = 0;
@@ -308,6 +310,7 @@ export class RunController {
 
   /** Gives the run an input at the current time. In the past this starts a branch, and the old future is kept. */
   async act(act: Act): Promise<void> {
+    if (this.comeBack) await this.comeBack();
     const from = this.frames.latest?.position;
     const answer = await this.ask('act', act);
     if (!answer) return;

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useHeldLine } from '../line/held-line';
 import { aloud } from '../line/hold';
+import { useWhy } from '../why/why-store';
 
 const EVERY_MS = 500;
 
@@ -12,7 +13,7 @@ export function LiveRegion() {
     const timer = setInterval(() => {
       const { held } = useHeldLine.getState();
       const news = held && aloud(held, performance.now());
-      if (!news || news.words === said) return;
+      if (!news || useWhy.getState().replay || news.words === said) return;
       said = news.words;
       setText(news.text);
     }, EVERY_MS);

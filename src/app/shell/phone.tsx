@@ -12,6 +12,7 @@ import { LOW } from '../story-chart/layout';
 import { Transport } from '../timeline/transport';
 import { TOOL_TITLES } from '../tools';
 import { ViewArea } from '../views/view-area';
+import { ReplayPlace } from '../why/replay-places';
 import { ClientsRow } from './clients-row';
 import { showCanvas, useSheet, type SheetId } from './sheet';
 import styles from './shell.module.css';
@@ -57,6 +58,7 @@ export function Phone() {
               {hasGuide && <GuideCard />}
               {!isGuided && chartPx === 0 && picturePx + LINE_PX > roomPx && <ClientsRow />}
               {!isGuided && <SpeakingLine />}
+              {!isGuided && <ReplayPlace />}
             </Guard>
           </div>
           <div ref={time} className={styles.time}>

@@ -3,6 +3,7 @@ import { isLed, useGuide } from '../guide/store';
 import { Guard } from '../loading/guard';
 import { SpeakingLine } from '../line/speaking-line';
 import { Transport } from '../timeline/transport';
+import { ReplayPlace } from '../why/replay-places';
 import styles from './shell.module.css';
 
 /** Below the picture: the line that speaks, and the run over time, or the card of a guide. */
@@ -14,6 +15,7 @@ export function TimeSheet() {
       {hasGuide && <GuideCard />}
       <Guard what="The line below the picture">{!isGuided && <SpeakingLine />}</Guard>
       <Guard what="The timeline">{!isGuided && <Transport />}</Guard>
+      {!isGuided && <ReplayPlace />}
     </div>
   );
 }

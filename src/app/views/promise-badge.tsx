@@ -5,7 +5,7 @@ import { pointing } from '../line/pointed';
 import { MenuButton } from '../loading/menus';
 import { controller } from '../run/controller';
 import { NONE, notify, useLab } from '../run/store';
-import { askWhy } from '../why/why-store';
+import { showChain } from '../why/why-store';
 import styles from './view-area.module.css';
 
 interface Moment {
@@ -21,7 +21,7 @@ async function showBreak({ brokenAtUs, brokenAtEvent }: Moment): Promise<void> {
     run: () => void controller.seek(us),
   });
   await controller.seek(brokenAtUs, brokenAtEvent);
-  await askWhy({ about: 'event', event: brokenAtEvent });
+  await showChain({ about: 'event', event: brokenAtEvent });
 }
 
 /** Says that promises are broken, and shows how they broke. */

@@ -1,6 +1,6 @@
 import type { WhyAsk } from '../../protocol/messages';
 import { Button } from '../../ui/button';
-import { askWhy } from './why-store';
+import { replayRequest, showChain } from './why-store';
 
 /** The button *Why?*, which shows the causes of an event or a state. */
 export function WhyButton({
@@ -24,7 +24,7 @@ export function WhyButton({
       tabIndex={tabIndex}
       refusal={refusal}
       aria-label={`Why? ${about}`}
-      onClick={() => void askWhy(ask)}
+      onClick={() => void (ask.about === 'request' ? replayRequest(ask.request) : showChain(ask))}
     >
       Why?
     </Button>

@@ -1,7 +1,8 @@
 /** The commands for *Why?* in the palette. */
 import type { Command } from '../commands/commands';
+import { shortcutOf } from '../commands/keys';
 import type { LabState } from '../run/store';
-import { askWhy, leaveWhy, useWhy } from './why-store';
+import { askWhy, leaveWhy, showChain, useWhy } from './why-store';
 
 export function whyCommands({ selection, position }: Pick<LabState, 'selection' | 'position'>): Command[] {
   const group = 'Why';
@@ -11,17 +12,24 @@ export function whyCommands({ selection, position }: Pick<LabState, 'selection' 
     group,
     title: 'Why did the last event happen?',
     keywords: ['cause', 'reason', 'chain'],
-    run: () => void askWhy({ about: 'event', event: position.events }),
+    run: () => void showChain({ about: 'event', event: position.events }),
   };
   const leave: Command = { id: 'why leave', group, title: 'Leave the chain of causes', run: leaveWhy };
-  const commands = lit ? [ofEvent, leave] : [ofEvent];
+  const replay: Command = {
+    id: 'why',
+    group,
+    title: 'Why? Replay the latest harmed request',
+    shortcut: shortcutOf('why'),
+    run: () => void askWhy(null),
+  };
+  const commands = lit ? [replay, ofEvent, leave] : [replay, ofEvent];
   if (selection?.kind === 'node') {
     const { id } = selection;
-    const run = (): void => void askWhy({ about: 'node', node: id });
+    const run = (): void => void showChain({ about: 'node', node: id });
     return [{ id: 'why node', group, title: `Why did ${id} change last?`, run }, ...commands];
   }
   if (selection?.kind !== 'message') return commands;
   const { link, number } = selection;
-  const run = (): void => void askWhy({ about: 'message', link, number });
+  const run = (): void => void showChain({ about: 'message', link, number });
   return [{ id: 'why message', group, title: 'Why was this message sent?', run }, ...commands];
 }

@@ -1,6 +1,7 @@
-/** *Why?* loads the chain of causes of an event or a state, and highlights it until the user closes it. */
+/** *Why?* replays one request, or highlights the chain of causes of an event until the user closes it. */
 import { create } from 'zustand';
-import type { Why, WhyAsk } from '../../protocol/messages';
+import type { Replay, Why, WhyAsk } from '../../protocol/messages';
+import { withCode } from '../loading/on-demand';
 import { usePrefs } from '../prefs';
 import { controller } from '../run/controller';
 import { notify, useLab } from '../run/store';
@@ -12,12 +13,43 @@ interface WhyState {
   lit: Lit | null;
   /** The run goes on when the chain is closed: the question has paused it. */
   waits: boolean;
+  replay: Replay | null;
+  /** The number of the request that is replayed, so that views can light it. */
+  request: number | null;
+  /** The page has a place for the panel of a replay. A stage, an embedded lab and a guide have none. */
+  canReplay: boolean;
 }
 
-export const useWhy = create<WhyState>(() => ({ chain: null, lit: null, waits: false }));
+export const useWhy = create<WhyState>(() => ({
+  chain: null,
+  lit: null,
+  waits: false,
+  replay: null,
+  request: null,
+  canReplay: false,
+}));
+
+/**
+ * Replays the request that answers a question best. Where nothing can be replayed, the chain of causes is shown.
+ * @param about null for the latest harm
+ */
+export async function askWhy(about: WhyAsk | null): Promise<void> {
+  const { step, position } = useLab.getState();
+  // Who steps through a run asks about that very step.
+  if (step || !useWhy.getState().canReplay)
+    return showChain(about ?? { about: 'event', event: position.events });
+  const load = () => import('./replay/player');
+  await withCode('The replay', load, ({ begin }) => begin(about), 'The request could not be replayed.');
+}
+
+/** Replays one request, by its number. */
+export function replayRequest(request: number): Promise<void> {
+  return askWhy({ about: 'request', request });
+}
 
 /** Loads the causes. The run pauses, so that the highlighted elements do not change. */
-export async function askWhy(ask: WhyAsk): Promise<void> {
+export async function showChain(ask: WhyAsk): Promise<void> {
+  if (controller.comeBack) await controller.comeBack();
   const waits = useLab.getState().life === 'running' || useWhy.getState().waits;
   if (useLab.getState().life === 'running') controller.pause();
   const chain = await controller.ask('why', ask);

@@ -1,4 +1,5 @@
 import { useLab } from '../../run/store';
+import { ReplayOnPicture } from '../../why/replay-places';
 import type { Box } from '../geometry';
 import type { Scene } from '../scene';
 import { useChosen } from './choose';
@@ -13,10 +14,13 @@ export interface LetterProps {
   transform?: readonly [x: number, y: number, zoom: number];
 }
 
-/** While one steps, the next message as a letter on its wire. It lies over the whole of its positioned parent. */
+/**
+ * While one steps, the next message as a letter on its wire; during *Why?*, its captions. Both lie over the whole of
+ * their positioned parent.
+ */
 export function NextLetter(props: LetterProps) {
   const letter = useLab(({ step }) => step?.next?.letter);
-  return letter ? <OnWire letter={letter} {...props} /> : null;
+  return letter ? <OnWire letter={letter} {...props} /> : <ReplayOnPicture {...props} />;
 }
 
 /** The bar of the message that was clicked, while it is selected. */

@@ -1,0 +1,40 @@
+/** *Why?* replays one request, and returns to the moment that was left. */
+import { barriers, clock, expect, node, openAt, test } from './support';
+
+test('Why? tells a lost request in four captions, and Esc returns', async ({ page }) => {
+  await openAt(page, 'load-balancing', 5, [1_500_000, 'crash', 's1']);
+  await expect(node(page, 'lb')).toContainText('3 of 4');
+  await page.keyboard.press('w');
+  const replay = page.getByRole('region', { name: 'Replay' });
+  const captions = replay.getByRole('listitem');
+  await expect(captions.first()).toContainText('clients sends a read to lb.');
+  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
+  await expect(captions).toHaveCount(4);
+  await expect(captions.nth(2)).toContainText('s1 is down and gets nothing: you crashed it.');
+  await expect(page.locator('[data-replay] p:visible')).toHaveCount(4);
+  expect(await barriers(page, '[aria-label=Replay]')).toEqual([]);
+
+  await replay.getByRole('button', { name: 'One that was answered' }).click();
+  await expect(replay.getByRole('heading')).toHaveText('How was this request answered?');
+  await page.keyboard.press('Escape');
+  await expect(replay).toBeHidden();
+  await clock(page).toBe(5);
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+});
+
+test('Details lists the events, and an act during a replay is done at the moment that was left', async ({
+  page,
+}) => {
+  await openAt(page, 'load-balancing', 5, [1_500_000, 'crash', 's1']);
+  await expect(node(page, 'lb')).toContainText('3 of 4');
+  const replay = page.getByRole('region', { name: 'Replay' });
+  await page.keyboard.press('w');
+  await replay.getByRole('button', { name: 'Details' }).click();
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('you: s1 crash');
+  await page.keyboard.press('w');
+  await expect(replay).toBeVisible();
+  await page.keyboard.press('h');
+  await expect(replay).toBeHidden();
+  await clock(page).toBeCloseTo(5, 2);
+  await expect(page.getByText('You changed the past.')).toBeHidden();
+});

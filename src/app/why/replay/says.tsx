@@ -1,0 +1,11 @@
+import styles from './replay.module.css';
+
+/** A caption with its number. The names of nodes are bold. */
+export function Says({ says, index }: { says: string; index: number }) {
+  return (
+    <>
+      <span className={styles.number}>{index + 1}</span>{' '}
+      <span>{says.split(/[{}]/).map((text, i) => (i % 2 === 1 ? <b key={i}>{text}</b> : text))}</span>
+    </>
+  );
+}

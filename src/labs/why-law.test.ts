@@ -1,0 +1,155 @@
+/** In every lab, after its break: the captions of *Why?* are short, in order, in plain words, and true to the trace. */
+import { expect, it } from 'vitest';
+import type { Message } from '../kernel/message';
+import { US_PER_S } from '../kernel/time';
+import { createLog } from '../run/log';
+import { entryInRing, replayTime } from '../run/past';
+import { play } from '../run/beats/play';
+import { replayOf } from '../run/replay/index';
+import type { Caption, Replay } from '../run/replay/story';
+import { Session } from '../run/session';
+import { beatsOf } from '../scenario/beats';
+import { experimentSetup } from '../scenario/experiment';
+import { firstBreak } from '../scenario/first-break';
+import { loadBeats } from './beats';
+import { openLab, testedLabs } from './testing/open-lab';
+
+const ENGINE_WORDS = /\b(timer|hop|invariant|input|undefined|null|NaN|timedOut|serve done)\b|[a-z][A-Z]|->/;
+
+async function broken(id: string): Promise<Session> {
+  const { lab } = await openLab(id);
+  const beats = await loadBeats(id);
+  const trouble = beats && beatsOf(beats)[0].now;
+  const { scenario, invariants } = lab;
+  const spec = { scenario, knobs: trouble?.knobs ?? {}, seed: scenario.seed, invariants, log: createLog() };
+  let ms = 0;
+  const session = new Session(spec, { clockMs: () => (ms += 5) });
+  const atSec = 6;
+  const figure = { says: '', metric: 'errorsPerSec', stat: 'count', toSec: 0 } as const;
+  const isPlain = trouble && !trouble.when && !trouble.inputs.join().includes('$');
+  const pressed = isPlain
+    ? { atUs: atSec * US_PER_S, inputs: trouble.inputs }
+    : trouble && play(lab, { ...trouble, figure }, { seed: scenario.seed, atSec });
+  const atUs = pressed?.atUs ?? atSec * US_PER_S;
+  session.advance(atUs);
+  const own = pressed ? null : firstBreak(lab);
+  if (own) session.act(own);
+  const inputs = pressed ? experimentSetup(lab, { inputs: pressed.inputs }, false).inputs : [];
+  for (const { action, target, args, atUs: afterUs, untilUs } of inputs) {
+    session.advance(atUs + afterUs);
+    session.act({ action, target, args, lastsUs: untilUs === null ? undefined : untilUs - afterUs });
+  }
+  session.advance(Math.max(session.playheadUs, atUs + Math.round(8 * scenario.pace * US_PER_S)));
+  return session;
+}
+
+/** The messages of the request, read without the code that makes captions. */
+function messagesOf(session: Session, { request, captions }: Replay): { kind: string; message: Message }[] {
+  const found: { kind: string; message: Message }[] = [];
+  replayTime(session, captions[0].atUs, session.playheadUs, Infinity, (recorder, at) => {
+    const { kind, subject } = entryInRing(recorder, at);
+    if (kind !== 'send' && kind !== 'drop' && kind !== 'deliver') return;
+    const message = kind === 'drop' ? (subject as { message: Message }).message : (subject as Message);
+    if (message.request === request?.number) found.push({ kind, message });
+  });
+  return found;
+}
+
+const DEEDS = { crashed: 'crash', killed: 'kill', paused: 'pause', split: 'partition', told: 'do' };
+
+function checkClaims(session: Session, replay: Replay): void {
+  const messages = messagesOf(session, replay);
+  const has = (kind: string, is: (message: Message) => boolean): boolean =>
+    messages.some((one) => one.kind === kind && is(one.message));
+  const node = (id: string) => session.sim.node(id);
+  const gauge = (name: string): number =>
+    session.sim.world.metrics.gauges[session.model.catalog.places.get(name)?.index ?? -1];
+  const claims: [RegExp, (found: string[], caption: Caption) => boolean][] = [
+    [/^\{(\S+)\} sends .* to \{(\S+)\}/, ([a, b]) => has('send', ({ from, to }) => from === a && to === b)],
+    [
+      /^\{(\S+)\} (?:calls|passes it on to) \{(\S+)\}/,
+      ([a, b]) => has('send', ({ from, to }) => from === a && to === b),
+    ],
+    [/\{(\S+)\} is down/, ([id]) => !node(id).up],
+    [/\{(\S+)\} works \S+ times slower/, ([id]) => node(id).slow > 1],
+    [/\{(\S+)\} stands still/, ([id]) => node(id).pauses > 0],
+    [/never reaches \{(\S+)\}/, ([id]) => has('drop', ({ to }) => to === id)],
+    [
+      /\{(\S+)\}, behind ([\d,]+)/,
+      ([id, n]) => gauge(`${id}.queueLength`) === Number(n.replace(',', '')) + 1,
+    ],
+    [
+      /^\{(\S+)\} refuses it/,
+      ([id]) => has('send', ({ from, status }) => from === id && status === 'rejected'),
+    ],
+    [
+      /^\{(\S+)\} answers with an error/,
+      ([id]) => has('send', ({ from, status }) => from === id && status === 'failed'),
+    ],
+    [
+      /\{(\S+)\} gets its answer/,
+      ([id]) => has('deliver', ({ to, status }) => to === id && status === 'completed'),
+    ],
+    [
+      /\{(\S+)\} still has no answer/,
+      ([id]) => !has('deliver', ({ to, status }) => to === id && status === 'completed'),
+    ],
+    [/^The new (\w+) \{(\S+)\}/, ([mode, id]) => node(id).mode === mode],
+    [
+      /After (\d+) tries/,
+      ([n], { node: id }) =>
+        messages.filter(
+          ({ kind, message }) => kind === 'send' && message.from === id && message.role === 'request',
+        ).length === Number(n),
+    ],
+    [
+      /After .*?([\d.]+) (m?s)[,.]/,
+      ([n, unit], { atUs }) =>
+        Math.abs((atUs - replay.captions[0].atUs) / (unit === 's' ? 1e6 : 1e3) - Number(n)) <=
+        (unit === 's' ? 0.05 : 1),
+    ],
+    [
+      /[yY]ou (crashed|killed|paused|split|told)/,
+      ([verb], { atUs }) =>
+        session.branch.inputs.some(
+          (input) => input.action === DEEDS[verb as keyof typeof DEEDS] && input.atUs <= atUs,
+        ),
+    ],
+  ];
+  for (const caption of replay.captions) {
+    if (caption.event === undefined) session.seek(caption.atUs);
+    else session.returnTo(caption.event, caption.atUs);
+    expect(session.playheadUs).toBe(caption.atUs);
+    for (const [words, holds] of claims) {
+      const found = words.exec(caption.says)?.slice(1);
+      if (found) expect(holds(found, caption), caption.says).toBe(true);
+    }
+  }
+}
+
+it.each(testedLabs)(
+  'Why? tells the break of $id',
+  async ({ id }) => {
+    const session = await broken(id);
+    const [untilUs, hash] = [session.playheadUs, session.sim.hashHex()];
+    const replay = replayOf(session, { about: null, untilUs });
+    expect([session.playheadUs, session.sim.hashHex()]).toEqual([untilUs, hash]);
+    console.log(
+      `## ${id}: ${replay?.question ?? 'NONE'}\n${replay?.captions.map((c) => `   ${(c.atUs / 1e6).toFixed(3)} ${c.says}`).join('\n') ?? ''}`,
+    ); // SHOW
+    if (!replay) throw new Error('There is nothing to replay.');
+    const { captions, request } = replay;
+    expect(captions.length).toBeGreaterThanOrEqual(request ? 3 : 2);
+    expect(captions.length).toBeLessThanOrEqual(4);
+    const times = captions.map(({ atUs }) => atUs);
+    expect([...times, untilUs]).toEqual([...times, untilUs].sort((a, b) => a - b));
+    for (const { says } of captions) {
+      expect(says.split(' ').length, says).toBeLessThanOrEqual(14);
+      expect(says.replace(/\{.*?\}/g, '')).not.toMatch(ENGINE_WORDS);
+      for (const [, name] of says.matchAll(/\{(.*?)\}/g))
+        expect(session.model.groups.has(name), says).toBe(true);
+    }
+    checkClaims(session, replay);
+  },
+  60_000,
+);

@@ -1,0 +1,52 @@
+/** Who else is in a node when a request arrives there. */
+import type { Message } from '../../kernel/message';
+import type { Station } from '../../nodes/serving/station';
+import type { Traced } from '../past';
+import { worldAfter, type Arrival } from './scan';
+
+export interface Crowd {
+  /** The queue has no free place. */
+  isFull: boolean;
+  /** Of those who wait: how many are retries, and how many have a caller that has given up. */
+  retries: number;
+  abandoned: number;
+  /** The others in the node, waiting or served, who ask for the same key. */
+  sameKey: number;
+  /** The node for whose answers more than half of the workers wait. */
+  heldBy: { node: string; workers: number; of: number } | null;
+}
+
+function keyOf({ body }: Message): unknown {
+  return (body as { key?: unknown } | null)?.key;
+}
+
+/** @returns null for a node without workers and queue */
+export function crowdAt(traced: Traced, { event, node, message, atUs, ahead }: Arrival): Crowd | null {
+  const { state, params, calls } = worldAfter(traced, event).nodes[traced.model.nodeIndex.get(node) ?? 0];
+  const station = (state as { station?: Station } | null)?.station;
+  if (!station) return null;
+  const isOwn = (one: Message): boolean => one.link === message.link && one.number === message.number;
+  const others = (jobs: Station['queue']): Message[] =>
+    jobs.flatMap((job) => (job && !isOwn(job.message) ? job.message : []));
+  const [waiting, served] = [others(station.queue.slice(station.head)), others(station.workers)];
+  const open = calls.filter(({ id, request }) => id !== 0 && request !== 0);
+  const [heldBy] = [...new Set(open.map(({ to }) => to))]
+    .map((to) => ({
+      node: to,
+      workers: served.filter(({ request }) => open.some((call) => call.to === to && call.request === request))
+        .length,
+      of: station.workers.length,
+    }))
+    .sort((a, b) => b.workers - a.workers)
+    .filter(({ workers, of }) => workers > of / 2);
+  const key = keyOf(message);
+  const isSame = (one: Message): boolean =>
+    key !== undefined && keyOf(one) === key && one.type === message.type;
+  return {
+    isFull: station.idle.length === 0 && ahead >= Number(params.queueCapacity),
+    retries: waiting.filter(({ attempt }) => attempt > 1).length,
+    abandoned: waiting.filter(({ deadlineUs }) => deadlineUs > 0 && deadlineUs <= atUs).length,
+    sameKey: [...waiting, ...served].filter(isSame).length,
+    heldBy: (heldBy as Crowd['heldBy'] | undefined) ?? null,
+  };
+}

@@ -1,0 +1,95 @@
+/** *Why?* as a story: chooses one request of the last seconds, and tells it in three or four captions. */
+import { US_PER_S } from '../../kernel/time';
+import type { Clip } from '../log';
+import type { Traced } from '../past';
+import { actsUntil, actWords } from './acts';
+import { captionsOf, missedCache } from './captions';
+import { Choice } from './choice';
+import { crowdAt } from './crowd';
+import { legsOf, triesOf } from './way';
+import { scanRun, type Followed, type Scan } from './scan';
+import { sequenceOf } from './sequence';
+import type { Bar, Fate, Replay, ReplayAsk } from './story';
+import { lastUs, troubleOf } from './trouble';
+import { withoutBraces } from './wording';
+import { WRONGS } from './wrongs';
+
+/** The stretch that is read again: so long at most, with about so many events, and from so long before the acts. */
+const LONGEST_US = 30 * US_PER_S;
+const EVENTS = 120_000;
+const CALM_US = 3 * US_PER_S;
+
+const QUESTIONS: Readonly<Record<Exclude<Fate, 'wrong'>, string>> = {
+  failed: 'Why did this request fail?',
+  slow: 'Why did this request take so long?',
+  open: 'Why does this request still wait?',
+  answered: 'How was this request answered?',
+};
+
+/** @returns null when there is nothing to replay */
+export function replayOf(traced: Traced, ask: ReplayAsk): Replay | null {
+  const { untilUs, about, not = [], isAnswered = false } = ask;
+  const { events, nowUs } = traced.sim.world;
+  const earliestUs = Math.max(
+    0,
+    untilUs - Math.min(LONGEST_US, Math.round((EVENTS * nowUs) / (events + 1)) || LONGEST_US),
+  );
+  const acts = actsUntil(traced, untilUs);
+  const firstUs = acts.find(({ input }) => input.atUs >= earliestUs)?.input.atUs ?? 0;
+  const fromUs = about?.about === 'request' ? earliestUs : Math.max(earliestUs, firstUs - CALM_US);
+  const scan = scanRun(traced, fromUs, untilUs);
+  const choice = new Choice(scan, acts);
+  const one = choice.of(ask);
+  if (one) return storyOf(scan, acts, choice, one);
+  if (about?.about === 'request' || isAnswered || not.length > 0) return null;
+  const act = acts.at(-1);
+  const captions = act && act.input.atUs >= fromUs ? sequenceOf(scan, act) : null;
+  if (act && captions)
+    return {
+      request: null,
+      question: 'What followed from what you did?',
+      captions,
+      legs: [],
+      tries: [],
+      act: barOf(scan, act),
+    };
+  const answered = about?.about === 'event' ? undefined : choice.of({ ...ask, isAnswered: true });
+  return answered ? storyOf(scan, acts, choice, answered) : null;
+}
+
+function storyOf(scan: Scan, acts: readonly Clip[], choice: Choice, one: Followed): Replay {
+  const { model } = scan.traced;
+  const trouble = troubleOf(scan, acts, one);
+  const fate = choice.fateOf(one) ?? 'open';
+  const endUs = lastUs(one, scan);
+  const { captions, act } = captionsOf({
+    model,
+    scan,
+    acts,
+    one,
+    fate,
+    endUs,
+    trouble,
+    crowd: trouble.arrival ? crowdAt(scan.traced, trouble.arrival) : null,
+    missed: missedCache(model, trouble),
+    usualUs: choice.usualOf(one)?.medianUs ?? null,
+    isNewSince: (us) => choice.isNewSince(fate, us),
+  });
+  const isFallback = one.end?.status === 'degraded';
+  const plain = isFallback
+    ? 'Why did this request get a fallback?'
+    : QUESTIONS[fate === 'wrong' ? 'failed' : fate];
+  return {
+    request: { number: one.number, fate },
+    question: one.wrong ? WRONGS[one.wrong.name].question : plain,
+    captions,
+    legs: legsOf(one, endUs),
+    tries: triesOf(one, trouble, endUs),
+    act: act && barOf(scan, act),
+  };
+}
+
+function barOf({ traced, untilUs }: Scan, { input, endsAtUs }: Clip): Bar {
+  const says = `You ${withoutBraces(actWords(traced.model, input))}`;
+  return { fromUs: input.atUs, toUs: Math.min(untilUs, endsAtUs ?? untilUs), says };
+}

@@ -1,0 +1,256 @@
+/** Reads the last seconds of a run again, in a separate run, and sorts what happened by request. */
+import type { CallTimer } from '../../kernel/events';
+import { STATUSES, type LostMessage, type Message, type Status } from '../../kernel/message';
+import { requestOffset } from '../../kernel/metrics';
+import type { Simulation } from '../../kernel/simulation';
+import type { Harm } from '../../kernel/tells';
+import { createRecorder, entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
+import type { SimNode, World } from '../../kernel/world';
+import { checkpointAtEvent, checkpointAtTime } from '../checkpoints';
+import { replayFrom, type Traced } from '../past';
+import { isStale, isWrong, type WrongName } from './wrongs';
+
+export interface Moment {
+  atUs: number;
+  event: number;
+  node: string;
+}
+
+/** A message of a request has reached a node. */
+export interface Arrival extends Moment {
+  message: Message;
+  /** The length of the node's queue just before. */
+  ahead: number;
+  isQueued: boolean;
+}
+
+export interface Followed {
+  number: number;
+  start: Moment;
+  end: (Moment & { status: Status }) | null;
+  /** The sendings, arrivals and losses of its messages, and the work done for it. */
+  entries: TraceEntry[];
+  arrivals: Arrival[];
+  /** Calls that a policy did not let out. */
+  refusals: (Moment & { policy: string; to: string })[];
+  /** A retry was due, and the budget had no token for it. */
+  unpaid: Moment | null;
+  wrong: (Moment & { name: WrongName }) | null;
+}
+
+export interface Scan {
+  traced: Traced;
+  fromUs: number;
+  untilUs: number;
+  /** In the order in which they began. */
+  requests: Map<number, Followed>;
+  losses: (LostMessage & { atUs: number; event: number })[];
+  /** Counters of harm that have grown, by their short names. */
+  counts: (Moment & { metric: string; by: number })[];
+  broken: TraceEntry[];
+  /** Gauges of what waits, at the start and at the end. */
+  piled: { node: string; harm: Harm; before: number; now: number }[];
+}
+
+/** Entries of one event beyond this number are not read. */
+const ENTRIES = 1_024;
+const MOST_EVENTS = 250_000;
+
+export function scanRun(traced: Traced, fromUs: number, untilUs: number): Scan {
+  const recorder = createRecorder(ENTRIES);
+  const sim = replayFrom(traced, checkpointAtTime(traced.kept, fromUs - 1), recorder);
+  sim.advance(fromUs - 1);
+  const before = pilesOf(sim);
+  const scan: Scan = {
+    traced,
+    fromUs,
+    untilUs,
+    requests: new Map(),
+    losses: [],
+    counts: [],
+    broken: [],
+    piled: [],
+  };
+  const reader = new Reader(scan, sim);
+  for (let left = MOST_EVENTS; left > 0; left--) {
+    const call = nextCall(sim);
+    recorder.first = recorder.written;
+    if (sim.advance(untilUs, 1) === 0) break;
+    reader.read(
+      Array.from({ length: entryCount(recorder) }, (_, i) => entryAt(recorder, i)),
+      call,
+    );
+    if (left === 1) scan.untilUs = sim.world.nowUs;
+  }
+  scan.piled = pilesOf(sim).map((pile, i) => ({ ...pile, before: before[i].now }));
+  return scan;
+}
+
+function pilesOf({ model, world }: Simulation): Omit<Scan['piled'][number], 'before'>[] {
+  return model.nodes.flatMap(({ id, kind }) =>
+    (kind.tells?.harm ?? []).flatMap((harm) => {
+      const place = model.catalog.places.get(`${id}.${harm.metric}`);
+      return place?.type === 'gauge'
+        ? { node: id, harm, now: Math.round(world.metrics.gauges[place.index] || 0) }
+        : [];
+    }),
+  );
+}
+
+/** The world just after an event. */
+export function worldAfter(traced: Traced, event: number): World {
+  const sim = replayFrom(traced, checkpointAtEvent(traced.kept, event), createRecorder(ENTRIES));
+  sim.advance(Infinity, event - sim.world.events);
+  return sim.world;
+}
+
+/** The call whose timer fires next. Its record is reused as soon as it ends. */
+function nextCall(sim: Simulation): { request: number; to: string } | null {
+  const next = sim.peek();
+  if (next?.kind !== 'call') return null;
+  const { purpose, slot } = next.subject as CallTimer;
+  const call = purpose === 'policy' ? undefined : sim.world.nodes[next.node].calls.at(slot);
+  return call ? { request: call.request, to: call.to } : null;
+}
+
+export function messageOf({ kind, subject }: TraceEntry): Message | null {
+  if (kind === 'send' || kind === 'deliver') return subject as Message;
+  return kind === 'drop' || kind === 'span' ? (subject as { message: Message }).message : null;
+}
+
+function unpaidAt({ policies }: SimNode): number {
+  let sum = 0;
+  for (const list of policies.values())
+    for (const { id, state } of list) if (id === 'retry') sum += (state as { unpaid: number }).unpaid;
+  return sum;
+}
+
+/** Ends of requests and harm are in no entry of the trace: they show as counters that grow during an event. */
+class Reader {
+  private readonly scan: Scan;
+  private readonly sim: Simulation;
+  private readonly counters: Float64Array;
+  private readonly queues: (number | undefined)[];
+  private readonly queued: number[];
+  private readonly unpaid: number[];
+  /** The counters of harm that each node can raise. */
+  private readonly harms: { metric: string; index: number }[][];
+  private begun: number;
+
+  constructor(scan: Scan, sim: Simulation) {
+    const { model, world } = sim;
+    const { places } = model.catalog;
+    this.scan = scan;
+    this.sim = sim;
+    this.counters = world.metrics.counters.slice();
+    this.begun = world.requests;
+    this.unpaid = world.nodes.map(unpaidAt);
+    this.queues = model.nodes.map(({ id }) => places.get(`${id}.queueLength`)?.index);
+    this.queued = model.nodes.map((_, index) => this.queueAt(index));
+    this.harms = model.nodes.map(({ id, kind }) =>
+      Object.keys({ ...kind.metrics, ...kind.runMetrics }).flatMap((metric) => {
+        const place = places.get(`${id}.${metric}`) ?? places.get(metric);
+        const isHarm = isWrong(metric) || kind.tells?.harm?.some((harm) => harm.metric === metric) === true;
+        return isHarm && place?.type === 'counter' ? [{ metric, index: place.index }] : [];
+      }),
+    );
+  }
+
+  read(entries: readonly TraceEntry[], call: ReturnType<typeof nextCall>): void {
+    const { scan, sim } = this;
+    const head = entries.at(0);
+    if (!head) return;
+    const { atUs, event } = head;
+    const index = head.kind === 'drop' ? -1 : head.node;
+    const at = { atUs, event, node: index < 0 ? '' : sim.model.nodes[index].id };
+    while (this.begun < sim.world.requests) this.begin(at, entries);
+    for (const entry of entries) {
+      scan.requests.get(messageOf(entry)?.request ?? 0)?.entries.push(entry);
+      if (entry.kind === 'drop') scan.losses.push({ ...(entry.subject as LostMessage), atUs, event });
+      else if (entry.kind === 'invariant') scan.broken.push(entry);
+    }
+    if (head.kind === 'input') for (const node of sim.world.nodes) this.readNode(node.index, at);
+    if (index < 0) return;
+    const message = head.kind === 'deliver' ? (head.subject as Message) : null;
+    const replies = entries.flatMap((one) => (one.kind === 'send' ? (one.subject as Message) : []));
+    const reply = replies.find(({ role }) => role === 'reply');
+    const own = scan.requests.get(call?.request ?? (message?.request || (reply?.request ?? 0)));
+    if (own && message?.role === 'request') {
+      const ahead = this.queued[index];
+      own.arrivals.push({ ...at, message, ahead, isQueued: this.queueAt(index) > ahead });
+    }
+    const timer = head.subject as CallTimer;
+    if (own && call && timer.purpose === 'refused')
+      own.refusals.push({ ...at, policy: timer.policy, to: call.to });
+    this.readNode(index, at, own);
+  }
+
+  private begin(at: Moment, entries: readonly TraceEntry[]): void {
+    const number = ++this.begun;
+    const node = entries.map(messageOf).find((message) => message?.request === number)?.from ?? at.node;
+    const nothing = { end: null, entries: [], arrivals: [], refusals: [], unpaid: null, wrong: null };
+    if (node !== '') this.scan.requests.set(number, { number, start: { ...at, node }, ...nothing });
+  }
+
+  private readNode(index: number, moment: Moment, own?: Followed): void {
+    const { model, world } = this.sim;
+    const { id, kind } = model.nodes[index];
+    const at = { ...moment, node: id };
+    this.queued[index] = this.queueAt(index);
+    const unpaid = unpaidAt(world.nodes[index]);
+    if (own && unpaid > this.unpaid[index]) own.unpaid = at;
+    this.unpaid[index] = unpaid;
+    for (const status of kind.isSource ? STATUSES : []) {
+      const ended = this.grown(model.nodeMetrics[index].requests + requestOffset(status));
+      if (ended > 0 && own?.start.node === id) own.end = { ...at, status };
+    }
+    for (const { metric, index: place } of this.harms[index]) {
+      const by = this.grown(place);
+      if (by <= 0) continue;
+      this.scan.counts.push({ ...at, metric, by });
+      // Only the source of a read can judge its answer.
+      if (!isWrong(metric) || (isStale(metric) && own?.start.node !== id)) continue;
+      const victim = metric === 'lostWrites' ? this.lostWrite(index, at) : own;
+      if (victim) victim.wrong ??= { ...at, name: metric };
+    }
+  }
+
+  /**
+   * Writes are lost from the end of a log, so the newest that the old primary has confirmed is among them. That is
+   * counted when it confirms one too late, and when another node takes over.
+   */
+  private lostWrite(index: number, { event, node }: Moment): Followed | undefined {
+    const { model, world } = this.sim;
+    const { group, kind } = model.nodes[index];
+    const leads = world.nodes[index].mode === kind.tells?.leads?.mode;
+    const tookOver = leads && world.nodes[index].modeSinceUs === world.nowUs;
+    let [newest, found]: [number, Followed | undefined] = [-1, undefined];
+    for (const one of this.scan.requests.values()) {
+      const entry = one.entries.find((each) => {
+        const { role, type, status, from } = messageOf(each) ?? {};
+        const isConfirmation = role === 'reply' && type === 'write' && status === 'completed';
+        return each.kind === 'send' && isConfirmation && this.groupOf(from ?? '') === group;
+      });
+      if (!entry) continue;
+      const fits = tookOver ? messageOf(entry)?.from !== node : entry.event === event;
+      if (fits && entry.event > newest) [newest, found] = [entry.event, one];
+    }
+    return found;
+  }
+
+  private groupOf(id: string): string {
+    return this.sim.model.nodes[this.sim.indexOf(id)].group;
+  }
+
+  private grown(place: number): number {
+    const now = this.sim.world.metrics.counters[place];
+    const by = now - this.counters[place];
+    this.counters[place] = now;
+    return by;
+  }
+
+  private queueAt(index: number): number {
+    const place = this.queues[index];
+    return place === undefined ? 0 : this.sim.world.metrics.gauges[place] || 0;
+  }
+}

@@ -1,0 +1,33 @@
+/** The way of a request, for its trail on the picture and its row on the time axis. */
+import type { LostMessage } from '../../kernel/message';
+import { messageOf, type Followed } from './scan';
+import type { Bar, Leg } from './story';
+import type { Trouble } from './trouble';
+
+/** Its messages that arrived or were lost until a time, in the order of their sending. */
+export function legsOf({ entries }: Followed, untilUs: number): Leg[] {
+  const legs = entries.flatMap((entry): Leg[] => {
+    const message = entry.kind === 'deliver' || entry.kind === 'drop' ? messageOf(entry) : null;
+    if (!message || message.role === 'note' || entry.atUs > untilUs) return [];
+    const { link, from, to, sentAtUs } = message;
+    const isLost = entry.kind === 'drop' && (entry.subject as LostMessage).why !== 'down';
+    return [{ link, from, to, fromUs: sentAtUs, toUs: entry.atUs, isLost }];
+  });
+  return legs.sort((a, b) => a.fromUs - b.fromUs);
+}
+
+export function triesOf({ arrivals }: Followed, { hops }: Trouble, untilUs: number): Bar[] {
+  const tries = hops.filter(({ parent }) => parent < 0);
+  return tries.map((hop, i) => {
+    const toUs = Math.min(untilUs, hop.endedUs ?? untilUs);
+    const isDuring = (us: number): boolean => us >= hop.sentUs && us < toUs;
+    const queue = arrivals.findLast(({ isQueued, atUs }) => isQueued && isDuring(atUs))?.node;
+    const where = queue === undefined || queue === hop.to ? '' : `, queued at ${queue}`;
+    const isRetry = tries.length > 1 && tries.every(({ type }) => type === hop.type);
+    return {
+      fromUs: hop.sentUs,
+      toUs,
+      says: `${isRetry ? `try ${String(i + 1)}: ` : ''}waits for ${hop.to}${where}`,
+    };
+  });
+}

@@ -1,0 +1,39 @@
+/** Harm to a request that its status does not show, by the counter in which kinds count it. */
+
+const STALE = {
+  question: 'Why did this read get an old value?',
+  label: 'stale read',
+  ends: '{me} gets the old value, although a newer one was confirmed.',
+};
+
+/** `{me}` is the node that has counted it. */
+export const WRONGS = {
+  lostWrites: {
+    question: 'Why was this write lost, although it was confirmed?',
+    label: 'lost',
+    ends: 'The new primary does not have this write. It is lost.',
+  },
+  chargedAgain: {
+    question: 'Why was this order charged twice?',
+    label: 'charged again',
+    ends: 'The payment is sent again, and {me} charges the order a second time.',
+  },
+  staleReads: STALE,
+  staleBalances: STALE,
+  ownMissing: {
+    question: 'Why did this user not see their own change?',
+    label: 'stale read',
+    ends: '{me} gets an answer without the user’s own change.',
+  },
+} as const;
+
+export type WrongName = keyof typeof WRONGS;
+
+export function isWrong(metric: string): metric is WrongName {
+  return Object.hasOwn(WRONGS, metric);
+}
+
+/** The request got an old value. All other wrongs change data for good. */
+export function isStale(name: WrongName | undefined): boolean {
+  return name !== undefined && WRONGS[name].label === STALE.label;
+}
