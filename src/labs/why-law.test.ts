@@ -134,9 +134,6 @@ it.each(testedLabs)(
     const [untilUs, hash] = [session.playheadUs, session.sim.hashHex()];
     const replay = replayOf(session, { about: null, untilUs });
     expect([session.playheadUs, session.sim.hashHex()]).toEqual([untilUs, hash]);
-    console.log(
-      `## ${id}: ${replay?.question ?? 'NONE'}\n${replay?.captions.map((c) => `   ${(c.atUs / 1e6).toFixed(3)} ${c.says}`).join('\n') ?? ''}`,
-    ); // SHOW
     if (!replay) throw new Error('There is nothing to replay.');
     const { captions, request } = replay;
     expect(captions.length).toBeGreaterThanOrEqual(request ? 3 : 2);

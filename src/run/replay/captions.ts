@@ -167,7 +167,11 @@ function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Ca
       ({ node, moved, atUs }) =>
         node === by && moved && moved.change.to === leads && atUs > start.atUs && atUs <= endUs,
     );
-    const usual = fate === 'slow' && usualUs !== null && ` Usual: ${tookWords(usualUs)}.`;
+    const usual =
+      fate === 'slow' &&
+      usualUs !== null &&
+      endUs - start.atUs > 2 * usualUs &&
+      ` Usual: ${tookWords(usualUs)}.`;
     const gets = `After ${after}, ${me} gets its answer.`;
     return caption(
       end,

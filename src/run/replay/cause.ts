@@ -48,7 +48,8 @@ function blamed(told: Case, blame: Blame): Caption {
   const you = (named = ''): string => `you ${actWords(model, input, named)}`;
   const at = midway(told, blame.act);
   if (blame.how === 'node') {
-    const state = `{${blame.node}} ${stateWords(blame.act)}`;
+    const isUncopied = one.wrong?.name === 'lostWrites' && input.action !== 'slow';
+    const state = `{${blame.node}} ${isUncopied ? 'stops before the next primary has a copy' : stateWords(blame.act)}`;
     const opened =
       refusal?.policy === 'circuit-breaker' &&
       `Too many calls to {${blame.node}} failed: ${you(blame.node)}.`;

@@ -23,6 +23,7 @@ export class Choice {
   private readonly usual = new Map<string, Usual | null>();
   /** The first act in the stretch that was read, or its start. */
   private readonly actUs: number;
+  private readonly hasCalm: boolean;
 
   constructor(scan: Scan, acts: readonly Clip[]) {
     this.scan = scan;
@@ -30,6 +31,7 @@ export class Choice {
     // Records that travel in the batch of another have no way of their own.
     this.all = [...scan.requests.values()].filter((one) => one.entries.length + one.refusals.length > 0);
     this.actUs = acts.find(({ input }) => input.atUs >= scan.fromUs)?.input.atUs ?? scan.fromUs;
+    this.hasCalm = this.actUs === scan.fromUs || this.all.some(({ end }) => end && end.atUs < this.actUs);
   }
 
   /** How long the source of a request waited for its answers before the acts, or else all along. */
@@ -48,7 +50,10 @@ export class Choice {
   /** @returns null while it is too early to say, and when the end of the request was not seen */
   fateOf(one: Followed): Fate | null {
     if (one.wrong) return 'wrong';
-    const isLate = this.tookUs(one) > (this.usualOf(one)?.slowUs ?? Infinity);
+    // Where nothing was answered before the act, no time is usual: a lost message shows the harm.
+    const isLate =
+      this.tookUs(one) > (this.usualOf(one)?.slowUs ?? Infinity) ||
+      (!this.hasCalm && one.entries.some(({ kind }) => kind === 'drop'));
     if (one.end) return one.end.status !== 'completed' ? 'failed' : isLate ? 'slow' : 'answered';
     const isAnswered = one.entries.some((entry) => {
       const { to, status } = messageOf(entry) ?? {};

@@ -221,9 +221,10 @@ class Reader {
    */
   private lostWrite(index: number, { event, node }: Moment): Followed | undefined {
     const { model, world } = this.sim;
-    const { group, kind } = model.nodes[index];
-    const leads = world.nodes[index].mode === kind.tells?.leads?.mode;
-    const tookOver = leads && world.nodes[index].modeSinceUs === world.nowUs;
+    const { group } = model.nodes[index];
+    const { state, modeSinceUs } = world.nodes[index];
+    const { durable } = state as { durable?: { primary?: string } };
+    const tookOver = durable?.primary === node && modeSinceUs === world.nowUs;
     let [newest, found]: [number, Followed | undefined] = [-1, undefined];
     for (const one of this.scan.requests.values()) {
       const entry = one.entries.find((each) => {

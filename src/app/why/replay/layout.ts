@@ -41,7 +41,8 @@ export function placeCaptions(
       keepsTips: false,
     };
     const box = placeCard({ width: CAPTION_PX, height: heights[i] ?? 0 }, around);
-    if (room.width < CAPTION_PX || [...lit, ...placed].some((other) => touch(box, other))) return null;
+    if (room.width < CAPTION_PX || [...lit, ...kept, ...placed].some((other) => touch(box, other)))
+      return null;
     placed.push({ x: box.x, y: box.y, width: box.width, height: box.height });
   }
   return placed;
