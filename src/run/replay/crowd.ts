@@ -30,7 +30,7 @@ export function crowdAt(traced: Traced, { event, node, message, atUs, ahead }: A
     jobs.flatMap((job) => (job && !isOwn(job.message) ? job.message : []));
   const [waiting, served] = [others(station.queue.slice(station.head)), others(station.workers)];
   const open = calls.filter(({ id, request }) => id !== 0 && request !== 0);
-  const [heldBy] = [...new Set(open.map(({ to }) => to))]
+  const holders = [...new Set(open.map(({ to }) => to))]
     .map((to) => ({
       node: to,
       workers: served.filter(({ request }) => open.some((call) => call.to === to && call.request === request))
@@ -47,6 +47,6 @@ export function crowdAt(traced: Traced, { event, node, message, atUs, ahead }: A
     retries: waiting.filter(({ attempt }) => attempt > 1).length,
     abandoned: waiting.filter(({ deadlineUs }) => deadlineUs > 0 && deadlineUs <= atUs).length,
     sameKey: [...waiting, ...served].filter(isSame).length,
-    heldBy: (heldBy as Crowd['heldBy'] | undefined) ?? null,
+    heldBy: holders.at(0) ?? null,
   };
 }
