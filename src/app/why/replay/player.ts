@@ -11,7 +11,6 @@ interface Left {
   position: Position;
   wasPlaying: boolean;
   selection: Selection | null;
-  about: WhyAsk | null;
 }
 
 interface PlayerState {
@@ -45,7 +44,7 @@ let stopWatching = (): void => undefined;
 export async function begin(about: WhyAsk | null): Promise<void> {
   if (isAsking) return;
   isAsking = true;
-  const left = usePlayer.getState().left ?? (await leave(about));
+  const left = usePlayer.getState().left ?? (await leave());
   const { opened } = useLab.getState();
   const replay = await controller.ask('replay', { about, untilUs: left.position.us });
   isAsking = false;
@@ -67,14 +66,14 @@ export async function begin(about: WhyAsk | null): Promise<void> {
 }
 
 /** Pauses the run, and learns where exactly it has come to stand. */
-async function leave(about: WhyAsk | null): Promise<Left> {
+async function leave(): Promise<Left> {
   leaveWhy();
   const wasPlaying = controller.playing;
   controller.pause();
   // Its answer comes after the frames of all ticks that are under way.
   await controller.look('stop', {});
   const { selection, position } = useLab.getState();
-  return { position: controller.frames.latest?.position ?? position, wasPlaying, selection, about };
+  return { position: controller.frames.latest?.position ?? position, wasPlaying, selection };
 }
 
 function show(replay: Replay): void {
@@ -170,13 +169,9 @@ export async function back(plays = false): Promise<void> {
 
 /** Returns, and lists every event that led to the end of the request. */
 export async function showDetails(): Promise<void> {
-  const { request } = useWhy.getState();
-  const { about, position } = usePlayer.getState().left ?? {};
-  await showChain(
-    request === null
-      ? (about ?? { about: 'event', event: position?.events ?? 0 })
-      : { about: 'request', request },
-  );
+  // After a jump the trace on screen may lack the request, but any event can be read again.
+  const event = useWhy.getState().replay?.captions.findLast((caption) => caption.event !== undefined)?.event;
+  await showChain({ about: 'event', event: event ?? usePlayer.getState().left?.position.events ?? 0 });
 }
 
 /** Whatever else moves or changes the run ends the replay. */
