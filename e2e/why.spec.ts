@@ -35,6 +35,6 @@ test('Details lists the events, and an act during a replay is done at the moment
   await expect(replay).toBeVisible();
   await page.keyboard.press('h');
   await expect(replay).toBeHidden();
-  await clock(page).toBeCloseTo(5, 2);
+  await expect(page.getByRole('status', { name: 'Simulated time' })).toHaveText('5.000 s');
   await expect(page.getByText('You changed the past.')).toBeHidden();
 });
