@@ -65,7 +65,7 @@ usePrefs.subscribe((prefs, before) => {
   remember(NAME, FORM, { state, version: 0 });
 });
 
-const light = matchMedia('(prefers-color-scheme: light)');
+const LIGHT = '(prefers-color-scheme: light)';
 
 let imposed: Theme | null = null;
 
@@ -76,7 +76,7 @@ export function imposeTheme(theme: Theme): void {
 
 /** The theme in force. */
 export function themeInForce(): Theme {
-  return imposed ?? usePrefs.getState().theme ?? (light.matches ? 'light' : 'dark');
+  return imposed ?? usePrefs.getState().theme ?? (matchMedia(LIGHT).matches ? 'light' : 'dark');
 }
 
 /** Keeps the document's theme in step with the preference and the system. */
@@ -86,7 +86,7 @@ export function followTheme(): void {
   };
   apply();
   usePrefs.subscribe(apply);
-  light.addEventListener('change', apply);
+  matchMedia(LIGHT).addEventListener('change', apply);
 }
 
 export function toggleTheme(): void {

@@ -1,13 +1,13 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { LINK_FRAME_STRIDE, type Detail } from '../../protocol/messages';
+import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import type { Box } from './geometry';
 import { nearestMessage, placeOfMenu, thingAt } from './hit';
 import { makeScene } from './scene';
 import { linkCurve } from './testing/link-curve';
 
-const run = vi.hoisted((): { frames: { latest: unknown } } => ({ frames: { latest: null } }));
-vi.mock('../run/controller', () => ({ controller: run }));
+const run: { frames: { latest: unknown } } = controller;
 
 const links = [
   { from: 'a', to: 'b' },
@@ -34,6 +34,10 @@ const there = (number: number, sentAtUs = 0, arrivesAtUs = 100) => [0, number, s
 beforeEach(() => {
   run.frames.latest = null;
   useLab.setState({ life: 'paused', speed: 1 });
+});
+
+afterAll(() => {
+  controller.frames.clear();
 });
 
 describe('the message under the pointer', () => {

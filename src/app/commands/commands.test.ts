@@ -1,27 +1,15 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NodeDetails, ShownFace } from '../../protocol/messages';
 import type { Lab } from '../../scenario/types';
 import { NO_GUIDE, useGuide } from '../guide/store';
+import { usePrefs } from '../prefs';
+import { controller } from '../run/controller';
 import { useLab, type LabState } from '../run/store';
 import { allCommands, keyCommands, type Command } from './commands';
 import { findCommands } from './find';
 import { KEY_ROWS } from './keys';
 
-const mocks = vi.hoisted(() => ({
-  act: vi.fn(() => Promise.resolve()),
-  setSpeed: vi.fn(),
-  togglePlay: vi.fn(),
-  prefs: { singleKeys: true, tools: ['charts'] },
-}));
-
-vi.mock('../run/controller', () => ({ controller: mocks }));
-vi.mock('../prefs', () => ({
-  usePrefs: { getState: () => mocks.prefs, setState: vi.fn() },
-  themeInForce: () => 'dark',
-  toggleTheme: vi.fn(),
-  openTool: vi.fn(),
-  closeTool: vi.fn(),
-}));
+const mocks = { act: vi.fn(() => Promise.resolve()), setSpeed: vi.fn() };
 
 function face(id: string, life: ShownFace['life'] = 'up'): ShownFace {
   return {
@@ -96,6 +84,18 @@ const titles = (commands: readonly Command[], group: string): string[] =>
 
 beforeEach(() => {
   vi.clearAllMocks();
+  vi.spyOn(controller, 'act').mockImplementation(mocks.act);
+  vi.spyOn(controller, 'setSpeed').mockImplementation(mocks.setSpeed);
+  vi.spyOn(usePrefs, 'getState').mockReturnValue({
+    ...usePrefs.getState(),
+    theme: 'dark',
+    singleKeys: true,
+    tools: ['charts'],
+  });
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
 });
 
 describe('all commands', () => {

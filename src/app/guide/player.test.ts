@@ -5,7 +5,6 @@ import { stopSetup, type Guide } from '../../scenario/guide';
 import { animate, lab, openPage, settle, withoutBrowser } from '../run/testing/page';
 import { readWork, resultText, workCode } from './result';
 
-vi.mock('../views/open-views', () => ({ setOpenViews: vi.fn() }));
 withoutBrowser();
 
 const guide: Guide = {

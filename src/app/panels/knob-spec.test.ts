@@ -1,15 +1,10 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NumberSpec, Opened, ParamSpec } from '../../protocol/messages';
 import { createLog } from '../../run/log';
 import type { Lab } from '../../scenario/types';
+import { controller } from '../run/controller';
 import { EMPTY_RUN, useLab, type LabState } from '../run/store';
 import { knobAdvice, knobProblem, knobRelevant, knobSpec, LATENCY_KNOB, turnKnob } from './knob-spec';
-
-const controller = vi.hoisted(() => ({
-  act: vi.fn(() => Promise.resolve()),
-  restart: vi.fn(() => Promise.resolve()),
-}));
-vi.mock('../run/controller', () => ({ controller }));
 
 function number(change: Partial<NumberSpec> = {}): NumberSpec {
   const texts = { title: 'Workers', help: '', unit: '', low: '', high: '' };
@@ -111,16 +106,22 @@ describe('a knob means something', () => {
 });
 
 describe('turning a knob', () => {
+  const [act, restart] = [vi.fn(() => Promise.resolve()), vi.fn(() => Promise.resolve())];
   beforeEach(() => {
     vi.clearAllMocks();
+    vi.spyOn(controller, 'act').mockImplementation(act);
+    vi.spyOn(controller, 'restart').mockImplementation(restart);
+  });
+  afterEach(() => {
+    vi.restoreAllMocks();
   });
   const restarts = number({ restarts: true });
 
   it('is an input of the run', () => {
     state();
     turnKnob('servers.workers', number(), 9);
-    expect(controller.act).toHaveBeenCalledWith({ action: 'set', target: 'servers.workers', args: [9] });
-    expect(controller.restart).not.toHaveBeenCalled();
+    expect(act).toHaveBeenCalledWith({ action: 'set', target: 'servers.workers', args: [9] });
+    expect(restart).not.toHaveBeenCalled();
   });
 
   it('that cannot change live starts the run anew, with all knobs as they stand', () => {
@@ -135,15 +136,15 @@ describe('turning a knob', () => {
     };
     state({ log: createLog([set]) });
     turnKnob('servers.threads', restarts, 9);
-    expect(controller.restart).toHaveBeenCalledWith({ 'lb.strategy': 'ring', 'servers.threads': 9 });
-    expect(controller.act).not.toHaveBeenCalled();
+    expect(restart).toHaveBeenCalledWith({ 'lb.strategy': 'ring', 'servers.threads': 9 });
+    expect(act).not.toHaveBeenCalled();
   });
 
   it('to where it stands does nothing', () => {
     state();
     turnKnob('servers.workers', number(), 4);
     turnKnob('servers.threads', restarts, 4);
-    expect([controller.act, controller.restart].map(({ mock }) => mock.calls.length)).toEqual([0, 0]);
+    expect([act, restart].map(({ mock }) => mock.calls.length)).toEqual([0, 0]);
   });
 });
 

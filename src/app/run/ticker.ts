@@ -17,15 +17,17 @@ export class Ticker {
 
   constructor(run: Ticked) {
     this.run = run;
-    document.addEventListener('visibilitychange', () => {
-      this.lastMs = performance.now();
-    });
   }
+
+  private readonly countFromNow = (): void => {
+    this.lastMs = performance.now();
+  };
 
   /** Starts the ticks. They end by themselves when the run no longer plays. */
   start(): void {
     cancelAnimationFrame(this.animation);
-    this.lastMs = performance.now();
+    document.addEventListener('visibilitychange', this.countFromNow);
+    this.countFromNow();
     if (this.run.playing) this.animation = requestAnimationFrame(this.onAnimationFrame);
   }
 
