@@ -140,12 +140,14 @@ const BANNED_MATHS = [
 /** Files that find modules by glob. All others import modules by name. */
 const GLOB_FILES = [
   'nodes/index.ts',
+  'nodes/insides.ts',
   'nodes/promises.ts',
   'labs/index.ts',
   'labs/beats.ts',
   'labs/claims.ts',
   'labs/guides.ts',
   'labs/released.ts',
+  'app/instruments/drawers.ts',
   'app/views/views.ts',
   'app/panels/stories.ts',
   'app/panels/code.tsx',
@@ -161,7 +163,8 @@ const ENTRIES = [
   /^build\/[a-z-]+\.ts$/,
   /^offline\/service-worker\.ts$/,
   /^cli\/serve\.ts$/,
-  /^nodes\/[^/]+\/[^/]+\/index\.ts$/,
+  /^nodes\/[^/]+\/[^/]+\/(index|inside)\.ts$/,
+  /^app\/instruments\/[^/]+\/draw\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/promises\/[^/]+\.ts$/,
   /^labs\/[^/]+\/(card|lab|beats|claims|guide|talk)\.ts$/,
@@ -409,6 +412,11 @@ describe('nothing is dead', () => {
       return !used.has(bare) && !used.has(bare.replace(/\/index$/, ''));
     });
     expect(dead.map(({ path }) => path)).toEqual([]);
+  });
+
+  it('no test replaces a module for its whole file: files share their modules, so their order would decide', () => {
+    const found = sources.filter(({ text }) => /\bvi\.mock\(/.test(text));
+    expect(found.map(({ path }) => path)).toEqual([]);
   });
 
   it('nothing is left unfinished or silenced', () => {

@@ -2,22 +2,20 @@
  * The messages between page and worker. Types only. Every request has a number and gets exactly one reply; every
  * message names its run and, where it matters, the branch.
  */
-import type { InvariantStanding } from '../kernel/invariant';
 import type { Plain } from '../kernel/plain';
 import type { ChartData } from '../run/charts';
-import type { Glance, NodeDetails, PictureAsk, ShownFace } from '../run/faces';
+import type { Glance, NodeDetails, PictureAsk } from '../run/faces';
 import type { Divergence } from '../run/divergence';
 import type { LogEdit } from '../run/edits';
-import type { Clip, InputLog } from '../run/log';
+import type { InsidesAsk, ShownInsides } from '../run/insides';
+import type { InputLog } from '../run/log';
 import type { JourneyAsk, ShownJourneys } from '../run/journeys';
-import type { Mark } from '../run/marks';
 import type { Hit, SearchPlan } from '../run/search';
 import type { Searched, Seeds } from '../run/seeds';
 import type { HistoryQuery, ShownHistory } from '../run/operations';
 import type { Act, RunSpec } from '../run/session';
 import type { ShivizLog } from '../run/shiviz';
 import type { ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
-import type { Told } from '../run/telling/told';
 import type { SweepPlan } from '../run/sweep-plan';
 import type { RunSummary } from '../run/view';
 import type { Until } from '../run/until';
@@ -26,6 +24,7 @@ import type { Why, WhyAsk } from '../run/why';
 import type { TraceQuery, TraceRow } from '../run/rows';
 import type { Fact } from '../scenario/guide';
 import type { ChartSpec, Scenario } from '../scenario/types';
+import type { Frame, Still } from './frame';
 import type { Opened } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
 import type { ChartStretch, StoryRequests } from './story';
@@ -97,7 +96,7 @@ export interface Requests extends StoryRequests {
   /** Loads all code of the simulator now, for a time without a network. */
   prepare: { ask: Nothing; answer: null };
   /** Advances a run that is not shown to a time, and gives one picture of a film. */
-  still: { ask: { us: number; speed: number }; answer: Still };
+  still: { ask: { us: number; speed: number; opened?: InsidesAsk }; answer: Still };
   /** Changes the log, except for new actions, which have their own request. The playhead stays where it is. */
   editLog: { ask: { edit: LogEdit }; answer: LogChanged };
   /** Replaces the log, for example to undo a change. */
@@ -116,6 +115,8 @@ export interface Requests extends StoryRequests {
    * that give this picture; nodes that do not exist are left out.
    */
   glances: { ask: { nodes: readonly string[] | null; of: PictureAsk | null }; answer: Glance[] };
+  /** What the opened cards show. */
+  insides: { ask: InsidesAsk; answer: ShownInsides };
   /** The operations and results of clients, and whether one order explains them. */
   operations: { ask: HistoryQuery; answer: ShownHistory };
   message: { ask: { link: number; number: number }; answer: MessageDetails | null };
@@ -283,73 +284,6 @@ export interface MessageDetails {
   spans: { node: string; name: string; fromUs: number; toUs: number }[];
 }
 
-/** The way to draw messages: one by one, in bundles, or as a flow. */
-export type Detail = 'single' | 'bundle' | 'flow';
-
-/** Number of values per message in `Frame.messages`: link, number, sent, arrives, look, count. */
-export const MESSAGE_STRIDE = 6;
-/** Looks of a message. */
-export const LOOK = { request: 0, reply: 1, refusal: 2, failure: 3, note: 4, control: 5 } as const;
-
-/** A short event since the last frame, which is drawn once. */
-export interface Flash {
-  kind: 'drop' | 'refuse' | 'timeout';
-  /** The place of the event: along a link (0 to 1), or at a node. */
-  link: number;
-  along: number;
-  node: string;
-}
-
-/** The visible state at one moment. `messages` and `links` are transferred. */
-export interface Frame {
-  type: 'frame';
-  run: RunId;
-  /** Grows with every jump. The page drops frames of an older generation. */
-  generation: number;
-  position: Position;
-  headUs: number;
-  /** Real speed in simulated seconds per real second, smoothed; 0 while paused. */
-  realSpeed: number;
-  detail: Detail;
-  messages: Float64Array;
-  /**
-   * For each link: messages in flight, all sent messages, all lost messages, whether it is cut, the added delay (µs),
-   * and the ratios of lost, duplicated and reordered messages.
-   */
-  links: Float64Array;
-  /**
-   * Timers that trigger the next action of a node: its index in `Opened.nodes`, the time at which the timer fires,
-   * and its duration, in µs.
-   */
-  dials: Float64Array;
-  flashes: Flash[];
-  /** Faces that changed. */
-  faces: ShownFace[];
-  /** The time of the next event; Infinity when there is none. */
-  nextUs: number;
-  invariants: InvariantStanding[];
-  /** Marks of the branch from number `marksFrom` on. */
-  marks: Mark[];
-  marksFrom: number;
-  clips: Clip[] | null;
-  log: InputLog | null;
-  /** Sentences of inputs without an effect. */
-  refusals: string[];
-  /** The time and the reason why the run cannot continue, in a sentence; null when it can. */
-  stopped: string | null;
-  /**
-   * The line about the newest deed, when that is not what the last frame said; null before the first deed, when the
-   * lab's invitation stands there.
-   */
-  told?: Told | null;
-}
-
-/** Number of values per link in `Frame.links`. */
-export const LINK_FRAME_STRIDE = 8;
-
-/** Number of values per dial in `Frame.dials`. */
-export const DIAL_STRIDE = 3;
-
 /** Types of lower layers that the page needs to display the data. */
 export type { ClusterWords } from '../kernel/cluster-words';
 export type { ChartEdge, Glyph, MachineView, ModeChange, ModeChart, Shown, Tone } from '../kernel/contract';
@@ -363,6 +297,7 @@ export type { Glance, NodeDetails, ShownFace } from '../run/faces';
 export type { Divergence, DifferingEvents } from '../run/divergence';
 export type { LogEdit } from '../run/edits';
 export type { Bookmark, Branch, Clip, InputLog } from '../run/log';
+export type { Inside, InsidesAsk, Instrument, Piece, Said, ShownInsides, Stress } from '../run/insides';
 export type { Hop, HopEnd } from '../run/hops';
 export type { EndedRequest, Journey, JourneyAsk, ShownJourneys } from '../run/journeys';
 export type { Mark } from '../run/marks';
@@ -378,9 +313,4 @@ export type { Awaited, Until } from '../run/until';
 export type { Bar, Caption, Leg, Replay, ReplayAsk } from '../run/replay/story';
 export type { EntryName, Why, WhyAsk, WhyStep } from '../run/why';
 export type { EntryRow, TraceQuery, TraceRow } from '../run/rows';
-
-/** The part of a frame from which links and messages are drawn. */
-export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
-
-/** A run at one moment. Unlike a frame, it depends on nothing that was sent before. */
-export type Still = Traffic & Pick<Frame, 'faces' | 'told'>;
+export * from './frame';

@@ -11,6 +11,8 @@ export interface OpenedNode {
   glyph: Glyph;
   /** The node generates traffic. */
   isSource: boolean;
+  /** Its card can be opened. */
+  hasInside?: true;
   group: string;
   present: boolean;
   /** The initial mode of the node; empty when it has none. */

@@ -3,6 +3,8 @@ import { invariantIds, loadInvariants } from '../nodes/promises';
 import { kindNames, loadKinds } from '../nodes/index';
 import type { Scenario } from './types';
 
+export { hasInside, loadInsides } from '../nodes/insides';
+
 /**
  * Loads the parts that a scenario names: the kinds of its nodes, with their policies, and the promises to check.
  * Unknown names are ignored here, and `buildModel` reports them. @returns null when everything is already loaded

@@ -2,6 +2,7 @@
 import type { Shown } from '../kernel/contract';
 import type { DistributionName } from '../kernel/distributions';
 import type { ParamValue } from '../kernel/params';
+import type { Names } from '../nodes/serving/insides/contract';
 import type { Outcome } from './outcome';
 
 /** A node of a scenario. `at` is the top left corner of its card, in units of the canvas. */
@@ -169,6 +170,12 @@ export interface Opening {
   cards?: readonly string[];
   /** Beside the view the cards stand in one column, in the order of `cards`. */
   isColumn?: boolean;
+  /** The number of entries of `cards` in each column, from left to right. Without it the places in the scenario decide. */
+  columns?: readonly number[];
+  /** The cards that start opened. */
+  opened?: readonly OpenedCard[];
+  /** Groups that are one card here. */
+  folded?: readonly string[];
   /** A view beside the cards. In a narrow window it is below them, and as high as its content. */
   view?: {
     /** Name of a folder under `app/views/`. */
@@ -180,6 +187,16 @@ export interface Opening {
   };
   /** A second view, in place of the cards. It has the rest of the width. */
   beside?: string;
+}
+
+/** A card that shows the inside of its node, or the cards of all members of a group. */
+export interface OpenedCard {
+  id: string;
+  /** Names of parts in the `inside.ts` of its kind; the first two that apply when left out. */
+  shows?: readonly string[];
+  /** Its share of the width, and of the height of its column, beside other opened cards; 1 when left out. */
+  wide?: number;
+  high?: number;
 }
 
 /** One of several systems that a lab compares. Each is drawn as a column under its title. */
@@ -305,6 +322,8 @@ export interface Lab {
   views: readonly string[];
   /** The picture as the lab opens. All cards and no other view when left out. */
   opening?: Opening;
+  /** The words that opened cards have for keys, clients and values. */
+  names?: Names;
   /** The picture while the user steps, where the first one has no wires for the messages of the protocol. */
   stepping?: Opening;
   /** The step buttons go by the steps that policies tell, such as a breaker. A kind with a protocol says so itself. */

@@ -61,7 +61,7 @@ const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
 
 type AboutRun = Exclude<
   RequestMessage,
-  { type: 'open' | 'close' } | SearchMessage | SweepMessage | TaskMessage
+  { type: 'open' | 'close' | 'stop' | 'prepare' } | SearchMessage | SweepMessage | TaskMessage
 >;
 
 export class Host {
@@ -158,6 +158,9 @@ export class Host {
       case 'close':
         this.runs.delete(this.run(message.run).id);
         return null;
+      case 'stop':
+      case 'prepare':
+        return null;
       case 'openSearch':
       case 'searchSeeds':
       case 'shrinkHit':
@@ -196,11 +199,10 @@ export class Host {
         return this.openLongTasks().switchBranch(run, message.branch);
       case 'runTo':
         return this.openLongTasks().runTo(run, message.until, message.withinUs);
-      case 'stop':
-      case 'prepare':
-        return null;
       case 'still':
-        return PARTS.stills.code.stillOf(session, finite(message.us), message.speed);
+        return PARTS.stills.code.stillFor(session, message, this.sayLoading);
+      case 'insides':
+        return PARTS.insides.code.insidesOf(session, message, this.sayLoading);
       case 'editLog':
         return this.openLongTasks().edit(run, message.edit);
       case 'setLog':

@@ -2,6 +2,7 @@ import type { Model } from '../kernel/model';
 import type { Opened } from '../protocol/messages';
 import { offeredActions } from '../run/faces';
 import { DERIVED } from '../run/metrics-of';
+import { hasInside } from '../scenario/parts';
 
 /**
  * The data that the page receives about an open run.
@@ -16,6 +17,7 @@ export function openedOf(model: Model, began: readonly string[]): Opened {
       title: kind.title,
       glyph: kind.glyph,
       isSource: kind.isSource === true,
+      ...(hasInside(kind.kind) && { hasInside: true }),
       group,
       present,
       mode: began[index],

@@ -41,6 +41,7 @@ class Part<T> {
 
 export const PARTS = {
   inspecting: new Part(() => import('../run/inspecting')),
+  insides: new Part(() => import('./insides')),
   lookingBack: new Part(() => import('./looking-back')),
   operations: new Part(() => import('./operations')),
   searches: new Part(() => import('./searches')),
@@ -123,6 +124,8 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       return PARTS.lacks.load();
     case 'still':
       return PARTS.stills.load();
+    case 'insides':
+      return PARTS.insides.load();
     case 'inspect':
       return PARTS.inspecting.load();
     case 'operations':

@@ -1,9 +1,11 @@
 /** The pictures of a film. Each is a function of the run and a time, so the same run gives the same film. */
-import type { Still } from '../protocol/messages';
+import type { Requests, Still } from '../protocol/messages';
 import { showFace } from '../run/faces';
 import type { Session } from '../run/session';
 import { tell, Without } from '../run/telling/index';
 import { packLinks, packMessages } from './frame';
+import { insidesOf } from './insides';
+import { finite } from './refused';
 
 const withouts = new WeakMap<Session, Without>();
 
@@ -21,4 +23,14 @@ export function stillOf(session: Session, us: number, speed: number): Still {
     faces: sim.world.nodes.map((node) => showFace(sim, node, playheadUs)),
     told: tell(session, without),
   };
+}
+
+/** The picture with the insides of its opened cards. */
+export async function stillFor(
+  session: Session,
+  { us, speed, opened }: Requests['still']['ask'],
+  say: (loading: boolean) => void,
+): Promise<Still> {
+  const still = stillOf(session, finite(us), speed);
+  return opened ? { ...still, insides: await insidesOf(session, opened, say) } : still;
 }

@@ -18,6 +18,10 @@ import {
 } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Clip } from '../../protocol/messages';
+import type { Opening } from '../../scenario/types';
+import { CanOpen, toggleCard } from '../inside/open-cards';
+import { OpenedWires } from '../inside/opened-wires';
+import { useWish } from '../inside/use-wish';
 import { openClips } from '../run/open-clips';
 import { select, useLab } from '../run/store';
 import { WIDE } from '../shell/sheet';
@@ -60,6 +64,8 @@ interface CanvasProps {
   corner?: Size | null;
   /** Ids of the nodes and groups that the canvas is limited to. */
   cards?: readonly string[] | null;
+  /** The cards can be opened. `opening` is the first picture of the lab, when that is shown. */
+  opens?: { opening: Opening | null };
   /** Is told how high the picture is. */
   onHeight?: (height: number) => void;
 }
@@ -69,18 +75,21 @@ export function Canvas({ side = 'own', ...props }: CanvasProps) {
   return (
     <SideContext value={side}>
       <ReactFlowProvider>
-        <Topology {...props} />
+        <CanOpen value={props.opens !== undefined}>
+          <Topology {...props} />
+        </CanOpen>
       </ReactFlowProvider>
     </SideContext>
   );
 }
 
-function Topology({ caption, corner = null, cards = null, onHeight }: Omit<CanvasProps, 'side'>) {
+function Topology({ caption, corner = null, cards = null, opens, onHeight }: Omit<CanvasProps, 'side'>) {
   const own = useSide() === 'own';
   const labId = useLab((state) => state.labId);
   const room = useRef<HTMLDivElement>(null);
   const size = useSize(room);
-  const { picture, dragged, drag, drop } = usePicture(labId, size, corner, cards);
+  const wish = useWish(cards, opens);
+  const { picture, dragged, drag, drop } = usePicture(labId, size, corner, wish);
   const boxes = useMemo(() => boxesOf(picture), [picture]);
   useEffect(() => {
     onHeight?.(picture.height);
@@ -136,7 +145,7 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
         </div>
       )}
       <div ref={room} className={styles.room} />
-      <MessageLayer scene={scene} boxes={boxes} />
+      <MessageLayer picture={picture} scene={scene} boxes={boxes} />
       <div className={styles.flow}>
         <ReactFlow
           nodes={nodes}
@@ -152,7 +161,7 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
           minZoom={0.5}
           maxZoom={3}
           nodesConnectable={false}
-          nodesDraggable={own && wide && !picture.headings}
+          nodesDraggable={own && wide && !picture.headings && !wish.opening?.columns}
           panOnDrag={wide || picture.width > (size?.width ?? 0) + 1}
           preventScrolling={wide}
           nodesFocusable={own}
@@ -164,8 +173,12 @@ function Topology({ caption, corner = null, cards = null, onHeight }: Omit<Canva
           panActivationKeyCode={null}
           zoomActivationKeyCode={null}
           zoomOnDoubleClick={false}
+          onNodeDoubleClick={(_, { id }) => {
+            if (opens) toggleCard(id);
+          }}
         >
           <Backdrop picture={picture} />
+          <OpenedWires picture={picture} scene={scene} opened={wish.opened} />
           {own && <ActionBar picture={picture} cables={scene.cables} />}
         </ReactFlow>
       </div>
@@ -246,10 +259,10 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
     return picture.cards.flatMap(({ id, level, nodes: members, x, y, width, height }): CardNode[] => {
       const node = known.get(members[0] ?? id);
       if (!node) return [];
-      const { glyph, title } = node;
+      const { glyph, title, hasInside = false } = node;
       const selected = selection?.kind === 'node' && members.includes(selection.id);
       const position = dragged?.id === id ? { x: dragged.x, y: dragged.y } : { x, y };
-      const data = { glyph, title, level, members };
+      const data = { glyph, title, level, members, hasInside };
       const card = { id, type: 'card', position, width, height, selected, data } as const;
       return members.length > 1
         ? [{ ...card, draggable: false, ariaLabel: `Group ${id} of ${String(members.length)}` }]

@@ -2,6 +2,7 @@ import { useStoreApi } from '@xyflow/react';
 import { useEffect, useRef } from 'react';
 import { type Flash, type Frame } from '../../protocol/messages';
 import type { Pen } from '../export/pen';
+import type { Picture } from '../picture/types';
 import { useLab } from '../run/store';
 import { useWhy } from '../why/why-store';
 import { drawFlash, nameTimeouts, drawLinks, drawMessages, type ShownFlash, type View } from './draw';
@@ -25,6 +26,7 @@ interface LiveFlash extends Flash {
 class Painter {
   scene: Scene = { cables: [], bundles: [], tracks: [] };
   boxes: ReadonlyMap<string, Box> = new Map();
+  placed: { picture: Picture; scene: Scene } | null = null;
   viewport = { x: 0, y: 0, zoom: 1 };
   palette = readPalette();
   /** Nodes that are down. */
@@ -122,7 +124,15 @@ class Painter {
 }
 
 /** Draws links and messages on one canvas below the nodes. It follows the zoom and position of the topology. */
-export function MessageLayer({ scene, boxes }: { scene: Scene; boxes: ReadonlyMap<string, Box> }) {
+export function MessageLayer({
+  picture,
+  scene,
+  boxes,
+}: {
+  picture: Picture;
+  scene: Scene;
+  boxes: ReadonlyMap<string, Box>;
+}) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<Painter | null>(null);
   const flow = useStoreApi();
@@ -175,8 +185,9 @@ export function MessageLayer({ scene, boxes }: { scene: Scene; boxes: ReadonlyMa
     painter.current.down = new Set(down.split(' '));
     painter.current.scene = scene;
     painter.current.boxes = boxes;
+    painter.current.placed = { picture, scene };
     painter.current.repaint();
-  }, [scene, boxes, down]);
+  }, [picture, scene, boxes, down]);
 
   return <canvas ref={canvas} className={styles.layer} aria-hidden="true" />;
 }

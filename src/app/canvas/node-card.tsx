@@ -1,11 +1,13 @@
 import { Handle, Position as Side, useStore, type Node, type NodeProps } from '@xyflow/react';
-import { memo } from 'react';
+import { Maximize2, Minimize2 } from 'lucide-react';
+import { memo, use } from 'react';
 import type { Glyph, ShownFace } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
 import { GlyphMark } from '../../ui/glyph';
 import { Slots } from '../../ui/meter';
 import { Tip } from '../../ui/tip';
 import { formatNumber } from '../format';
+import { CanOpen, toggleCard } from '../inside/open-cards';
 import { useIsPointed } from '../line/pointed';
 import { part } from '../loading/part';
 import type { Level } from '../picture/types';
@@ -33,12 +35,17 @@ const NodeInside = part('The inside of the node', async () => (await import('./n
   waiting: null,
 });
 
+const CardInside = part('The inside of the card', async () => (await import('../inside/index')).CardInside, {
+  waiting: null,
+});
+
 export type CardNode = Node<
   {
     glyph: Glyph;
     title: string;
     level: Level;
     members: readonly string[];
+    hasInside: boolean;
   },
   'card'
 >;
@@ -68,6 +75,30 @@ export const NodeCard = memo(function NodeCard({
   const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
   const room = { id, level, width };
   const isRoomy = width >= ROOMY.width && height >= ROOMY.height;
+  const mark = use(CanOpen) && data.hasInside && !isGroup && (
+    <OpenMark id={id} isOpened={level === 'opened'} />
+  );
+  const looks = classes(
+    styles.card,
+    face && looksOf(face),
+    selected && styles.selected,
+    isBlamed && styles.blamed,
+    marks,
+  );
+  if (level === 'opened') {
+    return (
+      <div className={classes(looks, styles.opened)}>
+        <Handles />
+        <CardInside
+          id={id}
+          glyph={data.glyph}
+          {...{ fault, width, height }}
+          condition={face ? looksOf(face) : 'unknown'}
+        />
+        {mark}
+      </div>
+    );
+  }
   return (
     <>
       {isGroup && <span className={styles.behind} />}
@@ -75,17 +106,8 @@ export const NodeCard = memo(function NodeCard({
         text={face && level !== 'team' ? tipOf(data.title, face, stateOf(face, fault)[0]) : data.title}
         isPassive
       >
-        <div
-          className={classes(
-            styles.card,
-            face && looksOf(face),
-            selected && styles.selected,
-            isBlamed && styles.blamed,
-            marks,
-          )}
-        >
-          <Handle type="target" position={Side.Left} className={styles.handle} isConnectable={false} />
-          <Handle type="source" position={Side.Right} className={styles.handle} isConnectable={false} />
+        <div className={looks}>
+          <Handles />
           <div className={styles.words} data-level={level}>
             <header className={styles.head}>
               <span className={styles.name}>
@@ -103,10 +125,41 @@ export const NodeCard = memo(function NodeCard({
           </div>
         </div>
       </Tip>
+      {mark}
       {isBlamed && <span className={styles.tookPart}>took part</span>}
     </>
   );
 });
+
+function Handles() {
+  return (
+    <>
+      <Handle type="target" position={Side.Left} className={styles.handle} isConnectable={false} />
+      <Handle type="source" position={Side.Right} className={styles.handle} isConnectable={false} />
+    </>
+  );
+}
+
+/** The mark in the corner of a card that has an inside. The key `O` does the same, so Tab passes over it. */
+function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
+  const label = `${isOpened ? 'Close' : 'Open'} the card of ${id}`;
+  const Icon = isOpened ? Minimize2 : Maximize2;
+  return (
+    <span
+      className={classes(isOpened ? styles.closes : styles.opens, 'nodrag')}
+      title={`${label} (O)`}
+      onClick={(event) => {
+        event.stopPropagation();
+        toggleCard(id);
+      }}
+      onDoubleClick={(event) => {
+        event.stopPropagation();
+      }}
+    >
+      <Icon size={isOpened ? 14 : 11} aria-hidden="true" />
+    </span>
+  );
+}
 
 /** The classes for the condition of a node. */
 function looksOf(face: ShownFace): string {

@@ -1,11 +1,14 @@
 /** The visible topology, for export as a picture. */
 import type { Pen } from '../export/pen';
+import type { Picture } from '../picture/types';
 import type { Box } from './geometry';
 import type { Palette } from './palette';
+import type { Scene } from './scene';
 
 /** The boxes of the cards, the colours, and the functions that draw the rest of the topology. */
 export interface ShownTopology {
   readonly boxes: ReadonlyMap<string, Box>;
+  readonly placed: { picture: Picture; scene: Scene } | null;
   readonly palette: Palette;
   drawInto: (pen: Pen) => void;
 }

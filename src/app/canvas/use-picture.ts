@@ -3,7 +3,7 @@ import { useCallback, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Size } from '../charts/use-size';
 import { orderOfDrop } from '../picture/drop';
-import { placePicture } from '../picture/place';
+import { foldedIn, pictureNodes, placeWished, type Wish } from '../picture/first';
 import type { Picture, Room } from '../picture/types';
 import { useLab, type Selection } from '../run/store';
 import { WIDE } from '../shell/sheet';
@@ -42,13 +42,12 @@ function selectedNodes(selection: Selection | null): string[] {
 
 /**
  * @param corner what the picture leaves free at its lower left
- * @param cards ids of the nodes and groups that the picture is limited to
  */
 export function usePicture(
   labId: string,
   size: Size | null,
   corner: Size | null,
-  cards: readonly string[] | null,
+  { cards, opening, opened: openedCards }: Pick<Wish, 'cards' | 'opening' | 'opened'>,
 ) {
   const lab = useLab((state) => state.lab);
   const opened = useLab((state) => state.opened);
@@ -57,29 +56,25 @@ export function usePicture(
   const [dragged, setDragged] = useState<({ id: string } & Point) | null>(null);
   if (places.labId !== labId) setPlaces({ labId, places: storedPlaces(labId) });
   const nodes = useMemo(() => {
-    const gone = new Set(absent.split(' '));
-    const known = new Map(lab?.scenario.nodes.map((node) => [node.id, node]));
-    return (opened?.nodes ?? []).map(({ id, group, isSource }) => {
-      const moved = places.places[id];
-      const at: readonly [number, number] = moved ? [moved.x, moved.y] : (known.get(id)?.at ?? [0, 0]);
-      const isWanted = !cards || cards.includes(id) || cards.includes(group);
-      return { id, group, isSource, at, present: isWanted && !gone.has(id) };
-    });
-  }, [lab, opened, absent, places, cards]);
+    const wish = { cards, opening, opened: openedCards, absent: absent.split(' '), moved: places.places };
+    return pictureNodes(lab, opened?.nodes ?? [], wish);
+  }, [lab, opened, absent, places, cards, opening, openedCards]);
   const lane = lab?.opening?.isColumn && cards === lab.opening.cards ? cards : undefined;
   // The groups of the selected node or link are open.
   const open = useLab(
     useShallow(({ selection }) => {
       const ids = selectedNodes(selection);
-      return lab?.folded?.filter((one) => nodes.some(({ id, group }) => group === one && ids.includes(id)));
+      return foldedIn(lab, opening).filter((one) =>
+        nodes.some(({ id, group }) => group === one && ids.includes(id)),
+      );
     }),
   );
   const picture = useMemo(
     () =>
       opened && size && size.width > 0
-        ? placePicture(nodes, opened.links, roomFor(size, corner, lane), lab ?? {}, open)
+        ? placeWished(lab, nodes, opened.links, roomFor(size, corner, lane), opening, open)
         : NOTHING,
-    [lab, nodes, opened, size, corner, lane, open],
+    [lab, nodes, opened, size, corner, lane, opening, open],
   );
   /** A card goes where its new neighbours say: the picture is made anew, and the order is kept. */
   const drop = useCallback(

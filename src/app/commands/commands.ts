@@ -8,6 +8,7 @@ import { compareCommands } from '../compare/compare-commands';
 import { disarmPartition, usePartitionTool } from '../canvas/partition-tool';
 import { formatSpeed } from '../format';
 import { guideCommands } from '../guide/guide-commands';
+import { openCardCommand } from '../inside/command';
 import { closeTool, themeInForce, toggleTheme, usePrefs } from '../prefs';
 import { startWith } from '../run/baseline';
 import { controller } from '../run/controller';
@@ -189,6 +190,7 @@ function systemCommands(state: LabState): Command[] {
       },
       { context: node ?? undefined, refusal: node === null ? 'Select a node first.' : null },
     ),
+    openCardCommand(state),
     make('heal', heal.title, heal.run, { refusal: heal.refusal, keywords: ['repair', 'restore'] }),
     make('partition', 'Draw partition', () => {
       showCanvas();

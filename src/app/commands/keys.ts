@@ -68,6 +68,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   { group: 'System', title: 'Spike: ten times the traffic for 5 s', commands: { s: 'spike' } },
   { group: 'System', title: 'Heal everything', commands: { h: 'heal' } },
   { group: 'Canvas', title: 'Open the next message in flight', commands: { m: 'next message' } },
+  { group: 'Canvas', title: 'Open or close the card of the selected node', commands: { o: 'open card' } },
   { group: 'Canvas', title: 'Show everything', commands: { '0': 'fit' } },
   {
     group: 'Canvas',

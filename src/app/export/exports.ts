@@ -2,17 +2,20 @@
 import type { ChartData, ChartLine, ShivizLog } from '../../protocol/messages';
 import { csvOf } from '../charts/csv';
 import { WINDOW_US } from '../charts/ranges';
+import { readTokens } from '../canvas/palette';
 import { shownTopology } from '../canvas/shown-topology';
 import { formatMoment, formatNumber } from '../format';
+import { useInsides } from '../inside/feed';
 import { controller } from '../run/controller';
 import { notify, useLab } from '../run/store';
 import { drawSpaceTime } from '../views/space-time/draw';
 import { sight } from '../views/space-time/geometry';
 import { lensNow, pictureNow, useStage } from '../views/space-time/stage';
+import { drawCards } from './cards';
 import { fileName, type NameParts } from './names';
 import { pngOf, saveBlob } from './save';
 import { SvgPen } from './svg-pen';
-import { drawCard, frameOf } from './topology';
+import { frameOf } from './topology';
 
 /** The content of a drawing, without its frame. */
 interface Drawing {
@@ -57,20 +60,18 @@ function titleOf(what: string): string {
 /** The topology as it is now. */
 export async function exportTopology(form: 'svg' | 'png'): Promise<void> {
   const shown = shownTopology();
-  if (!shown || shown.boxes.size === 0) {
+  if (!shown?.placed || shown.boxes.size === 0) {
     notify('Open the topology first: only a visible view can be saved.');
     return;
   }
-  const { faces } = useLab.getState();
+  const { faces, opened } = useLab.getState();
   const frame = frameOf(shown.boxes.values());
   const pen = new SvgPen(measurer());
   pen.fillStyle = shown.palette.ground;
   pen.fillRect(frame.x, frame.y, frame.width, frame.height);
   shown.drawInto(pen);
-  for (const [id, box] of shown.boxes) {
-    const face = faces[id];
-    if (face) drawCard(pen, box, face, shown.palette);
-  }
+  const shows = { faces: Object.values(faces), insides: useInsides.getState().insides };
+  drawCards(pen, { ...shown.placed, links: opened?.links ?? [] }, shows, readTokens());
   await savePicture({ ...frame, text: pen.file(frame, titleOf('topology')) }, form, 'topology', {
     atUs: nowUs(),
   });

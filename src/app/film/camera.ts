@@ -3,13 +3,12 @@ import type { Opened, Still } from '../../protocol/messages';
 import type { Lab } from '../../scenario/types';
 import { drawLinks, drawMessages } from '../canvas/draw';
 import { measureLinks, sentOn, type LinkRates } from '../canvas/link-rates';
-import { readPalette } from '../canvas/palette';
-import { cardFace } from '../canvas/group-face';
+import { readPalette, readTokens } from '../canvas/palette';
 import { sceneOf, type Scene } from '../canvas/scene';
-import { drawCard } from '../export/topology';
+import { drawCards } from '../export/cards';
 import { widthOf, write, type Word } from '../export/words';
 import { formatSince } from '../format';
-import { placePicture } from '../picture/place';
+import { pictureNodes, placeWished, type Wish } from '../picture/first';
 import type { Picture } from '../picture/types';
 
 export const FILM = { width: 960, height: 540 };
@@ -22,11 +21,12 @@ export class Camera {
   readonly palette = readPalette();
   private readonly lab: Lab;
   private readonly opened: Opened;
+  private readonly wish: Omit<Wish, 'absent'>;
   private traffic: LinkRates | null = null;
   private placed: { absent: string; picture: Picture; scene: Scene } | null = null;
 
   /** @throws Error when the browser gives no canvas */
-  constructor(lab: Lab, opened: Opened) {
+  constructor(lab: Lab, opened: Opened, wish: Omit<Wish, 'absent'>) {
     const pen = Object.assign(document.createElement('canvas'), FILM).getContext('2d', {
       willReadFrequently: true,
     });
@@ -34,6 +34,7 @@ export class Camera {
     this.pen = pen;
     this.lab = lab;
     this.opened = opened;
+    this.wish = wish;
   }
 
   draw(still: Still): void {
@@ -49,28 +50,19 @@ export class Camera {
     const view = { palette, rates: this.traffic.rates, paused: false, chosen: null, down, zoom, lit: null };
     drawLinks(pen, scene, still, view);
     drawMessages(pen, scene, still, view);
-    for (const card of picture.cards) {
-      const face = cardFace(
-        card.id,
-        still.faces.filter(({ id }) => card.nodes.includes(id)),
-      );
-      if (face) drawCard(pen, card, face, palette);
-    }
+    drawCards(pen, { picture, scene, links: this.opened.links }, still, readTokens());
     pen.restore();
     this.drawLine(still);
   }
 
   /** The cards are placed anew only when a node joins or leaves. */
   private place({ faces }: Still): { picture: Picture; scene: Scene } {
-    const { lab, opened } = this;
+    const { lab, opened, wish } = this;
     const gone = faces.filter(({ life }) => life === 'absent').map(({ id }) => id);
     const absent = gone.join(' ');
     if (this.placed?.absent === absent) return this.placed;
-    const nodes = opened.nodes.map((node) => {
-      const at = lab.scenario.nodes.find(({ id }) => id === node.id)?.at ?? ([0, 0] as const);
-      return { ...node, at, present: !gone.includes(node.id) };
-    });
-    const picture = placePicture(nodes, opened.links, ROOM, lab);
+    const nodes = pictureNodes(lab, opened.nodes, { ...wish, absent: gone });
+    const picture = placeWished(lab, nodes, opened.links, ROOM, wish.opening);
     this.placed = { absent, picture, scene: sceneOf(opened.links, picture) };
     return this.placed;
   }

@@ -2,10 +2,21 @@
 import { invitationOf } from '../beats/store';
 import { fileName } from '../export/names';
 import { saveBlob } from '../export/save';
+import { openedCards, useShownPicture } from '../inside/open-cards';
+import { loadDrawers } from '../instruments/drawers';
+import { openedNodes, type Wish } from '../picture/first';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { Camera } from './camera';
 import type { Encoder } from './encoders';
+
+/** A film has the opened cards of the screen. Without any it has the whole topology. */
+function wishOnScreen(): Omit<Wish, 'absent'> {
+  const { shown } = useShownPicture.getState();
+  const opened = shown ? openedCards(shown.opening) : [];
+  const opening = opened.length > 0 ? (shown?.opening ?? null) : null;
+  return { cards: opening?.cards ?? null, opening, opened };
+}
 
 /**
  * Draws the pictures at these simulated times, and saves the file.
@@ -25,12 +36,17 @@ export async function saveFilm(
   try {
     const [atUs = 0] = times;
     await Promise.all([document.fonts.ready, controller.ask('runUntil', { us: atUs }, run)]);
-    const camera = new Camera({ ...place.lab, invitation: invitationOf(useLab.getState()) }, opened);
+    const wish = wishOnScreen();
+    const camera = new Camera({ ...place.lab, invitation: invitationOf(useLab.getState()) }, opened, wish);
+    const cards = openedNodes(opened.nodes, wish.opened);
+    const ask = cards.length > 0 ? { opened: { cards, names: place.lab.names ?? {} } } : {};
     const { take, finish, ending } = encode(camera);
     let taken = 0;
     for (const us of times) {
-      const still = goesOn(taken / times.length) && (await controller.ask('still', { us, speed }, run));
+      const still =
+        goesOn(taken / times.length) && (await controller.ask('still', { us, speed, ...ask }, run));
       if (!still) break;
+      await loadDrawers(still.insides);
       camera.draw(still);
       await take();
       taken++;

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createLog } from '../../run/log';
 import { Session } from '../../run/session';
 import { stopSetup, type Guide } from '../../scenario/guide';

@@ -178,11 +178,15 @@ export function findLanes(
   return { spots, isTurned: best?.order === 'x' };
 }
 
-/** @param order ids of nodes or groups */
-export function oneLane(nodes: readonly PictureNode[], order: readonly string[]): Lanes {
-  const spots = nodes.map(({ id, group, at }): [string, Spot] => [
-    id,
-    { lane: 0, order: Math.max(order.indexOf(id), order.indexOf(group ?? id)) + at[1] * TIE },
-  ]);
+/** @param given ids of nodes or groups, lane by lane */
+export function givenLanes(nodes: readonly PictureNode[], given: readonly (readonly string[])[]): Lanes {
+  const spots = nodes.map(({ id, group = id, at }): [string, Spot] => {
+    const lane = Math.max(
+      0,
+      given.findIndex((ids) => ids.includes(id) || ids.includes(group)),
+    );
+    const order = given[lane] ?? [];
+    return [id, { lane, order: Math.max(order.indexOf(id), order.indexOf(group)) + at[1] * TIE }];
+  });
   return { spots: new Map(spots), isTurned: false };
 }

@@ -37,11 +37,22 @@ type Members = readonly [first: string | null, last: string | null];
 
 const SWING = { column: 40, row: 20 };
 
+/** No line meets a card nearer to its corner. */
+const CORNER = 22;
+
 const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
 
 const boxOf = ({ boxes }: Drawing, slot: Slot): Box => boxes.get(slot) ?? NOWHERE;
 
-function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null): Port {
+/** The height at which a line meets a slot. At an opened card it is that of a smaller neighbour, so the line is straight. */
+function heightAt(drawing: Drawing, slot: Slot, next?: Slot): number {
+  const box = boxOf(drawing, slot);
+  const other = next && boxOf(drawing, next);
+  if (!slot.members[0]?.opened || !other || other.height >= box.height) return middleOf(box).y;
+  return Math.max(box.y + CORNER, Math.min(box.y + box.height - CORNER, middleOf(other).y));
+}
+
+function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null, next?: Slot): Port {
   const edge = drawing.edges[slot.lane]?.[side === 'left' ? 0 : 1] ?? 0;
   const ring = drawing.rings.get(slot);
   const sideOf = (box: Box): Point => ({
@@ -53,7 +64,7 @@ function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null)
     return { at, curves: Math.abs(from.x - edge) > 0.5 ? [straight(from, at)] : [] };
   };
   const card = member ? ring?.cards.get(member) : undefined;
-  if (!ring || !card) return leave(sideOf(boxOf(drawing, slot)));
+  if (!ring || !card) return leave({ ...sideOf(boxOf(drawing, slot)), y: heightAt(drawing, slot, next) });
   const direct = leave(sideOf(card));
   const others = [...ring.cards.values()].filter((box) => box !== card);
   if (direct.curves.every((curve) => isClear(curve, others))) return direct;
@@ -98,8 +109,8 @@ function curvesOf(drawing: Drawing, slots: readonly Slot[], members: Members): C
   const [first, last] = [slots[0], slots.at(-1)];
   if (!first || !last) return [];
   if (first.lane === last.lane) return withinLane(drawing, first, last, members);
-  const from = portOf(drawing, first, 'right', members[0]);
-  const to = portOf(drawing, last, 'left', members[1]);
+  const from = portOf(drawing, first, 'right', members[0], slots[1]);
+  const to = portOf(drawing, last, 'left', members[1], slots.at(-2));
   return [...from.curves, ...between(drawing, from.at, slots.slice(1, -1), to.at), ...reversed(to.curves)];
 }
 

@@ -148,7 +148,7 @@ describe('the first picture of every lab', () => {
       const flaws: string[] = [];
       for (const [id, lab] of labs) {
         const { scenario, opening } = lab;
-        if (!opening || opening.view?.share === 1 || opening.beside) continue;
+        if (!opening || opening.view?.share === 1 || opening.beside || opening.opened) continue;
         const room = {
           ...beside(ROOMS[name], opening.view?.share ?? 0),
           ...(opening.isColumn && { lane: opening.cards }),

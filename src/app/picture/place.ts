@@ -11,9 +11,10 @@ import type { Arrangement, Fit } from './arrange';
 import { barFor } from './bars';
 import { fitColumns } from './columns';
 import { placeFolded } from './fold';
-import { findGroups, neighboursOf } from './groups';
-import { findLanes, oneLane } from './lanes';
+import { findGroups, neighboursOf, type Groups } from './groups';
+import { findLanes, givenLanes, type Lanes } from './lanes';
 import { drawLines } from './lines';
+import { openedColumns, openedRows, type Small } from './opened';
 import { fitRows } from './rows';
 import { findSlots, type Slots } from './slots';
 import { placeStacks } from './stacks';
@@ -34,10 +35,70 @@ export function placePicture(
   open: readonly string[] = [],
 ): Picture {
   const closed = folded.filter((group) => !open.includes(group));
+  if (nodes.some(({ opened, present }) => opened && present)) return placeOpened(nodes, links, room, closed);
   return placeFolded(nodes, links, closed, (left, ends) => {
     const present = left.filter((node) => node.present);
     return placeStacks(stacks, present, ends, room) ?? placeLanes(left, ends, room, open);
   });
+}
+
+function lanesOf(
+  nodes: readonly PictureNode[],
+  links: readonly PictureLink[],
+  room: Room,
+  groups: Groups,
+): Lanes {
+  const given = room.lane ? [room.lane] : room.columns;
+  return given ? givenLanes(nodes, given) : findLanes(nodes, links, groups);
+}
+
+/** Beside opened cards the others are tiles. Where these do not fit, groups are one card each, and then names only. */
+function placeOpened(
+  nodes: readonly PictureNode[],
+  links: readonly PictureLink[],
+  room: Room,
+  folded: readonly string[],
+): Picture {
+  const isClosed = (group: string): boolean => !nodes.some((node) => node.group === group && node.opened);
+  const groups = [...new Set(nodes.flatMap(({ group }) => group ?? []))].filter(isClosed);
+  const place = (one: readonly string[], small: Small): Picture =>
+    placeFolded(nodes, links, one.filter(isClosed), (left, ends) => fitOpened(left, ends, room, small));
+  const first = place(folded, 'tile');
+  if (!first.pans && !room.isPhone) return first;
+  const second = place(groups, 'tile');
+  return second.pans ? place(groups, 'name') : second;
+}
+
+const NO_GROUPS: Groups = { rings: new Set(), sidedRings: new Set(), teams: new Set(), open: new Set() };
+
+function fitOpened(
+  nodes: readonly PictureNode[],
+  links: readonly PictureLink[],
+  room: Room,
+  small: Small,
+): Picture {
+  const present = nodes.filter((node) => node.present);
+  const lanes = lanesOf(nodes, links, room, findGroups(nodes, neighboursOf(nodes, links), []));
+  const step = { folds: new Map(), breaksRows: room.isPhone };
+  const slots = findSlots(present, links, lanes, NO_GROUPS, step, room.width);
+  const { arrangement, excess } = room.isPhone ? openedRows(slots, room) : openedColumns(slots, room, small);
+  return pictureOf(arrangement, slots, links, room, excess);
+}
+
+function pictureOf(
+  arrangement: Arrangement,
+  slots: Slots,
+  links: readonly PictureLink[],
+  room: Room,
+  excess: number,
+): Picture {
+  return {
+    ...cardsOf(arrangement, room),
+    ...drawLines(arrangement, slots, links, room.isPhone),
+    width: arrangement.width,
+    height: arrangement.height,
+    pans: excess > FITS,
+  };
 }
 
 function placeLanes(
@@ -48,7 +109,7 @@ function placeLanes(
 ): Picture {
   const present = nodes.filter((node) => node.present);
   const groups = findGroups(nodes, neighboursOf(nodes, links), open);
-  const lanes = room.lane ? oneLane(nodes, room.lane) : findLanes(nodes, links, groups);
+  const lanes = lanesOf(nodes, links, room, groups);
   let best: { slots: Slots; fit: Fit } | null = null;
   let last: { slots: Slots; step: Step } | null = null;
   for (const step of stepsFor(present, groups, room.isPhone)) {
@@ -62,15 +123,7 @@ function placeLanes(
     if (fit.excess <= FITS) break;
   }
   if (!best || present.length === 0) return { ...NOTHING, ways: links.map(() => null) };
-  const { slots, fit } = best;
-  const arrangement = fit.place();
-  return {
-    ...cardsOf(arrangement, room),
-    ...drawLines(arrangement, slots, links, room.isPhone),
-    width: arrangement.width,
-    height: arrangement.height,
-    pans: fit.excess > FITS,
-  };
+  return pictureOf(best.fit.place(), best.slots, links, room, best.fit.excess);
 }
 
 function cardsOf({ stood }: Arrangement, room: Room): Pick<Picture, 'cards' | 'frames'> {

@@ -54,7 +54,12 @@ const LARGEST_RING = 10;
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
-function collect(present: readonly PictureNode[], lanes: Lanes, groups: Groups, step: Step): Slot[] {
+function collect(
+  present: readonly PictureNode[],
+  lanes: Lanes,
+  groups: Groups,
+  step: Pick<Step, 'folds'>,
+): Slot[] {
   const members = new Map<string, { fold: Fold | null; nodes: PictureNode[] }>();
   const ringOrTeam = (group: string): Fold =>
     present.filter((node) => node.group === group).length > LARGEST_RING ? 'team' : 'ring';
@@ -77,9 +82,9 @@ function collect(present: readonly PictureNode[], lanes: Lanes, groups: Groups, 
   });
 }
 
-/** Rows that are too long are broken into rows of about the same length. An opened group gets its own row. */
+/** Rows that are too long are broken into rows of about the same length. An opened group or card gets its own row. */
 function breakRows(rows: readonly Slot[][], width: number): Slot[][] {
-  const isOpen = ({ fold }: Slot): boolean => fold === 'open';
+  const isOpen = ({ fold, members }: Slot): boolean => fold === 'open' || members[0]?.opened !== undefined;
   const apart = rows.flatMap((row) => [
     row.filter((slot) => !isOpen(slot)),
     ...row.filter(isOpen).map((slot) => [slot]),
@@ -137,7 +142,7 @@ export function findSlots(
   links: readonly PictureLink[],
   lanes: Lanes,
   groups: Groups,
-  step: Step,
+  step: Pick<Step, 'folds' | 'breaksRows'>,
   width: number,
 ): Slots {
   const found = collect(present, lanes, groups, step);

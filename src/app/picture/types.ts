@@ -9,6 +9,8 @@ export interface PictureNode {
   at: readonly [x: number, y: number];
   isSource: boolean;
   present: boolean;
+  /** Its card is opened, with these shares of the width and of the height of its lane. */
+  opened?: { wide: number; high: number };
 }
 
 /** A way that messages take. The two ways between the same nodes are one line; first comes that of who asks. */
@@ -20,6 +22,8 @@ export interface PictureLink {
 export interface Room {
   /** Ids of nodes or groups, when there is room for one lane only: the cards stand in it in this order. */
   lane?: readonly string[];
+  /** Ids of nodes or groups in each lane, where the lab decides that. */
+  columns?: readonly (readonly string[])[];
   width: number;
   height: number;
   /** Lanes are rows, the picture may be higher than the room, and no action bar stands at the cards. */
@@ -33,9 +37,10 @@ export interface Room {
  * `line`: name and state beside the number.
  * `tile`: all below one another. `name`: name and state only. `grid`: a cell of a folded team, with name and
  * number. `team`: one card for the whole team, which names the worst of its members.
+ * `opened`: the instruments of its inside.
  * A source has two numbers, which are large from 118 px of height on.
  */
-export type Level = 'full' | 'plain' | 'line' | 'tile' | 'name' | 'grid' | 'team';
+export type Level = 'full' | 'plain' | 'line' | 'tile' | 'name' | 'grid' | 'team' | 'opened';
 
 export interface Card extends Box {
   /** Id of its node, or of its group when it stands for several nodes. */

@@ -3,6 +3,7 @@ import { ActionMenu } from '../canvas/action-menu';
 import { Canvas } from '../canvas/canvas';
 import { ChosenMessage } from '../canvas/letter';
 import { useSize, type Size } from '../charts/use-size';
+import { useOpenedCards } from '../inside/open-cards';
 import { Missing } from '../loading/missing';
 import { useLab } from '../run/store';
 import styles from './bare-picture.module.css';
@@ -40,8 +41,9 @@ export function BarePicture({ enlarges = false, below, instead }: BarePicturePro
   const cards = useOpeningCards(opening);
   const missing = useLab((state) => state.missing);
   const nodes = useLab((state) => state.opened?.nodes);
-  const count =
-    nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group)).length ?? 0;
+  const shown = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
+  // Opened cards take the room of many.
+  const count = useOpenedCards(opening).length > 0 ? Infinity : (shown?.length ?? 0);
   const least = instead ? leastRoom([TOPOLOGY], 0) : leastRoom(open, count);
   const scale = size
     ? Math.min(size.width / least.width, size.height / least.height, enlarges ? Infinity : 1)
@@ -62,7 +64,7 @@ export function BarePicture({ enlarges = false, below, instead }: BarePicturePro
                   const View = VIEWS[id];
                   return (
                     <div key={id} style={{ flexGrow: shareOf(id, opening) ?? 1 }}>
-                      {View ? <View /> : <Canvas cards={cards} />}
+                      {View ? <View /> : <Canvas cards={cards} opens={{ opening }} />}
                     </div>
                   );
                 })}

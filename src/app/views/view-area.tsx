@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import type { Opening } from '../../scenario/types';
 import { classes } from '../../ui/classes';
 import { Group, Panel, Separator } from '../../ui/panels';
 import { ActionMenu } from '../canvas/action-menu';
@@ -68,6 +69,7 @@ export function ViewArea() {
             isDivided={index > 0 && !opening}
             share={shareOf(id, opening)}
             cards={cards}
+            opening={opening}
             captioned={open.includes('twin')}
             corner={isOver ? barSize : null}
             onHeight={setHeight}
@@ -94,6 +96,7 @@ interface ViewPanelProps {
   share: number | undefined;
   /** Ids of the nodes and groups that the canvas is limited to. */
   cards: readonly string[] | null;
+  opening: Opening | null;
   /** The canvas has a caption that names its run. */
   captioned: boolean;
   /** The lower left corner of the canvas that is covered. */
@@ -101,7 +104,7 @@ interface ViewPanelProps {
   onHeight: (height: number) => void;
 }
 
-function ViewPanel({ id, isDivided, share, cards, captioned, corner, onHeight }: ViewPanelProps) {
+function ViewPanel({ id, isDivided, share, cards, opening, captioned, corner, onHeight }: ViewPanelProps) {
   const Component = VIEWS[id];
   // Without a run, a view would say that the system lacks its parts.
   const isOpen = useLab(({ opened }) => opened !== null);
@@ -113,6 +116,7 @@ function ViewPanel({ id, isDivided, share, cards, captioned, corner, onHeight }:
           <Guard what="The topology">
             <Canvas
               cards={cards}
+              opens={{ opening }}
               corner={corner}
               onHeight={onHeight}
               caption={captioned ? <RunCaption side="own" /> : undefined}

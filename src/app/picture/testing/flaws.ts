@@ -36,6 +36,7 @@ const NEEDS: Readonly<Record<Card['level'], (name: number) => number>> = {
   name: (name) => name + 8,
   grid: (name) => name + 10 + 56,
   team: (name) => name + 36,
+  opened: (name) => name + 90,
 };
 
 /** @param members ids of each group, whose lines may end at its cards */

@@ -19,7 +19,9 @@ export function useLook<T extends RequestType>(
   const [seen, setSeen] = useState<{ of: unknown; answer: Answer<T> } | null>(null);
   const opened = useLab((state) => state.opened);
   const running = useLab((state) => state.life === 'running');
-  const events = useLab((state) => (state.life === 'running' ? 0 : state.position.events));
+  const moment = useLab((state) =>
+    state.life === 'running' ? '' : `${String(state.position.events)} ${String(state.position.us)}`,
+  );
   const log = useLab((state) => state.log);
   const text = JSON.stringify(ask);
   useEffect(() => {
@@ -39,6 +41,6 @@ export function useLook<T extends RequestType>(
       ended = true;
       clearTimeout(timer);
     };
-  }, [type, text, running, events, log, opened, everyMs]);
+  }, [type, text, running, moment, log, opened, everyMs]);
   return seen !== null && seen.of === opened ? seen.answer : null;
 }

@@ -1,0 +1,84 @@
+import { ViewportPortal } from '@xyflow/react';
+import { memo } from 'react';
+import type { Glyph, InsidesAsk, ShownInsides } from '../../protocol/messages';
+import { classes } from '../../ui/classes';
+import { GlyphMark } from '../../ui/glyph';
+import type { Scene } from '../canvas/scene';
+import type { Size } from '../charts/use-size';
+import { drawInside, headY, sayInside } from '../instruments/card';
+import { drawWires } from '../instruments/wires';
+import { useLab } from '../run/store';
+import { Drawing } from './drawing';
+import { useFeed, useInsides } from './feed';
+import styles from './inside.module.css';
+
+export interface OpenedCardProps extends Size {
+  id: string;
+  glyph: Glyph;
+  fault: string;
+  /** It changes with the condition of the node. */
+  condition: string;
+}
+
+const NOTHING: ShownInsides = { nowUs: 0, cards: {}, wires: [] };
+
+/** What is in an opened card. It is drawn when the insides change, and not with every reading of the face. */
+export const CardInside = memo(function CardInside({ id, glyph, ...card }: OpenedCardProps) {
+  const insides = useInsides((state) => state.insides) ?? NOTHING;
+  const face = useLab.getState().faces[id];
+  if (!face) return null;
+  const ask = { ...card, face, insides };
+  return (
+    <>
+      <span className={styles.glyph} style={{ top: headY(card) }}>
+        <GlyphMark glyph={glyph} size={17} />
+      </span>
+      <svg
+        className={styles.drawing}
+        width={card.width}
+        height={card.height}
+        aria-hidden="true"
+        data-inside={id}
+      >
+        <Drawing marks={drawInside(ask)} />
+      </svg>
+      <div className="visually-hidden">
+        {sayInside(ask).map(([sentence, ...entries], i) => (
+          <div key={i}>
+            <p>{sentence}</p>
+            {entries.length > 0 && (
+              <ul>
+                {entries.map((entry, k) => (
+                  <li key={k}>{entry}</li>
+                ))}
+              </ul>
+            )}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+});
+
+export interface WiresProps {
+  cards: InsidesAsk['cards'];
+  scene: Scene;
+  room: Size;
+}
+
+/** Asks for the insides of the opened cards, and draws what goes over their wires. */
+export function Wires({ cards, scene, room }: WiresProps) {
+  useFeed(cards);
+  const wires = useInsides(({ insides }) => insides?.wires);
+  const links = useLab(({ opened }) => opened?.links);
+  // In a fast run the links tell their rates in this place.
+  const isFlow = useLab(({ detail }) => detail === 'flow');
+  if (!wires || !links || isFlow) return null;
+  return (
+    <ViewportPortal>
+      <svg className={classes(styles.drawing, styles.wires)} width={1} height={1} aria-hidden="true">
+        <Drawing marks={drawWires(wires, links, scene, room)} />
+      </svg>
+    </ViewportPortal>
+  );
+}

@@ -1,0 +1,21 @@
+import type { OpenedCard } from '../../scenario/types';
+import type { Scene } from '../canvas/scene';
+import { part } from '../loading/part';
+import { openedNodes } from '../picture/first';
+import type { Picture } from '../picture/types';
+import { NONE, useLab } from '../run/store';
+
+const Wires = part('The inside of the cards', async () => (await import('./index')).Wires, { waiting: null });
+
+interface OpenedWiresProps {
+  picture: Picture;
+  scene: Scene;
+  opened: readonly OpenedCard[];
+}
+
+/** Loads the code of insides, and asks for them, only while a card is opened. */
+export function OpenedWires({ picture, scene, opened }: OpenedWiresProps) {
+  const nodes = useLab((state) => state.opened?.nodes ?? NONE);
+  const cards = openedNodes(nodes, opened).filter(({ id }) => picture.cards.some((card) => card.id === id));
+  return cards.length > 0 && <Wires cards={cards} scene={scene} room={picture} />;
+}

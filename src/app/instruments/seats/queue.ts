@@ -1,0 +1,74 @@
+/** The queue of seats. It folds towards them, the oldest nearest. Where it is too long, its middle is a number. */
+import type { Said } from '../../../protocol/messages';
+import type { Box, Point } from '../../canvas/geometry';
+import { formatNumber } from '../../format';
+import type { Named } from '../drawers';
+import { around, box, group, line, text, type Leg, type Mark } from '../marks';
+import { pieceMarks, pieceWidth } from '../signs';
+import { saidMarks, saidWidth, widthOf } from '../type';
+
+type Queue = Named<'seats'>['queue'];
+
+const MOST_PLACES = 54;
+
+/** The words above the queue, in as many lines as there is room for. */
+export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box, lines: number): Mark[] {
+  const stress = length > 0 && length === limit ? 'warns' : 'calm';
+  const all: Said = {
+    value: length,
+    says: stress === 'warns' ? 'in the queue: full' : 'in the queue',
+    stress,
+  };
+  const lost = ['whose callers have given up', 'for nobody'].map((says): Said => ({
+    value: gone,
+    says: gone === 1 ? says.replace('callers have', 'caller has') : says,
+    stress: 'hurts',
+  }));
+  const wordings = [[all, { ...all, says: 'queued' }], ...(gone > 0 ? [lost] : [])].slice(-lines);
+  return wordings.flatMap((some, i) => {
+    const said = some.find((one) => saidWidth(one, 20) <= width);
+    return said ? saidMarks(said, { x, y: y + 12 + (i + lines - wordings.length) * 24 }, 20) : [];
+  });
+}
+
+/** @param exitX where the band leaves for the seats */
+export function queueMarks({ length, limit, oldest, newest }: Queue, room: Box, exitX: number): Mark[] {
+  const size = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
+  const widest = Math.max(size, ...[...oldest, ...newest].map((piece) => pieceWidth(piece, size)));
+  const pitch = { x: Math.min(room.width, widest + 14), y: size + (size > 28 ? 14 : 10) };
+  const down = Math.max(1, Math.min(6, Math.floor(room.height / pitch.y), limit ?? Infinity));
+  const wanted = Math.ceil(Math.min(MOST_PLACES, Math.max(length, limit ?? Infinity)) / down);
+  const across = Math.max(1, Math.min(wanted, Math.floor(room.width / pitch.x)));
+  const places = Math.min(across * down, Math.max(length, limit ?? Infinity));
+  const bottom = room.y + (room.height + down * pitch.y) / 2;
+  const placeOf = (i: number): Point => {
+    const [column, row] = [Math.floor(i / down), i % down];
+    const up = column % 2 === 0 ? row : down - 1 - row;
+    return { x: room.x + room.width - (column + 0.5) * pitch.x, y: bottom - (up + 0.5) * pitch.y };
+  };
+  const all = Array.from({ length: places }, (_, i) => placeOf(i));
+  const legs: Leg[] = [[exitX, placeOf(0).y], ...all.map(({ x, y }): Leg => [x, y])];
+  const band = line(legs, { stroke: 'hover', thick: size + 6 });
+  const middle = { x: room.x + room.width - (across * pitch.x) / 2, y: bottom - (down * pitch.y) / 2 };
+  const type = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
+  const sign = around(middle, widthOf(`${formatNumber(length)} more`, type) + 16, 24);
+  const isCovered = ({ x, y }: Point): boolean =>
+    length > places &&
+    Math.abs(x - middle.x) < (sign.width + widest) / 2 &&
+    Math.abs(y - middle.y) < (sign.height + size) / 2;
+  const open = all.filter((place) => !isCovered(place));
+  const front = length > places ? Math.ceil(open.length / 2) : length;
+  const shown = [
+    ...oldest.slice(0, front),
+    ...(front < open.length && length > places ? newest.slice(front - open.length) : []),
+  ];
+  const free = open.slice(shown.length).flatMap(({ x, y }) => [x, y]);
+  const pieces = shown.map((piece, i) =>
+    group(piece.id, open[i] ?? middle, pieceMarks(piece, size, pitch.x - 4)),
+  );
+  const more =
+    length > places && sign.width <= room.width + 16
+      ? [box(sign, 8, { fill: 'panel' }), text(`${formatNumber(length - shown.length)} more`, middle, type)]
+      : [];
+  return [band, { is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...pieces, ...more];
+}

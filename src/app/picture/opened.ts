@@ -1,0 +1,152 @@
+/** The picture when some cards are opened. These take all the room that the others, as small cards, leave. */
+import { alignLanes, type Lane } from './align';
+import type { Arrangement, Stood } from './arrange';
+import { nameWidth } from './sizes';
+import { areLinked, type Slot, type Slots } from './slots';
+import type { Body } from './things';
+import type { Level, PictureNode, Room } from './types';
+
+export interface OpenedFit {
+  arrangement: Arrangement;
+  /** By how much it is too large for the room. */
+  excess: number;
+}
+
+/** What the cards that are not opened say. */
+export type Small = Extract<Level, 'tile' | 'name'>;
+
+const INSET = 12;
+const PASSING = 8;
+const HEIGHTS = { tile: 76, name: 40, line: 48 };
+const LEAST = { width: 220, height: 52 };
+/** The least and the wished length of links: at an opened card they carry pieces. */
+const LINKS = { opened: [56, 148], other: [32, 64] } as const;
+const PHONE = { share: 400, least: 104, most: 220, gap: 30, tiles: 6 };
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+const openedIn = ({ members }: Slot): PictureNode['opened'] => members[0]?.opened;
+
+function smallWidth({ id, isSource }: PictureNode, small: Small): number {
+  return Math.max(small === 'name' ? 84 : isSource ? 128 : 108, nameWidth(id) + (small === 'name' ? 40 : 16));
+}
+
+function bodyOf({ members: [node] }: Slot, level: Level, width: number, height: number): Body {
+  return {
+    parts: node ? [{ id: node.id, level, nodes: [node.id], x: 0, y: 0, width, height }] : [],
+    width,
+    height,
+  };
+}
+
+/** The widths of the lanes, and of the links between them. */
+function across({ lanes }: Slots, room: Room, small: Small): { widths: number[]; links: number[] } {
+  const shares = lanes.map((lane) => Math.max(0, ...lane.map((slot) => openedIn(slot)?.wide ?? 0)));
+  const least = lanes.map((lane, i) =>
+    shares[i]
+      ? 0
+      : Math.max(0, ...lane.flatMap(({ members }) => members.map((one) => smallWidth(one, small)))),
+  );
+  const ranges = lanes.slice(1).map((_, i) => (shares[i] || shares[i + 1] ? LINKS.opened : LINKS.other));
+  const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
+  const more = sum(ranges.map(([short, long]) => long - short));
+  // Links grow only when the opened cards have about half of the picture.
+  const spare = Math.max(0, Math.min(1, (free - room.width * 0.56) / Math.max(1, more), room.width / 1216));
+  const rest = free - spare * more;
+  return {
+    widths: least.map(
+      (width, i) => width || (shares[i] ? Math.max(LEAST.width, (rest * (shares[i] ?? 0)) / sum(shares)) : 0),
+    ),
+    links: ranges.map(([short, long]) => short + spare * (long - short)),
+  };
+}
+
+function columnOf(
+  { routes }: Slots,
+  slots: readonly Slot[],
+  width: number,
+  high: number,
+  small: Small,
+): Lane {
+  const shares = sum(slots.map((slot) => openedIn(slot)?.high ?? 0));
+  const level = shares > 0 ? 'line' : small;
+  const fixed = slots.map((slot) =>
+    openedIn(slot) ? 0 : slot.members.length > 0 ? HEIGHTS[level] : PASSING,
+  );
+  const isCrowded = slots.length > 4;
+  const least = slots
+    .slice(1)
+    .map((slot, i) => (areLinked(routes, slots[i], slot) ? (isCrowded ? 10 : 24) : 8));
+  const free = high - INSET - sum(fixed) - sum(least);
+  const bodies = slots.map((slot, i) => {
+    const share = openedIn(slot)?.high;
+    if (share) return bodyOf(slot, 'opened', width, Math.max(LEAST.height, (free * share) / shares));
+    return bodyOf(slot, level, Math.min(width, 280), fixed[i] ?? 0);
+  });
+  const wider = shares > 0 ? 0 : Math.max(0, Math.min(56, free / Math.max(1, least.length)));
+  return { slots, bodies, gaps: least.map((gap) => gap + wider), low: INSET, high, isRow: false };
+}
+
+/** Lanes as columns. All of them end above the quiet buttons. */
+export function openedColumns(slots: Slots, room: Room, small: Small): OpenedFit {
+  const high = room.height - Math.max(INSET / 2, room.corner?.height ?? 0);
+  const { widths, links } = across(slots, room, small);
+  const lanes = slots.lanes.map((lane, i) => columnOf(slots, lane, widths[i] ?? 0, high, small));
+  const middles = alignLanes(lanes, slots.routes, (INSET + high) / 2);
+  const edges = widths.map((width, i): [number, number] => {
+    const begin = sum(widths.slice(0, i)) + sum(links.slice(0, i));
+    return [begin, begin + width];
+  });
+  const stood = new Map<Slot, Stood>();
+  for (const [lane, column] of lanes.entries())
+    for (const [i, body] of column.bodies.entries()) {
+      const slot = column.slots[i];
+      const x = (edges[lane]?.[0] ?? 0) + ((widths[lane] ?? 0) - body.width) / 2;
+      if (slot) stood.set(slot, { ...body, body, x, y: (middles.get(slot) ?? 0) - body.height / 2 });
+    }
+  const needs = lanes.map(({ bodies, gaps }) => sum(bodies.map(({ height }) => height)) + sum(gaps));
+  const [tooHigh, width] = [Math.max(0, Math.max(...needs) - high + INSET), sum(widths) + sum(links)];
+  const arrangement = { stood, edges, width: Math.max(width, room.width), height: room.height + tooHigh };
+  return { arrangement, excess: tooHigh + Math.max(0, width - room.width) };
+}
+
+function rowOf(slots: readonly Slot[], room: Room, openedHeight: (share: number) => number): Lane {
+  const gaps = slots.slice(1).map(() => PHONE.tiles);
+  const cards = slots.filter(({ members }) => members.length > 0).length;
+  const free = room.width - sum(gaps) - (slots.length - cards) * PASSING;
+  const bodies = slots.map((slot) => {
+    const [share, node] = [openedIn(slot)?.high, slot.members[0]];
+    if (!node) return bodyOf(slot, 'name', PASSING, 0);
+    if (share) return bodyOf(slot, 'opened', free, openedHeight(share));
+    return bodyOf(slot, 'name', Math.max(nameWidth(node.id) + 8, Math.min(150, free / cards)), HEIGHTS.name);
+  });
+  return { slots, bodies, gaps, low: 0, high: room.width, isRow: true };
+}
+
+/** Lanes as rows, on a phone. An opened card is alone in its row. */
+export function openedRows(slots: Slots, room: Room): OpenedFit {
+  const shares = sum(slots.lanes.flat().map((slot) => openedIn(slot)?.high ?? 0));
+  const closed = slots.lanes.filter((lane) => !lane.some(openedIn)).length;
+  const free = PHONE.share - closed * HEIGHTS.name - (slots.lanes.length - 1) * PHONE.gap;
+  const heightOf = (share: number): number =>
+    Math.max(PHONE.least, Math.min(PHONE.most, (free * share) / shares));
+  const lanes = slots.lanes.map((lane) => rowOf(lane, room, heightOf));
+  const middles = alignLanes(lanes, slots.routes, room.width / 2);
+  const [stood, edges] = [new Map<Slot, Stood>(), [] as [number, number][]];
+  for (const row of lanes) {
+    const height = Math.max(...row.bodies.map((body) => body.height));
+    const y = (edges.at(-1)?.[1] ?? INSET / 2 - PHONE.gap) + PHONE.gap;
+    edges.push([y, y + height]);
+    for (const [i, body] of row.bodies.entries()) {
+      const slot = row.slots[i];
+      if (slot) stood.set(slot, { ...body, body, x: (middles.get(slot) ?? 0) - body.width / 2, y });
+    }
+  }
+  const width = Math.max(
+    room.width,
+    ...lanes.map(({ bodies, gaps }) => sum(bodies.map((one) => one.width)) + sum(gaps)),
+  );
+  return {
+    arrangement: { stood, edges, width, height: (edges.at(-1)?.[1] ?? 0) + INSET / 2 },
+    excess: width - room.width,
+  };
+}

@@ -1,0 +1,67 @@
+/**
+ * How a kind shows its inside: in the file `inside.ts` of its folder, which is loaded when a card of the kind is opened.
+ * These functions change nothing and draw no random number, so a moment looks the same however the run came there.
+ */
+import type { KindName, SeenNode, SeenWorld } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import type { TraceEntry } from '../../../kernel/trace';
+import type { Inside, Instrument, Piece, Wire } from './instruments';
+
+/** The words that a lab gives to the numbers of the engine. */
+export type Names = {
+  /** By their number. Those beyond the list keep their number. */
+  keys?: readonly string[];
+  clients?: readonly string[];
+  /** By version, repeating. */
+  values?: readonly string[];
+  /** Other words, by names that a kind chooses. */
+  words?: Readonly<Record<string, string>>;
+};
+
+/** What an observer sees of a node, whether it runs or not. */
+export interface Watched<P = unknown> {
+  node: SeenNode;
+  params: P;
+  world: SeenWorld;
+  nowUs: number;
+  /** The simulated time that passes in a real second at the lab's pace. Windows and samples are measured in it. */
+  secondUs: number;
+  names: Names;
+  /** The names of the parts that the card shows. While the first two are being looked for, it is empty. */
+  shows: readonly string[];
+  /** The entries of the last few thousand events of all nodes, the oldest first. */
+  recent: () => readonly TraceEntry[];
+  /** The count of a metric of the node, or else of the run, in the last microseconds. */
+  count: (metric: string, overUs: number) => number;
+  /** The same for each simulated second, over a time that gives a steady number. */
+  rate: (metric: string) => number;
+  /** The mean of a gauge or a histogram over that time. */
+  mean: (metric: string) => number;
+}
+
+/** What an observer sees of a node that runs. */
+export interface Seen<S = unknown, P = unknown> extends Watched<P> {
+  state: Readonly<S>;
+}
+
+/** Null when it does not apply with these parameters. */
+type Part<T> = (seen: T) => Instrument | readonly Instrument[] | null;
+
+export interface KindInside<S = unknown, P = unknown> {
+  kind: KindName<S>;
+  /** The words at the top of the card. Without a number, the card has that of its face. */
+  head?: (seen: Seen<S, P>) => Pick<Inside, 'setting' | 'said'>;
+  /** By name. A card shows those that its lab names, or else the first two that apply. */
+  parts?: Readonly<Record<string, Part<Seen<S, P>>>>;
+  /** Parts that are shown also while the node is down: its disk, or what the observer knows. */
+  lasting?: Readonly<Record<string, Part<Watched<P>>>>;
+  /** A message that the node has sent or will get, as it is shown beside its wire. Null leaves it out. */
+  piece?: (message: Message, seen: Watched<P>) => Pick<Piece, 'text' | 'look' | 'who'> | null;
+  /** Changes the wires that `piece` has filled: for a case that is followed, or for a number. */
+  wires?: (sampled: readonly Wire[], seen: Watched<P>) => readonly Wire[];
+}
+
+/** Declares the inside of a kind. The result no longer carries the types of its state and parameters. */
+export function defineInside<S, P>(inside: KindInside<S, P>): KindInside {
+  return inside as unknown as KindInside;
+}

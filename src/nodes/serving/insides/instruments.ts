@@ -1,0 +1,39 @@
+/** What an opened card shows, as plain data. No instrument knows a kind or a lab. This file has only types. */
+import type { Attempts } from './attempts';
+import type { Seats } from './seats';
+import type { Vessel } from './vessel';
+
+/** Each is drawn by the folder of its name in `app/instruments`. */
+export type Instrument =
+  // One in a line, in the order of the alphabet.
+  Attempts | Seats | Vessel;
+
+/** A request, message or item with an identity. It looks the same on a wire and in every instrument. */
+export type Piece = {
+  id: number | string;
+  /** Its key, token or try, in at most 18 letters. */
+  text: string;
+  /**
+   * `repeat`: a retry, a hedge or a needless load. `gone`: its caller has given up. `wrong`: it does harm. `note`: it is
+   * no traffic. `dim`: it matters little.
+   */
+  look: 'asks' | 'answers' | 'repeat' | 'gone' | 'wrong' | 'refused' | 'failed' | 'note' | 'dim';
+  /** The number of its sender among those that are told apart. It gives the colour, so `text` must name the sender. */
+  who?: number;
+};
+
+/** `hurts`: somebody is harmed. `warns`: no reserve is left. */
+export type Stress = 'calm' | 'warns' | 'hurts';
+
+/** A number with its words: `50`, `answers/s for nobody`. */
+export type Said = { value: number | string; says: string; stress?: Stress };
+
+/** The last messages that went over one way of a link, the oldest first. */
+export type Wire = { from: string; to: string; pieces: readonly Piece[]; said?: Said };
+
+export type Inside = {
+  /** The settings that matter, in a few words: `8 places, evicts by LRU`. */
+  setting?: string;
+  said?: Said;
+  instruments: readonly Instrument[];
+};

@@ -1,0 +1,65 @@
+/** The instrument *seats*: workers, and the queue in front of them. */
+import type { Message } from '../../../kernel/message';
+import { waitingCount, type Job, type Station } from '../station';
+import type { Piece } from './instruments';
+import { isGone } from './pieces';
+
+export type Seat = Piece & {
+  sinceUs: number;
+  /** The time at which its caller gave up. */
+  goneAtUs?: number;
+  /** The node whose answer the worker waits for. */
+  waitsFor?: string;
+};
+
+export type Seats = {
+  is: 'seats';
+  /** What one seat is: `worker`, `thread`. */
+  word: string;
+  /** All seats, and those that are taken. */
+  count: number;
+  taken: number;
+  /** The first of them; null for a free one. */
+  seats: readonly (Seat | null)[];
+  queue: {
+    length: number;
+    limit: number | null;
+    /** So many wait for a caller who has given up. */
+    gone: number;
+    /** Both ends of the queue, each from old to new. They overlap when it is short. */
+    oldest: readonly Piece[];
+    newest: readonly Piece[];
+  };
+};
+
+const MOST_SEATS = 64;
+const MOST_WAITING = 54;
+
+/** @param pieceOf how a request looks while its caller waits */
+export function seatsOf<M extends Message>(
+  station: Readonly<Station<M>>,
+  { word, limit, nowUs }: { word: string; limit: number | null; nowUs: number },
+  pieceOf: (message: M, worker: number | null) => Omit<Seat, 'id' | 'sinceUs'>,
+): Seats {
+  const shown = ({ message, startedAtUs }: Job<M>, worker: number | null): Seat => ({
+    ...pieceOf(message, worker),
+    id: `${String(message.link)} ${String(message.number)}`,
+    sinceUs: startedAtUs,
+    ...(isGone(message, nowUs) && { look: 'gone', goneAtUs: message.deadlineUs }),
+  });
+  const waiting = station.queue.slice(station.head).filter((job) => job !== null);
+  return {
+    is: 'seats',
+    word,
+    count: station.workers.length,
+    taken: station.busy,
+    seats: station.workers.slice(0, MOST_SEATS).map((job, worker) => job && shown(job, worker)),
+    queue: {
+      length: waitingCount(station),
+      limit,
+      gone: waiting.filter(({ message }) => isGone(message, nowUs)).length,
+      oldest: waiting.slice(0, MOST_WAITING).map((job) => shown(job, null)),
+      newest: waiting.slice(-MOST_WAITING).map((job) => shown(job, null)),
+    },
+  };
+}

@@ -1,0 +1,81 @@
+/** A frame: what the page draws of a run at one moment. */
+import type { InvariantStanding } from '../kernel/invariant';
+import type { ShownFace } from '../run/faces';
+import type { ShownInsides } from '../run/insides';
+import type { Clip, InputLog } from '../run/log';
+import type { Mark } from '../run/marks';
+import type { Told } from '../run/telling/told';
+import type { Position, RunId } from './messages';
+
+/** The way to draw messages: one by one, in bundles, or as a flow. */
+export type Detail = 'single' | 'bundle' | 'flow';
+
+/** Number of values per message in `Frame.messages`: link, number, sent, arrives, look, count. */
+export const MESSAGE_STRIDE = 6;
+/** Looks of a message. */
+export const LOOK = { request: 0, reply: 1, refusal: 2, failure: 3, note: 4, control: 5 } as const;
+
+/** A short event since the last frame, which is drawn once. */
+export interface Flash {
+  kind: 'drop' | 'refuse' | 'timeout';
+  /** The place of the event: along a link (0 to 1), or at a node. */
+  link: number;
+  along: number;
+  node: string;
+}
+
+/** The visible state at one moment. `messages` and `links` are transferred. */
+export interface Frame {
+  type: 'frame';
+  run: RunId;
+  /** Grows with every jump. The page drops frames of an older generation. */
+  generation: number;
+  position: Position;
+  headUs: number;
+  /** Real speed in simulated seconds per real second, smoothed; 0 while paused. */
+  realSpeed: number;
+  detail: Detail;
+  messages: Float64Array;
+  /**
+   * For each link: messages in flight, all sent messages, all lost messages, whether it is cut, the added delay (µs),
+   * and the ratios of lost, duplicated and reordered messages.
+   */
+  links: Float64Array;
+  /**
+   * Timers that trigger the next action of a node: its index in `Opened.nodes`, the time at which the timer fires,
+   * and its duration, in µs.
+   */
+  dials: Float64Array;
+  flashes: Flash[];
+  /** Faces that changed. */
+  faces: ShownFace[];
+  /** The time of the next event; Infinity when there is none. */
+  nextUs: number;
+  invariants: InvariantStanding[];
+  /** Marks of the branch from number `marksFrom` on. */
+  marks: Mark[];
+  marksFrom: number;
+  clips: Clip[] | null;
+  log: InputLog | null;
+  /** Sentences of inputs without an effect. */
+  refusals: string[];
+  /** The time and the reason why the run cannot continue, in a sentence; null when it can. */
+  stopped: string | null;
+  /**
+   * The line about the newest deed, when that is not what the last frame said; null before the first deed, when the
+   * lab's invitation stands there.
+   */
+  told?: Told | null;
+}
+
+/** Number of values per link in `Frame.links`. */
+export const LINK_FRAME_STRIDE = 8;
+
+/** Number of values per dial in `Frame.dials`. */
+export const DIAL_STRIDE = 3;
+
+/** The part of a frame from which links and messages are drawn. */
+export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
+
+/** A run at one moment. Unlike a frame, it depends on nothing that was sent before. */
+export type Still = Traffic & Pick<Frame, 'faces' | 'told'> & { insides?: ShownInsides };

@@ -1,0 +1,16 @@
+/** The insides of opened cards, with the code that their kinds need for them. */
+import { showInsides, type InsidesAsk, type ShownInsides } from '../run/insides';
+import type { Session } from '../run/session';
+import { loadInsides } from '../scenario/parts';
+import { loading } from './parts';
+
+export async function insidesOf(
+  session: Session,
+  ask: InsidesAsk,
+  say: (loading: boolean) => void,
+): Promise<ShownInsides> {
+  const opened = session.sim.world.nodes.filter((node) => ask.cards.some(({ id }) => id === node.id));
+  const code = loadInsides(opened.map(({ kind }) => kind));
+  if (code) await loading(code, say);
+  return showInsides(session, ask);
+}
