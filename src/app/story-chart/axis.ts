@@ -66,7 +66,9 @@ export function axisFor(needs: AxisNeeds, before: Axis | null): Axis {
 }
 
 /** The window of a beat takes at most this share of the axis, and ends at most here, before the name of its ghost. */
-const WINDOW = { takes: 0.64, endsAt: 0.8 };
+const WINDOW = { takes: 0.64, endsAt: 0.8, narrowEndsAt: 0.72 };
+/** An axis of so few columns is narrow. */
+const FEW_COLUMNS = 45;
 
 /** An axis that shows the whole window of a beat, and stands still while it plays; null once the playhead has left. */
 export function axisAround(window: Range, usual: Axis, playheadUs: number): Axis | null {
@@ -74,7 +76,8 @@ export function axisAround(window: Range, usual: Axis, playheadUs: number): Axis
   const leastUs = Math.max(usual.columnUs, (window.toUs - window.fromUs) / WINDOW.takes / columns);
   const columnUs = COLUMNS_US.find((us) => us >= leastUs) ?? Math.ceil(leastUs / US_PER_S) * US_PER_S;
   const spanUs = columns * columnUs;
-  const fromUs = Math.max(0, Math.ceil((window.toUs - WINDOW.endsAt * spanUs) / columnUs) * columnUs);
+  const endsAt = columns <= FEW_COLUMNS ? WINDOW.narrowEndsAt : WINDOW.endsAt;
+  const fromUs = Math.max(0, Math.ceil((window.toUs - endsAt * spanUs) / columnUs) * columnUs);
   const fits = playheadUs >= fromUs && playheadUs <= fromUs + TURNS_AT * spanUs;
   return fits ? { fromUs, toUs: fromUs + spanUs, columnUs } : null;
 }

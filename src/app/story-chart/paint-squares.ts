@@ -90,7 +90,9 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   const end = Math.max(last.atUs + axis.columnUs, endUs > last.atUs + 2 * axis.columnUs ? endUs : 0);
   const x = pixelOf(axis, width, end) + Math.min(14, pitch + 2);
   const room = width - x;
-  if (room < 30) return;
+  to.font = `500 12px ${ink.sans}`;
+  // A name that would be cut off is left out.
+  if (name.split(' ').some((word) => to.measureText(word).width > room)) return;
   let y = heights.axis + 17;
   const inset = room > 110 ? 24 : 0;
   if (inset > 0) {
