@@ -7,8 +7,7 @@ import { Button } from '../../ui/button';
 import { useAimAt } from '../canvas/aimed';
 import line from '../line/speaking-line.module.css';
 import { useLab } from '../run/store';
-import { stepTitles } from './beat-steps';
-import { cureTitle } from './line';
+import { cureTitle, stepTitles } from './line';
 import { playBeat } from './player';
 import { useBeatPlace } from './store';
 

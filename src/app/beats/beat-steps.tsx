@@ -1,14 +1,8 @@
 import { Check } from 'lucide-react';
-import type { Beats } from '../../scenario/beats';
 import styles from './beat-steps.module.css';
+import { stepTitles } from './line';
 import { playBeat } from './player';
 import { useBeatPlace } from './store';
-
-export function stepTitles(beats: Beats): readonly string[] {
-  if (!('harm' in beats)) return ['Holds', 'Stops', 'Loses a rule'];
-  const { pitfall, isLimit } = beats.price;
-  return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
-}
 
 /** The three beats as steps: ticked, current, next or later. A click plays one. */
 export function BeatSteps() {

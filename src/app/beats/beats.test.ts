@@ -91,7 +91,7 @@ it('the page shows the very runs that are judged, and tells them in whole words'
       if (index !== 1) continue;
       await seek(endUs);
       const judged = play(lab, beat.now, at, { like: beat.now.like && play(lab, beat.now.like, at) });
-      expect([await hash(), now.numbers.figure?.at(-1)], id).toEqual([
+      expect([await hash(), now.numbers.figure.at(-1)], id).toEqual([
         judged.session.sim.hashHex(),
         judged.value,
       ]);
@@ -149,6 +149,19 @@ describe('a visitor', () => {
     await enter('retries');
     await seek(130_000_000);
     expect((await press(0)).now.atUs).toBe(11_000_000);
+  });
+
+  it('gets the beats from a link with the opening knobs, and not from one with the released knobs', async () => {
+    const { enter, controller, done, recogniseBeat, store } = await openBeats();
+    const { lab, beats } = await enter('retries');
+    const offered = [];
+    for (const knobs of [{}, beats.opening]) {
+      store.enterBeats(lab, beats, false);
+      await done(controller.openLab('retries', lab, null, knobs));
+      await done(recogniseBeat());
+      offered.push(store.useBeats.getState().isOffered);
+    }
+    expect(offered).toEqual([false, true]);
   });
 
   it('finds the beat again in a link', async () => {

@@ -112,6 +112,13 @@ function headOf(beats: Beats, { id, button, now }: Beat, staged: StagedBeat): st
     : 'The cure has a price.';
 }
 
+/** The names of the three steps. */
+export function stepTitles(beats: Beats): readonly string[] {
+  if (!('harm' in beats)) return ['Holds', 'Stops', 'Loses a rule'];
+  const { pitfall, isLimit } = beats.price;
+  return ['Break', 'Cure', pitfall ? 'Pitfall' : isLimit ? 'Limit' : 'Price'];
+}
+
 /** The words of the second button. */
 export function cureTitle({ button, setting, rival }: Extract<Beats, { harm: unknown }>['cure']): string {
   if (rival) return button;

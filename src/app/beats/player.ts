@@ -92,7 +92,9 @@ export async function recogniseBeat(): Promise<void> {
   const [beats, { spec }] = [beatsFor(state), state];
   const first = spec && currentBranch(spec.log).inputs.at(0);
   // A run with the released knobs stays as its link has always opened.
-  if (!beats || !first || sameKnobs(spec.knobs, {})) return;
+  if (!beats || !spec || sameKnobs(spec.knobs, {})) return;
+  if (isCalm(state)) useBeats.setState({ isOffered: true });
+  if (!first) return;
   const press = { seed: spec.seed, atSec: (first.atUs - 1) / US_PER_S };
   if (press.atSec > LATEST_SEC) return;
   const count = currentBranch(spec.log).inputs.length;

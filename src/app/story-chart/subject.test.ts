@@ -46,7 +46,7 @@ it.each(labs)(
     const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
     expect(sum(harm.failed)).toBe(sum(columns.givenUp));
     if (counted?.stat === 'count' && !counted.fromSec && harm.own) {
-      const total = numbers.total?.at(-1) ?? NaN;
+      const total = numbers.total.at(-1) ?? NaN;
       // The window of 100 ms in which the press lies is shared out.
       const shared = Math.max(...harm.own.slice(15, 17));
       expect(Math.abs(sum(harm.own.slice(16)) - total)).toBeLessThanOrEqual(shared + 1e-6);
