@@ -100,6 +100,7 @@ test('on the ring a partition is drawn, the leader is crashed, and other views a
   const [leader] = await leaders(page);
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(node(page, leader.id)).toContainText('crashed');
+  await node(page, leader.id).click();
   await expect(
     page.getByRole('region', { name: 'Ring' }).getByRole('button', { name: /^Restart/ }),
   ).toBeVisible();

@@ -1,10 +1,10 @@
 /** The view of a vote. */
-import { expect, openLab, test } from './support';
+import { expect, openReleased, test } from './support';
 
 test('live-voting: a tally is crashed from its row, and the display names its partition', async ({
   page,
 }) => {
-  await openLab(page, 'live-voting');
+  await openReleased(page, 'live-voting');
   const view = page.getByRole('region', { name: 'Tally' });
   await expect(view).toContainText('still counting');
   await view.getByRole('button', { name: 'tally1' }).click();
