@@ -3,7 +3,7 @@ import type { Opened, ShownFace, ShownInsides } from '../../protocol/messages';
 import { cardFace } from '../canvas/group-face';
 import { paletteOf } from '../canvas/palette';
 import type { Scene } from '../canvas/scene';
-import { drawInside } from '../instruments/card';
+import { drawInside, drawPhone, PHONE_CORNER } from '../instruments/card';
 import { box } from '../instruments/marks';
 import { drawWires } from '../instruments/wires';
 import type { Picture } from '../picture/types';
@@ -31,8 +31,13 @@ export function drawCards(
     if (!face) continue;
     if (card.level === 'opened' && insides) {
       const dash = face.life === 'down' ? ([5, 5] as const) : undefined;
-      drawMarks(pen, [box(card, 14, { fill: 'panel', stroke: 'link', thick: 1, dash })], tokens);
-      drawMarks(pen, drawInside({ ...card, face, fault: '', insides }), tokens, card);
+      const ask = { ...card, face, fault: '', insides };
+      drawMarks(
+        pen,
+        [box(card, drawPhone(ask) ? PHONE_CORNER : 14, { fill: 'panel', stroke: 'link', thick: 1, dash })],
+        tokens,
+      );
+      drawMarks(pen, drawInside(ask), tokens, card);
     } else drawCard(pen, card, face, paletteOf(tokens));
   }
   drawMarks(pen, drawWires(insides?.wires ?? [], links, scene, picture), tokens);

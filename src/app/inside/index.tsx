@@ -5,7 +5,7 @@ import { classes } from '../../ui/classes';
 import { GlyphMark } from '../../ui/glyph';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../charts/use-size';
-import { drawInside, headY, sayInside } from '../instruments/card';
+import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
 import { drawWires } from '../instruments/wires';
 import { useLab } from '../run/store';
 import { Drawing } from './drawing';
@@ -28,19 +28,23 @@ export const CardInside = memo(function CardInside({ id, glyph, ...card }: Opene
   const face = useLab.getState().faces[id];
   if (!face) return null;
   const ask = { ...card, face, insides };
+  const phone = drawPhone(ask);
   return (
     <>
-      <span className={styles.glyph} style={{ top: headY(card) }}>
-        <GlyphMark glyph={glyph} size={17} />
-      </span>
+      {!phone && (
+        <span className={styles.glyph} style={{ top: headY(card) }}>
+          <GlyphMark glyph={glyph} size={17} />
+        </span>
+      )}
       <svg
         className={styles.drawing}
         width={card.width}
         height={card.height}
         aria-hidden="true"
         data-inside={id}
+        data-phone={phone ? '' : undefined}
       >
-        <Drawing marks={drawInside(ask)} />
+        <Drawing marks={phone ?? drawInside(ask)} />
       </svg>
       <div className="visually-hidden">
         {sayInside(ask).map(([sentence, ...entries], i) => (

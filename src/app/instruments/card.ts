@@ -108,11 +108,24 @@ function boxesFor(instruments: readonly Instrument[], room: Box): Box[] {
   });
 }
 
+/** The radius of the corners of a card that is a phone. */
+export const PHONE_CORNER = 28;
+
+/** The drawing of a card that is a phone; null for other cards, and while there is a fault to tell. */
+export function drawPhone(ask: CardAsk): Mark[] | null {
+  const [only, other] = ask.insides.cards[ask.face.id]?.instruments ?? [];
+  if (!only || other || ask.height < ask.width || headOf(ask).stateType.isBold) return null;
+  return drawerOf(only)?.asPhone?.(only, ask, ask.face.id) ?? null;
+}
+
 export function drawInside(ask: CardAsk): Mark[] {
+  const phone = drawPhone(ask);
+  if (phone) return phone;
   const { face, insides, width, height } = ask;
-  const isLow = height < LOW.height && width >= LOW.width;
-  const [head, room] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
   const { instruments = [] } = insides.cards[face.id] ?? {};
+  const linesUp = instruments.some((one) => drawerOf(one)?.linesUp?.(one));
+  const isLow = (height < LOW.height || linesUp) && width >= LOW.width;
+  const [head, room] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
   const all = instrumentsOf(insides);
   const drawn = boxesFor(instruments, room).flatMap(({ x, y, ...size }, i) => {
     const data = instruments[i];

@@ -2,7 +2,7 @@ import { useRef, useState, type CSSProperties, type KeyboardEvent, type WheelEve
 import type { Election, ElectionPicture } from '../../../nodes/serving/shown';
 import { useSize, type Size } from '../../charts/use-size';
 import { cellWidthFor, columnsFor, isFold } from '../../instruments/log/columns';
-import { Logs, type LogRow } from '../../instruments/log/index';
+import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../run/store';
 import { epochColour } from '../cluster/epochs';
 import { groupOf } from '../cluster/members';

@@ -1,5 +1,5 @@
 import type { ShownEntry } from '../../../nodes/serving/shown';
-import { Pin, Swatch } from '../../instruments/log/index';
+import { Pin, Swatch } from './rows';
 import styles from './log-grid.module.css';
 import { STATE_WORDS } from './logs';
 

@@ -1,6 +1,6 @@
 /** The sizes of the card of logs in its room, in pixels. Pure. */
 import { MOST_COLUMNS } from '../../instruments/log/columns';
-import type { LogSizes } from '../../instruments/log/index';
+import type { LogSizes } from './rows';
 
 export interface Content {
   rows: number;

@@ -1,8 +1,8 @@
 import { useState, type CSSProperties, type ReactNode } from 'react';
 import type { ShownEntry, ShownLog } from '../../../nodes/serving/shown';
-import { epochColour } from '../../views/cluster/epochs';
-import { isFold, SHORT_TEXT, type Column } from './columns';
-import styles from './log.module.css';
+import { epochColour } from '../cluster/epochs';
+import { isFold, SHORT_TEXT, type Column } from '../../instruments/log/columns';
+import styles from './rows.module.css';
 
 export interface LogRow {
   name: string;

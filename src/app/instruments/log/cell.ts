@@ -1,0 +1,40 @@
+/** The look of an entry of a log. Each state has a border or a sign of its own. */
+import type { Box } from '../../canvas/geometry';
+import type { Named } from '../drawers';
+import { box, type Ink, type Mark, type Paint } from '../marks';
+
+export type Rows = Extract<Named<'log'>, { form: 'row' }>;
+export type List = Extract<Named<'log'>, { form: 'list' }>;
+export type Entry = List['entries'][number];
+
+const LOOKS: Readonly<Record<Entry['state'], Paint & { ink: Ink }>> = {
+  settled: { fill: 'line2', ink: 'ink' },
+  fresh: { fill: 'acc', ink: 'on-acc' },
+  tentative: { stroke: 'acc', dash: [4, 4], ink: 'acc' },
+  due: { stroke: 'link', ink: 'ink2' },
+  late: { fill: 'acc2', stroke: 'acc', ink: 'ink' },
+  harm: { fill: 'bad', ink: 'on-acc' },
+  gap: { fill: 'bad2', stroke: 'bad', dash: [4, 4], ink: 'bad' },
+};
+const TERMS: readonly Ink[] = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
+/** The ring of an entry that is followed lies so far outside it. */
+export const RING = 3;
+
+/** The body of an entry, and the colour of words on it. */
+export function cellOf(entry: Omit<Entry, 'at'>, place: Box): { marks: Mark[]; ink: Ink } {
+  const { state, term, isFollowed } = entry;
+  const termInk = term === undefined ? undefined : TERMS.at((term - 1) % TERMS.length);
+  const { ink, ...paint } =
+    termInk && state === 'settled' ? { fill: termInk, ink: 'on-acc' as const } : LOOKS[state];
+  const { x, y, width, height } = place;
+  const ring = { x: x - RING, y: y - RING, width: width + 2 * RING, height: height + 2 * RING };
+  return {
+    marks: [box(place, 6, paint), ...(isFollowed ? [box(ring, 9, { stroke: 'ink', thick: 2 })] : [])],
+    ink,
+  };
+}
+
+/** The dashed place of a defence that is switched off. */
+export function offPlace(place: Box): Mark {
+  return box(place, 8, { stroke: 'you', dash: [6, 5], thick: 2 });
+}

@@ -1,0 +1,153 @@
+/** Logs as rows. Those of one group have the same columns, so what one has and another lacks stands above each other. */
+import type { Said } from '../../../protocol/messages';
+import { formatNumber } from '../../format';
+import type { Place, Named } from '../drawers';
+import { group, line, text, type Leg, type Mark, type Type } from '../marks';
+import { cross } from '../signs';
+import { fitted, paragraph, STRESS, widthOf } from '../type';
+import { cellOf, offPlace, RING, type Entry, type Rows } from './cell';
+import { columnsFor, isFold, MOST_COLUMNS, type Column } from './columns';
+
+type Row = Rows['rows'][number];
+
+interface Grid {
+  columns: readonly Column[];
+  left: number;
+  /** The width that the columns have together, and that of a cell. */
+  width: number;
+  cell: number;
+  size: number;
+}
+
+const GAP = 7;
+const NOTE = 26;
+const HEIGHT = { least: 24, most: 44 };
+const SAID = 72;
+const NAME: Type = { size: 14, ink: 'ink', isBold: true };
+/** A narrower place has smaller cells. */
+const WIDE = 440;
+
+const wordsOf = ({ text: words, at }: Entry): string => words ?? String(at);
+
+function gridOf(log: Rows, { width, alike }: Place<Named<'log'>>): Grid {
+  const isMate = (one: Named<'log'>): one is Rows => one.form === 'row' && one.group === log.group;
+  const logs = log.group === undefined ? [log] : alike.filter(isMate);
+  const rows = logs.flatMap((one) => one.rows);
+  const entries = rows.flatMap((row) => row.entries);
+  const named = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
+  const left = RING + 1 + named;
+  const room = width - left - RING - (rows.some(({ said }) => said) ? SAID : 0);
+  const size = width < WIDE ? 13 : 16;
+  const widest = Math.max(0, ...entries.map((one) => widthOf(wordsOf(one), { size, isBold: true })));
+  const least = Math.max(width < WIDE ? 34 : 50, widest + 8);
+  const count = Math.max(1, Math.min(MOST_COLUMNS, Math.floor((room + GAP) / (least + GAP))));
+  const grid = { left, width: room, cell: (room + GAP) / count - GAP, size };
+  if (entries.length === 0) return { ...grid, columns: [] };
+  const positions = entries.map(({ at }) => at);
+  const before = Math.min(...positions) - 1;
+  const last = Math.max(...positions) - before;
+  const followed = entries.flatMap(({ at, isFollowed }) => (isFollowed ? [at] : []));
+  const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - before);
+  // The numbers tell that a log begins earlier, so a fold at its start gives its room to an entry.
+  const roomy = columnsFor({ last, end: last, keep }, count + 1);
+  const columns =
+    roomy[0] && isFold(roomy[0]) ? roomy.slice(1) : columnsFor({ last, end: last, keep }, count);
+  return { ...grid, columns: columns.map(({ from, to }) => ({ from: from + before, to: to + before })) };
+}
+
+function entryMarks(entry: Entry, { cell, size }: Grid, height: number): Mark[] {
+  const { marks, ink } = cellOf(entry, { x: 0, y: 0, width: cell, height });
+  const middle = { x: cell / 2, y: height / 2 };
+  if (entry.state === 'gap') return [...marks, ...cross(middle)];
+  const type = { size, ink, isBold: entry.state !== 'due', align: 'middle' } as const;
+  return [...marks, ...fitted([wordsOf(entry)], middle, cell, type)];
+}
+
+/** A fold counts the entries that this row has in it, and has their look when all are alike. */
+function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, height: number): Mark[] {
+  const folded = entries.filter(({ at }) => at >= from && at <= to);
+  const state = folded[0]?.state ?? 'settled';
+  const isAlike = state !== 'settled' && folded.every((one) => one.state === state);
+  const body = isAlike ? cellOf({ state }, { x: 0, y: 0, width: cell, height }) : null;
+  const type = { size: 12, ink: body?.ink ?? 'ink2', align: 'middle' } as const;
+  const [x, y, count] = [cell / 2, height / 2, folded.length];
+  const isWhole = count === to - from + 1 && height >= 28;
+  const words = isWhole
+    ? [text(String(count), { x, y: y - 6 }, { ...type, isBold: true }), text('more', { x, y: y + 6 }, type)]
+    : [text('…', { x, y }, type)];
+  return [...(body?.marks ?? []), ...words];
+}
+
+function noteMarks({ note }: Row, grid: Grid, y: number, room: number): Mark[] {
+  const places = grid.columns.flatMap(({ from, to }, i) =>
+    note && to >= note.from && from <= note.to ? i : [],
+  );
+  if (!note || places.length === 0) return [];
+  const left = grid.left + Math.min(...places) * (grid.cell + GAP);
+  const right = grid.left + Math.max(...places) * (grid.cell + GAP) + grid.cell;
+  const ink = note.stress && note.stress !== 'calm' ? STRESS[note.stress] : 'acc';
+  const type = { size: room < WIDE ? 13 : 15, ink, isBold: true, align: 'middle' } as const;
+  const words = note.words.find((one) => widthOf(one, type) <= room) ?? '';
+  const half = widthOf(words, type) / 2;
+  const x = Math.max(half, Math.min(room - half, (left + right) / 2));
+  const bracket: Leg[] = [
+    [left, y + 4],
+    [left, y + 8],
+    [right, y + 8],
+    [right, y + 4],
+  ];
+  return [line(bracket, { stroke: ink }), text(words, { x, y: y + 18 }, type)];
+}
+
+function saidAtRight({ value, says, stress = 'calm' }: Said, x: number, y: number, room: number): Mark[] {
+  const [number, ink] = [formatNumber(value), STRESS[stress]];
+  const small = {
+    ink: stress === 'calm' ? 'ink2' : ink,
+    align: 'middle',
+    isBold: stress !== 'calm',
+  } as const;
+  if (number === '') {
+    const lines = paragraph(says, { x, y }, SAID - 4, room >= 30 ? 2 : 1, small);
+    return lines.map((one) => ({ ...one, y: one.y - 8 * (lines.length - 1) }));
+  }
+  const big = { size: room >= 42 ? 26 : 15, ink, isBold: true, align: 'middle' } as const;
+  if (room < 28) return fitted([`${number} ${says}`, number], { x, y }, SAID - 2, small);
+  return [
+    ...fitted([number], { x, y: y - 7 }, SAID - 4, big),
+    ...fitted([says], { x, y: y + big.size / 2 }, SAID - 2, small),
+  ];
+}
+
+function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
+  const y = height / 2;
+  const name = row.name ? [text(row.name, { x: 0, y }, NAME)] : [];
+  if (row.off) {
+    const type = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
+    const words = fitted(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, type);
+    return [...name, offPlace({ x: grid.left, y: 0, width: grid.width, height }), ...words];
+  }
+  const cells = grid.columns.flatMap((column, i) => {
+    const at = { x: grid.left + i * (grid.cell + GAP), y: 0 };
+    if (isFold(column)) return group(`fold ${String(i)}`, at, foldMarks(row, column, grid, height));
+    const entry = row.entries.find((one) => one.at === column.from);
+    return entry ? group(entry.at, at, entryMarks(entry, grid, height)) : [];
+  });
+  return [...name, ...cells, ...(row.said ? saidAtRight(row.said, width - SAID / 2 + 2, y, height) : [])];
+}
+
+export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
+  const grid = gridOf(log, place);
+  const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));
+  const pitch = place.height / rows.length;
+  // The room of a note is always kept, so that nothing moves when one comes.
+  const note = pitch - RING - NOTE >= HEIGHT.least ? NOTE : RING;
+  const height = Math.min(HEIGHT.most, pitch - RING - note);
+  if (height < 14) return [];
+  const top = Math.max(RING, Math.min((pitch - height) / 2, pitch - height - note));
+  return rows.map((row, i) =>
+    group(i, { x: 0, y: i * pitch + top }, [
+      ...rowMarks(row, grid, height, place.width),
+      ...(note === NOTE ? noteMarks(row, grid, height, place.width) : []),
+    ]),
+  );
+}

@@ -1,0 +1,109 @@
+/** The items of a screen. Each is drawn from 0, 0, and tells its height. */
+import type { Named } from '../drawers';
+import { box, disc, line, text, type Ink, type Leg, type Mark, type Paint, type Type } from '../marks';
+import { tick } from '../signs';
+import { fitted, paragraph, widthOf } from '../type';
+
+export type Item = Named<'screen'>['items'][number];
+export interface Drawn {
+  height: number;
+  marks: Mark[];
+}
+
+const PAD = 10;
+const INKS = { harm: 'bad', waits: 'warn', good: 'ok', own: 'ink' } as const;
+
+export const inkOf = ({ state }: Item): Ink => (state ? INKS[state] : 'ink');
+
+function body({ state }: Item, width: number, height: number, x = 0): Mark {
+  const plain: Paint = { fill: state === 'own' ? 'acc2' : 'hover', stroke: 'line', thick: 1 };
+  return box({ x, y: 0, width, height }, 10, state === 'harm' ? { fill: 'bad2', stroke: 'bad' } : plain);
+}
+
+/** Small words in the colour of the item's state, after a tick when they are good news. */
+function remark(item: Item, words: string | undefined, y: number, width: number): Mark[] {
+  if (!words) return [];
+  const [isGood, ink] = [item.state === 'good', item.state ? inkOf(item) : 'ink2'];
+  const x = PAD + (isGood ? 16 : 0);
+  const marks = fitted([words], { x, y }, width - x - 4, { ink });
+  return isGood && marks.length > 0 ? [tick({ x: PAD + 5, y }, 'ok'), ...marks] : marks;
+}
+
+function row(item: Item, width: number): Drawn {
+  const height = item.small ? 50 : 34;
+  const type: Type = { size: 15, ink: 'ink', isBold: true };
+  const left = fitted([item.text], { x: PAD, y: 17 }, width - 2 * PAD, type);
+  const endType: Type = { ...type, ink: inkOf(item), align: 'end' };
+  const room = width - 2 * PAD - widthOf(item.text, type) - 4;
+  const end = fitted([item.end ?? ''], { x: width - PAD, y: 17 }, room, endType);
+  return {
+    height,
+    marks: [body(item, width, height), ...left, ...end, ...remark(item, item.small, 36, width)],
+  };
+}
+
+function value(item: Item, width: number): Drawn {
+  const y = item.small ? 41 : 22;
+  const height = y + (item.end ? 38 : 22);
+  const size = [28, 22, 18].find((one) => widthOf(item.text, { size: one, isBold: true }) <= width - 2 * PAD);
+  const type: Type = { size: size ?? 15, isBold: true, ink: item.state === 'harm' ? 'bad' : 'ink' };
+  const marks = [
+    body(item, width, height),
+    ...fitted([item.small ?? ''], { x: PAD, y: 16 }, width - PAD - 4),
+    ...fitted([item.text], { x: PAD, y }, width - PAD - 4, type),
+    ...remark(item, item.end, y + 24, width),
+  ];
+  return { height, marks };
+}
+
+function bubble(item: Item, width: number): Drawn {
+  const [type, small] = [
+    { size: 15, ink: 'ink' } as const,
+    [item.small, item.end].filter(Boolean).join(' · '),
+  ];
+  const wide = Math.min(
+    width,
+    2 * PAD + 1 + Math.max(widthOf(item.text, type), widthOf(small, { size: 12 })),
+  );
+  const [x, y] = [item.state === 'own' ? width - wide : 0, small ? 31 : 16];
+  const lines = paragraph(item.text, { x: x + PAD, y }, wide - 2 * PAD, 2, type);
+  const height = y + 18 * Math.max(1, lines.length) - 3;
+  const above = fitted([small], { x: x + PAD, y: 13 }, wide - PAD, { size: 12 });
+  return { height, marks: [body(item, wide, height, x), ...above, ...lines] };
+}
+
+function photo(item: Item, width: number): Drawn {
+  const [height, x, y] = [76, width / 2, 50];
+  const hills: Leg[] = [
+    [x - 16, y + 10],
+    [x - 6, y - 3],
+    [x + 1, y + 5],
+    [x + 6, y],
+    [x + 16, y + 10],
+  ];
+  const marks = [
+    body(item, width, height),
+    ...row({ ...item, small: undefined }, width).marks.slice(1),
+    box({ x: PAD, y: 32, width: width - 2 * PAD, height: 36 }, 6, { fill: 'acc2' }),
+    line(hills, { stroke: 'acc', thick: 2 }),
+    disc({ x: x + 10, y: y - 8 }, 3, { fill: 'acc' }),
+  ];
+  return { height, marks };
+}
+
+function hole(item: Item, width: number): Drawn {
+  const ink = item.state === 'waits' ? 'warn' : 'bad';
+  const type: Type = { size: 15, ink, isBold: true, align: 'middle' };
+  const lines = paragraph(item.text, { x: width / 2, y: 20 }, width - 2 * PAD, 3, type);
+  const y = 20 + 18 * lines.length;
+  const height = y + (item.small ? 16 : 2);
+  const small = item.small && widthOf(item.small) <= width - 8 ? item.small : '';
+  const frame = box({ x: 0, y: 0, width, height }, 10, { stroke: ink, dash: [4, 4] });
+  return { height, marks: [frame, ...lines, text(small, { x: width / 2, y }, { align: 'middle' })] };
+}
+
+const FORMS = { row, value, bubble, photo, hole };
+
+export function drawItem(item: Item, width: number): Drawn {
+  return FORMS[item.form](item, width);
+}

@@ -1,0 +1,70 @@
+/** The instrument *log*: numbered entries, in rows that share their columns or as a list. */
+import type { Said, Stress } from './instruments';
+
+export type LogEntry = {
+  /** Its position. Neighbours differ by one, so that what is left out can be counted. */
+  at: number;
+  /** Its position when left out. In a list, a shorter wording may follow a `|`. */
+  text?: string;
+  /** In a list, small words before the text and words at the right: `#91`, `€30`. */
+  small?: string;
+  end?: string;
+  /** In a list, a fencing token. */
+  token?: number;
+  /** It gives the colour. */
+  term?: number;
+  /**
+   * `fresh`: it has just come, or the story is about it. `tentative`: it may be taken back. `due`: another log has it, and
+   * this one will get it. `late`: it came later than usual. `harm`: it does harm or is lost. `gap`: it will never come.
+   */
+  state: 'settled' | 'fresh' | 'tentative' | 'due' | 'late' | 'harm' | 'gap';
+  /** It has a ring, and stays in sight. */
+  isFollowed?: boolean;
+};
+
+export type LogRow = {
+  /** It stands at the left, where a card has several rows. */
+  name?: string;
+  entries: readonly LogEntry[];
+  /** It stands at the right: `2`, `behind`. */
+  said?: Said;
+  /** A bracket below some positions, with its words from the longest to the shortest. */
+  note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
+  /** The row is a defence that is switched off. These words stand in its place, from the longest to the shortest. */
+  off?: readonly string[];
+};
+
+export type LogRows = {
+  is: 'log';
+  form: 'row';
+  /** Logs of one group share their columns, also across cards. */
+  group?: string;
+  rows: readonly LogRow[];
+  /** Positions that stay in sight while the log grows, the most important first. */
+  keep?: readonly number[];
+};
+
+/** Words in a box, with a shorter wording after a `|`. */
+export type LogStep = Pick<LogEntry, 'state'> & { text: string };
+
+export type LogList = {
+  is: 'log';
+  form: 'list';
+  /** It stands above the entries: `idempotency keys`. */
+  name?: string;
+  /** The oldest first. Those in between may be left out. */
+  entries: readonly LogEntry[];
+  /** The end that stays in sight; the newest when left out. */
+  shows?: 'oldest' | 'newest';
+  /** It stands in place of no entries. */
+  empty?: string;
+  /** What the node did before and after it looked at the list. */
+  above?: LogStep;
+  below?: LogStep;
+  /** A defence that is switched off, as a dashed place below the entries: `No fence`, `tokens are not checked`. */
+  off?: { name: string; says?: string };
+  /** It stands at the bottom. */
+  said?: Said;
+};
+
+export type Log = LogRows | LogList;

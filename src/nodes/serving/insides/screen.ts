@@ -1,0 +1,30 @@
+/** The instrument *screen*: what one person sees on a phone. Alone in an upright card, it makes the card a phone. */
+import type { Stress } from './instruments';
+
+export type ScreenItem = {
+  /** It tells an item that moves from a new one. */
+  id?: number | string;
+  /** `value` has large words. `hole` is what the person should have and has not. */
+  form: 'row' | 'value' | 'bubble' | 'photo' | 'hole';
+  text: string;
+  /** Above the text of a value or a bubble, and below that of a row or a hole. */
+  small?: string;
+  /** Below the text of a value, and at the right of the others. */
+  end?: string;
+  /** `own`: a bubble that the person has sent. */
+  state?: 'harm' | 'waits' | 'good' | 'own';
+};
+
+export type Screen = {
+  is: 'screen';
+  /** `Your statement`. */
+  title: string;
+  /** `one of 20 customers`. */
+  who: string;
+  /** What is wrong with the phone: `offline`. */
+  status?: string;
+  /** At most four, the oldest first. Where room is short, those that did harm and the newest stay. */
+  items: readonly ScreenItem[];
+  /** `calm` is good news. */
+  verdict?: { text: string; stress: Stress };
+};
