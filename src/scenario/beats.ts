@@ -146,7 +146,7 @@ export function countedOf(beats: Beats, id: Beat['id'], figure: Figure): Counted
   const isCure = 'harm' in beats;
   const own = isCure && id === 'price' ? beats.price.chart : beats.chart;
   const isRival = isCure && id !== 'break' && figure === beats[id].rival;
-  const says = figure.says.replace(/ (in the last|in|after) [\d.]+ s$/, '');
+  const says = figure.says.replace(/ (in the last|in|after) ([\d.]+ s|second)$/, '');
   // Words such as "after it is well" are true of the figure's window only.
   const fromSec = says === figure.says ? figure.fromSec : undefined;
   const counted = { says, metric: figure.metric, stat: figure.stat, fromSec, ...(!isRival && own) };

@@ -51,7 +51,7 @@ function drawWire(
     const size = { width: pieceWidth(piece), height: HEIGHT };
     // From its own place on to the receiver, and then from the sender on.
     for (let more = 0; more < track.length; more += STEP) {
-      const middle = beside(track, (at + length / 2 + more) % track.length, size, 5);
+      const middle = beside(track, (at + length / 2 + more) % track.length, size, 8);
       if (!take(around(middle, size.width + CLEAR, HEIGHT + CLEAR))) continue;
       marks.push(group(`${from} ${to} ${String(piece.id)}`, middle, pieceMarks(piece)));
       break;
@@ -61,7 +61,7 @@ function drawWire(
   if (marks.length > 0) marks.push(arrowhead(track));
   if (!said) return marks;
   const size = { width: saidWidth(said, SAID_SIZE), height: SAID_SIZE };
-  const middle = beside(track, track.length / 2, size, HEIGHT + 12);
+  const middle = beside(track, track.length / 2, size, HEIGHT + 15);
   return take(around(middle, size.width + CLEAR, size.height))
     ? [...marks, ...saidMarks(said, middle, SAID_SIZE, 'middle')]
     : marks;

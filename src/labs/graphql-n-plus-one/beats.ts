@@ -1,13 +1,46 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  break: { button: 'Slow the database', inputs: ['0s slow db 5'] },
+  invitation: {
+    is: 'The feed page sends one GraphQL query, and api makes 41 SQL queries of it.',
+    try: 'Slow db down, and see what that does to the pages.',
+  },
+  break: {
+    button: 'Slow the database',
+    inputs: ['0s slow db 5'],
+    words: {
+      trouble: 'db is 5 times slower',
+      during:
+        '{db} is five times slower, and each feed page sends it 41 queries. So far {#total page|pages} failed.',
+      outcome:
+        'Each row of the feed has a query of its own, and the slow {db} cannot keep up with them: {#total pages} failed.',
+    },
+  },
   harm: { says: 'pages failed', metric: 'errorsPerSec', stat: 'count' },
-  cure: { button: 'Batch the loads', knobs: { 'api.batches': true } },
+  cure: {
+    button: 'Batch the loads',
+    knobs: { 'api.batches': true },
+    setting: 'batches',
+    words: {
+      now: 'with them',
+      during:
+        'Same slow {db}, but one query loads all rows of a level. Pages failed: {#total.before without batches}, {#total with them}.',
+      outcome:
+        'One query now loads all rows of a level, so {db} keeps up. Pages failed: {#total.before without batches}, {#total with them}.',
+    },
+  },
   price: {
     button: 'Trust the order of the rows',
     inputs: [],
     pitfall: { 'api.trustsOrder': true },
     figure: { says: 'wrong answers', metric: 'api.wrongAnswers', stat: 'count' },
+    words: {
+      before: 'matched by key',
+      now: 'matched by order',
+      during:
+        '{api} now matches the rows of a batch by their order. Wrong answers: {#total.before by key}, {#total by order}.',
+      outcome:
+        'The pitfall: {db} returns the rows of a batch in any order. Wrong answers: {#total.before matched by key}, {#total by order}.',
+    },
   },
 };

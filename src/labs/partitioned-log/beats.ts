@@ -2,12 +2,45 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'consumers.commits': 'before', 'producers.lingerMs': 1000, 'producers.ratePerSec': 24 },
-  break: { button: 'Crash c2 amid a batch', inputs: ['0s crash c2'], when: { gauge: 'c2.inHand', above: 3 } },
+  invitation: {
+    is: 'Three consumers share six partitions. Each commits its place in the log first, and works on the records afterwards.',
+    try: 'Crash c2 in between.',
+  },
+  break: {
+    button: 'Crash c2 amid a batch',
+    inputs: ['0s crash c2'],
+    when: { gauge: 'c2.inHand', above: 3 },
+    words: {
+      trouble: 'c2 crashes',
+      during:
+        '{c2} crashed with records that it has committed, but not worked on. The others take over its partitions, from the commit on.',
+      outcome:
+        '{c2} committed its place first, and then crashed. The next consumer went on from that place: {#total records} were skipped for good.',
+    },
+  },
   harm: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
-  cure: { button: 'Commit after the work', knobs: { 'consumers.commits': 'after' } },
+  cure: {
+    button: 'Commit after the work',
+    knobs: { 'consumers.commits': 'after' },
+    words: {
+      before: 'with commit first',
+      now: 'with work first',
+      during:
+        'Same crash, but {c2} commits only after the work. Records skipped: {#total.before with commit first}, {#total with work first}.',
+      outcome:
+        'The next consumer begins before the unfinished records. Skipped: {#total.before with commit first}, {#total with work first}.',
+    },
+  },
   price: {
     button: 'Crash c2 before it can commit',
     inputs: ['0s..1.5s cut c2->group', '1.5s crash c2'],
-    figure: { says: 'records processed twice', metric: 'results.repeats', stat: 'count' },
+    figure: { says: 'records read twice', metric: 'results.repeats', stat: 'count' },
+    words: {
+      trouble: 'c2 cannot commit, and crashes',
+      during:
+        '{c2} works, but crashes before it can commit. Records read twice: {#total.before with commit first}, {#total with work first}.',
+      outcome:
+        'The price: work that was not committed is done again. Records read twice: {#total.before with commit first}, {#total with work first}.',
+    },
   },
 };

@@ -1,6 +1,10 @@
 import type { ProtocolBeats } from '../../scenario/beats';
 
 export const beats: ProtocolBeats = {
+  invitation: {
+    is: 'Five servers vote on each request. A value with three votes is chosen for good.',
+    try: 'Crash the leader and see who takes over.',
+  },
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
@@ -11,11 +15,24 @@ export const beats: ProtocolBeats = {
       fromSec: 0.3,
       toSec: 1.6,
     },
+    words: {
+      trouble: 'leader crashes',
+      during:
+        '{$leader} led, and has crashed. The next leader first asks three of five servers what they have voted for.',
+      outcome:
+        '{$leader} crashed. The next leader asked three of five for their votes, and went on from there: {#figure answer|answers}.',
+    },
   },
   limit: {
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 1.6 },
+    words: {
+      trouble: 'three of five crash',
+      during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
+      outcome:
+        'Two of five are no majority, so nobody can lead. Clients wait, but nobody gets a wrong answer.',
+    },
   },
   rule: {
     button: 'Let quorums miss each other',
@@ -23,5 +40,11 @@ export const beats: ProtocolBeats = {
     setting: { 'clients.sessions': 3, 'clients.attemptTimeoutMs': 250 },
     knobs: { 'servers.promiseQuorum': 3, 'servers.voteQuorum': 2 },
     figure: { says: 'promise broken', metric: 'paxos-one-value', stat: 'broken' },
+    words: {
+      trouble: 'split; quorums can miss',
+      during: 'The network is split. A vote now needs two servers, and a new leader asks the other three.',
+      outcome:
+        'Two servers chose one value. A new leader asked the other three, heard nothing of it, and chose another for the same slot.',
+    },
   },
 };

@@ -1,6 +1,10 @@
 import type { ProtocolBeats } from '../../scenario/beats';
 
 export const beats: ProtocolBeats = {
+  invitation: {
+    is: 'Five servers elect a leader, and the leader answers the clients.',
+    try: 'Crash the leader and see who takes over.',
+  },
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
@@ -11,11 +15,24 @@ export const beats: ProtocolBeats = {
       fromSec: 0.3,
       toSec: 1.6,
     },
+    words: {
+      trouble: 'leader crashes',
+      during:
+        '{$leader} led, and has crashed. A server whose timer runs out asks for votes, and needs three of five.',
+      outcome:
+        '{$leader} crashed. Three of five votes are a majority, so a new leader was elected. Clients are answered again: {#figure answer|answers}.',
+    },
   },
   limit: {
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 1.6 },
+    words: {
+      trouble: 'three of five crash',
+      during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
+      outcome:
+        'Two of five are no majority, so nobody can lead. Clients wait, but nobody gets a wrong answer.',
+    },
   },
   rule: {
     button: 'Let two of five decide, and split',
@@ -23,5 +40,11 @@ export const beats: ProtocolBeats = {
     knobs: { 'servers.halfIsEnough': true },
     atPress: true,
     figure: { says: 'promise broken', metric: 'raft-state-machine-safety', stat: 'broken' },
+    words: {
+      trouble: 'split; two votes are enough',
+      during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
+      outcome:
+        'Two of five is no majority: each side had a leader, and they committed different entries. With three of five, they cannot.',
+    },
   },
 };

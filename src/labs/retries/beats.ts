@@ -26,7 +26,13 @@ export const beats: CureBeats = {
         '{api} is well again, but the retries keep it down. It works for callers who have gone: {#total requests} failed.',
     },
   },
-  harm: { says: 'requests failed in the last 2 s', metric: FAILED, stat: 'count', fromSec: 6, toSec: 8 },
+  harm: {
+    says: 'requests failed in the last second',
+    metric: FAILED,
+    stat: 'count',
+    fromSec: 5.5,
+    toSec: 6.5,
+  },
   cure: {
     button: 'Give retries a budget',
     setting: 'a budget',

@@ -2,15 +2,43 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'coordinator.backAfterSec': 30 },
+  invitation: {
+    is: 'A trip books flight, hotel and car, all or none: they vote, and the coordinator decides.',
+    try: 'Crash it just as it decides, and see who must wait.',
+  },
   break: {
     button: 'Crash the coordinator as it decides',
     inputs: ['0s set coordinator.crashAt afterRecord'],
+    words: {
+      trouble: 'coordinator crashes',
+      during:
+        '{coordinator} crashes at its next decision. A database that has voted yes keeps its lock until it hears the decision.',
+      outcome:
+        'Only {coordinator} knows the decision, and it is down. So {#figure bookings} stay blocked, and keep their rows locked.',
+    },
   },
   harm: { says: 'bookings blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
-  cure: { button: 'Add a third phase', knobs: { 'coordinator.protocol': 'threePhase' } },
+  cure: {
+    button: 'Add a third phase',
+    knobs: { 'coordinator.protocol': 'threePhase' },
+    setting: 'a third phase',
+    words: {
+      during:
+        'Same crash, with a third phase. Bookings blocked: {#figure.before with two phases}, {#figure with three}.',
+      outcome:
+        'With a third phase the databases can decide without {coordinator}. Blocked: {#figure.before with two phases}, {#figure with three}.',
+      before: 'with two phases',
+      now: 'with three',
+    },
+  },
   price: {
     button: 'What does it cost?',
     inputs: [],
-    figure: { says: 'messages when calm', metric: '*.messages', stat: 'count' },
+    figure: { says: 'messages', metric: '*.messages', stat: 'count' },
+    words: {
+      during: 'Nothing is broken now. Messages so far: {#total.before with two phases}, {#total with three}.',
+      outcome:
+        'The price: every trip needs one more round, also when all is well. Messages: {#total.before with two phases}, {#total with three}.',
+    },
   },
 };

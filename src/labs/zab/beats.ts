@@ -1,15 +1,32 @@
 import type { ProtocolBeats } from '../../scenario/beats';
 
 export const beats: ProtocolBeats = {
+  invitation: {
+    is: 'Five servers keep one log, as in ZooKeeper. All writes go through the leader.',
+    try: 'Crash the leader and see what must happen before the next write.',
+  },
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
     figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count' },
+    words: {
+      trouble: 'leader crashes',
+      during:
+        '{$leader} led, and has crashed. The others look for the server with the newest log, which needs three of five votes.',
+      outcome:
+        '{$leader} crashed. Three of five are a majority, so the others elected a new leader. It syncs their logs before it takes a write.',
+    },
   },
   limit: {
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
     figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count' },
+    words: {
+      trouble: 'three of five crash',
+      during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
+      outcome:
+        'Two of five are no majority, so nobody can lead. Clients wait, but nobody gets a wrong answer.',
+    },
   },
   rule: {
     button: 'Ignore gaps in the log',
@@ -17,5 +34,12 @@ export const beats: ProtocolBeats = {
     setting: { 'clients.sessions': 8, 'clients.writeRatio': 1, 'clients.thinkTimeMs': 100 },
     knobs: { 'servers.ignoresGaps': true },
     figure: { says: 'promise broken', metric: 'zab-total-order', stat: 'broken' },
+    words: {
+      trouble: 'messages change order',
+      during:
+        'Messages from {$leader} to {$1} change their order, and {$1} no longer checks its log for gaps.',
+      outcome:
+        '{$1} took entries past a gap, so it applied writes in another order than {$leader}. With the check for gaps, the order holds.',
+    },
   },
 };
