@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path/posix';
 import react from '@vitejs/plugin-react';
@@ -238,6 +239,11 @@ function testFiles(): string[] {
 const { ofWorker, ofPage } = notices();
 const { version } = JSON.parse(readFileSync(src('../package.json'), 'utf8')) as { version: string };
 
+/** The name of a class: its own, and a mark of its file. All classes of a file end alike, which packs well. */
+function scopedName(name: string, _file: string, css: string): string {
+  return `_${name}_${createHash('sha1').update(css).digest('hex').slice(0, 6)}`;
+}
+
 export default defineConfig(({ mode, isSsrBuild }) => ({
   base: './',
   define: isSsrBuild === true ? { 'import.meta.env.VERSION': JSON.stringify(version) } : {},
@@ -252,6 +258,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     ...(isSsrBuild === true && mode !== 'package' ? [] : [ofPage()]),
     ...(isSsrBuild === true ? [] : [site(process.env.SITE_URL ?? null)]),
   ],
+  css: { modules: { generateScopedName: scopedName } },
   worker: {
     format: 'es',
     // Reading a field has no effect in the simulator, so unused tables that are made of others are left out.
