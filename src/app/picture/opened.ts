@@ -38,6 +38,14 @@ function bodyOf({ members: [node] }: Slot, level: Level, width: number, height: 
   };
 }
 
+/** Divides a width by shares. What would be too narrow gets the least width, at the cost of the others. */
+function sharedOut(width: number, shares: readonly number[]): number[] {
+  const parts = shares.map((share) => share && (width * share) / sum(shares));
+  const narrow = parts.findIndex((part, i) => shares[i] && part < LEAST.width);
+  if (narrow < 0) return parts;
+  return sharedOut(width - LEAST.width, shares.with(narrow, 0)).with(narrow, LEAST.width);
+}
+
 /** The widths of the lanes, and of the links between them. */
 function across({ lanes }: Slots, room: Room, small: Small): { widths: number[]; links: number[] } {
   const shares = lanes.map((lane) => Math.max(0, ...lane.map((slot) => openedIn(slot)?.wide ?? 0)));
@@ -51,11 +59,9 @@ function across({ lanes }: Slots, room: Room, small: Small): { widths: number[];
   const more = sum(ranges.map(([short, long]) => long - short));
   // Links grow only when the opened cards have about half of the picture.
   const spare = Math.max(0, Math.min(1, (free - room.width * 0.56) / Math.max(1, more), room.width / 1216));
-  const rest = free - spare * more;
+  const opened = sharedOut(free - spare * more, shares);
   return {
-    widths: least.map(
-      (width, i) => width || (shares[i] ? Math.max(LEAST.width, (rest * (shares[i] ?? 0)) / sum(shares)) : 0),
-    ),
+    widths: least.map((width, i) => width + (opened[i] ?? 0)),
     links: ranges.map(([short, long]) => short + spare * (long - short)),
   };
 }

@@ -1,11 +1,43 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  break: { button: 'Restart a gateway', inputs: ['0s do gateway1 endProcess'] },
-  harm: { says: 'first attempts refused', metric: 'firstAttemptsRefused', stat: 'count' },
-  cure: { button: 'Come back at random times', knobs: { 'crowds.jitterSec': 30 } },
+  invitation: {
+    is: 'Eight writers chat, and each of two gateways holds 10,000 more clients. A client that loses its connection comes back at once.',
+    try: 'Stop gateway1.',
+  },
+  break: {
+    button: 'Stop gateway1',
+    inputs: ['0s do gateway1 endProcess'],
+    words: {
+      atSec: 4,
+      trouble: 'gateway1 stops',
+      during:
+        '{gateway1} stopped, and all its clients turn to {gateway2} at once. So far it has refused {#total attempt|attempts}.',
+      outcome:
+        '{gateway1} stopped, and all its clients came back at once. {gateway2} has refused {#total attempts}, and they keep trying.',
+    },
+  },
+  harm: { says: 'attempts refused', metric: 'gateway*.refused', stat: 'count' },
+  cure: {
+    button: 'Come back at random times',
+    knobs: { 'crowds.jitterSec': 30 },
+    setting: 'jitter',
+    words: {
+      atSec: 6,
+      during:
+        'Same stop, but each client waits a random time first. Attempts refused: {#total.before without jitter}, {#total with it}.',
+      outcome:
+        'Each client waits a random time, so they come one by one. Attempts refused: {#total.before without jitter}, {#total with it}.',
+    },
+  },
   price: {
     button: 'What does it cost?',
     figure: { says: 'clients still offline after 15 s', metric: 'crowd*.offline', stat: 'last', toSec: 15 },
+    words: {
+      during:
+        'Clients wait for their time, although {gateway2} has room. Offline: {#figure.before without jitter}, {#figure with it}.',
+      outcome:
+        'The price: clients stay away although {gateway2} has room. Still offline: {#figure.before without jitter}, {#figure with it}.',
+    },
   },
 };

@@ -96,8 +96,20 @@ export const lab: Lab = {
   ],
   figure: 'offline',
   opening: {
-    cards: ['writers', 'crowds', 'gateways', 'servers', 'history'],
-    view: { id: 'board', share: 0.32 },
+    cards: ['writers', 'crowds', 'gateway1', 'gateway2'],
+    columns: [2, 2],
+    opened: [{ id: 'writers', wide: 0.26 }, { id: 'gateway2' }],
+  },
+  names: {
+    values: [
+      'Lunch at one?',
+      'Yes! Where?',
+      'The usual place',
+      'I am late',
+      'No problem',
+      'See you there',
+      'Who pays?',
+    ],
   },
   views: ['board', 'arrivals', 'capacity', 'space-time'],
   folded: ['crowds'],

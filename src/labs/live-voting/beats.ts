@@ -2,13 +2,46 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'log-controller.partitions': 1 },
-  break: { button: 'Start the rush', inputs: ['0s spike voters 25x'] },
+  invitation: {
+    is: 'Ten votes a second go into a log with one partition. Each partition has one tally that counts its votes.',
+    try: 'Start the rush, and see who has to wait.',
+  },
+  break: {
+    button: 'Start the rush',
+    inputs: ['0s spike voters 25x'],
+    words: {
+      trouble: '25 times the votes',
+      during: '25 times the votes come, and one partition means one tally. Votes not counted yet: {#figure}.',
+      outcome:
+        'The log takes every vote, but one partition has only one tally. {#figure votes} wait, while two tallies are idle.',
+    },
+  },
   harm: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
-  cure: { button: 'Split the log in three', knobs: { 'log-controller.partitions': 3 } },
+  cure: {
+    button: 'Split the log in three',
+    knobs: { 'log-controller.partitions': 3 },
+    words: {
+      before: 'with one partition',
+      now: 'with three',
+      during:
+        'Same rush, with three partitions. Votes that wait: {#figure.before with one partition}, {#figure with three}.',
+      outcome:
+        'Three partitions let three tallies count at once. Votes that wait: {#figure.before with one partition}, {#figure with three}.',
+    },
+  },
   price: {
-    button: 'Split by option, not by voter',
+    button: 'Split by option instead',
     inputs: ['0s spike voters 25x'],
     pitfall: { 'intake.partitionBy': 'option' },
     figure: { says: 'votes not counted yet', metric: 'votesWaiting', stat: 'last' },
+    words: {
+      before: 'split by voter',
+      now: 'split by option',
+      trouble: '25 times the votes',
+      during:
+        'Now the option chooses the partition. Votes that wait: {#figure.before split by voter}, {#figure split by option}.',
+      outcome:
+        'The pitfall: all votes for the favourite go to one tally. Votes that wait: {#figure.before split by voter}, {#figure by option}.',
+    },
   },
 };

@@ -68,6 +68,9 @@ export const lab: Lab = {
   figure: { chart: 'lag', title: 'Votes that wait' },
   views: ['tally', 'capacity', 'topic-partitions', 'space-time'],
   opening: {
+    cards: ['voters', 'gateways', 'intake', 'log', 'tallies'],
+    columns: [4, 1],
+    opened: [{ id: 'tallies' }],
     view: { id: 'tally', share: 0.28 },
   },
   folded: ['cheats', 'gateways', 'log', 'tallies'],

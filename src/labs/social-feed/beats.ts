@@ -1,11 +1,44 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  break: { button: 'Post to 100,000 followers', inputs: ['0s do posts celebrity'] },
-  harm: { says: 'feed writes', metric: 'feedWrites', stat: 'count' },
-  cure: { button: 'Fetch her posts on reading', knobs: { 'posts.way': 'hybrid' } },
+  invitation: {
+    is: 'Each new post is copied into the feeds of its 75 followers. But the celebrity nova has 100,000.',
+    try: 'Let her post, and watch the other posts.',
+  },
+  break: {
+    button: 'Let nova post',
+    inputs: ['0s do posts celebrity'],
+    words: {
+      atSec: 6,
+      trouble: 'nova posts',
+      during:
+        '{w4} must copy the photo of nova into 100,000 feeds, one by one. So far {#total read has|reads have} got an old feed.',
+      outcome:
+        '{w4} copies the photo of nova into 100,000 feeds, and other posts are stuck behind it. {#total reads} got an old feed.',
+    },
+  },
+  harm: { says: 'old feeds read', metric: 'oldLooks', stat: 'count' },
+  cure: {
+    button: 'Fetch her posts on reading',
+    knobs: { 'posts.way': 'hybrid' },
+    words: {
+      atSec: 6,
+      before: 'when copied',
+      now: 'when fetched',
+      during:
+        'Same photo, but readers fetch it, and nothing is copied. Old feeds read: {#total.before when copied}, {#total when fetched}.',
+      outcome:
+        'Readers now fetch the photo of nova, so no post waits. Old feeds read: {#total.before when copied}, {#total when fetched}.',
+    },
+  },
   price: {
     button: 'What does it cost?',
-    figure: { says: 'authors asked by reads', metric: 'posts.authorsAsked', stat: 'count' },
+    figure: { says: 'extra fetches', metric: 'posts.authorsAsked', stat: 'count' },
+    words: {
+      during:
+        'Each read of a follower now asks for the posts of nova. Extra fetches: {#total.before when copied}, {#total when fetched}.',
+      outcome:
+        'The price: each read of a follower must also ask for her posts. Extra fetches: {#total.before when copied}, {#total when fetched}.',
+    },
   },
 };

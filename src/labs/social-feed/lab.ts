@@ -106,7 +106,9 @@ export const lab: Lab = {
   figure: 'behind',
   views: ['capacity', 'matrix', 'follow-plane', 'waterfall'],
   opening: {
-    cards: ['readers', 'authors', 'gateway', 'users', 'feeds', 'posts', 'writers', 'jobs', 'resizers'],
+    cards: ['posts', 'w4', 'f1', 'gateway', 'readers'],
+    columns: [2, 1, 2],
+    opened: [{ id: 'w4', wide: 0.55 }, { id: 'f1' }],
   },
   folded: ['users', 'feeds', 'writers', 'resizers'],
   parts: [

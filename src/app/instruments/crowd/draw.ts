@@ -1,0 +1,152 @@
+/** Crowd: exact numbers above a field of dots. A dot stands for many, and the field says for how many. */
+
+import type { Box } from '../../canvas/geometry';
+import type { Drawer, Named, Place } from '../drawers';
+import { box, line, type Ink, type Mark } from '../marks';
+import { fitted, paragraph, widthOf } from '../type';
+import { placesOf, unitOf } from './places';
+
+type Crowd = Named<'crowd'>;
+type Part = Crowd['parts'][number];
+
+const INKS: Readonly<Record<Part['state'], Ink>> = {
+  calm: 'link',
+  reached: 'acc',
+  waits: 'warn',
+  harmed: 'bad',
+  lacks: 'bad',
+};
+const DOOR = { wide: 104, narrow: 14, half: 13 };
+const LINE = 26;
+
+const exact = (count: number): string => Math.round(count).toLocaleString('en-US');
+
+/** Dots that lack something are rings. */
+function dots(state: Part['state'], places: readonly number[], radius: number): Mark[] {
+  const hole: Mark[] =
+    state === 'lacks' ? [{ is: 'dots', places, radius: radius * 0.55, fill: 'panel' }] : [];
+  return [{ is: 'dots', places, radius, fill: INKS[state] }, ...hole];
+}
+
+/** A dot, the count and its words, for each part that has a line. */
+function counts(parts: readonly Part[], width: number): Mark[] {
+  return parts.flatMap(({ state, count, says }, i) => {
+    const [y, ink] = [12 + i * LINE, state === 'calm' || count === 0 ? 'ink' : INKS[state]] as const;
+    const type = { size: 20, ink, isBold: true };
+    const x = 22 + widthOf(exact(count), type);
+    return [
+      ...dots(state, [5, y], 4.5),
+      ...fitted([exact(count)], { x: 16, y }, width - 16, type),
+      ...fitted(says, { x, y: y + 2 }, width - x, { size: width > 260 ? 15 : 13, ink }),
+    ];
+  });
+}
+
+/** A wall with a gap. An arrow goes through it, and one turns back where some are refused. */
+function doorMarks(
+  { inPerSec, refusedPerSec, says }: NonNullable<Crowd['door']>,
+  { x, y, width, height }: Box,
+): Mark[] {
+  const middle = y + height / 2;
+  const length = Math.max(2, height / 2 - DOOR.half);
+  const posts = [y, y + height - length].map((top) =>
+    box({ x: x + 6, y: top, width: 5, height: length }, 2, { fill: 'ink3' }),
+  );
+  if (width < DOOR.wide) return posts;
+  const [left, room, end] = [x + 18, width - 18, x + 62];
+  const through = { stroke: inPerSec > 0 ? 'acc' : 'link', thick: 2.5 } as const;
+  const words = (count: number, what: string, top: number, ink: Ink): Mark[] => [
+    ...fitted([`${exact(count)}/s`], { x: left, y: top }, room, { size: 17, ink, isBold: true }),
+    ...fitted([what], { x: left, y: top + 17 }, room, { size: 15, ink }),
+  ];
+  const isLow = height < 100;
+  const arrow = [
+    line(
+      [
+        [x + 2, middle],
+        [isLow ? x + 14 : end, middle],
+      ],
+      through,
+    ),
+  ];
+  if (!isLow)
+    arrow.push(
+      line(
+        [
+          [end - 7, middle - 6],
+          [end, middle],
+          [end - 7, middle + 6],
+        ],
+        through,
+      ),
+    );
+  const letIn = words(inPerSec, says, isLow ? middle - 8 : middle - 38, inPerSec > 0 ? 'acc' : 'ink2');
+  const refused = refusedPerSec > 0 && !isLow ? words(refusedPerSec, 'refused', middle + 24, 'bad') : [];
+  return [...posts, ...arrow, ...(height >= 36 ? letIn : []), ...refused];
+}
+
+function offMarks(words: string, { width, height }: Place<Crowd>): Mark[] {
+  const type = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
+  return [
+    box({ x: 1, y: 1, width: width - 2, height: height - 2 }, 10, { stroke: 'you', thick: 2, dash: [6, 6] }),
+    ...paragraph(words, { x: width / 2, y: height / 2 }, width - 16, height >= 60 ? 2 : 1, type),
+  ];
+}
+
+function draw(data: Crowd, place: Place<Crowd>): Mark[] {
+  const { noun, form, parts, door, off } = data;
+  const { width, height, alike } = place;
+  if (off !== undefined) return offMarks(off, place);
+  const same = alike.filter((one) => one.noun === noun);
+  // A low field has its numbers at the left.
+  const isLow = height < 130 && width >= 420;
+  const lines = Math.min(
+    Math.max(...same.map((one) => one.parts.length)),
+    Math.floor(height / (isLow ? LINE : 3 * LINE)) || 1,
+  );
+  const named = parts.filter(({ count }, i) => count > 0 || i === 0).slice(-lines);
+  const [left, top] = isLow ? [160, 0] : [0, lines * LINE + 4];
+  const hasUnit = height >= 60;
+  const doorWidth = door ? (width - left >= 240 ? DOOR.wide : DOOR.narrow) : 0;
+  const field = {
+    x: left,
+    y: top,
+    width: width - left - doorWidth,
+    height: Math.max(0, height - top - (hasUnit && !isLow ? 18 : 0)),
+  };
+  const size = Math.max(
+    ...same.map((one) =>
+      Math.max(
+        one.size,
+        one.parts.reduce((sum, { count }) => sum + count, 0),
+      ),
+    ),
+  );
+  const unit = unitOf(size, field);
+  const { places, pitch } = placesOf(form, Math.ceil(size / unit), field);
+  const numbers = places.flatMap(({ x, y }) => [x, y]);
+  const drawn = parts.flatMap(({ state, count }) =>
+    dots(state, numbers.splice(0, 2 * (count > 0 ? Math.max(1, Math.round(count / unit)) : 0)), pitch * 0.36),
+  );
+  const free: Mark[] = door ? [] : [{ is: 'dots', places: numbers, radius: 1, fill: 'line2' }];
+  const says = `a dot is ${exact(unit)} ${unit === 1 ? noun.replace(/s$/, '') : noun}`;
+  return [
+    ...counts(named, isLow ? left - 4 : width),
+    ...free,
+    ...drawn,
+    ...(door ? doorMarks(door, { ...field, x: width - doorWidth, width: doorWidth }) : []),
+    ...(hasUnit ? fitted([says], { x: 0, y: height - 7 }, isLow ? left : width, { size: 12 }) : []),
+  ];
+}
+
+export const drawer: Drawer<Crowd> = {
+  wants: ({ door }) => ({ least: door ? 170 : 130, grows: door ? 1.5 : 1 }),
+  draw,
+  say: ({ noun, parts, door, off }) => [
+    off ?? `The ${noun}.`,
+    ...parts.map(({ count, says }) => `${exact(count)} ${says[0] ?? ''}.`),
+    ...(door
+      ? [`In a second, ${exact(door.inPerSec)} are ${door.says}, and ${exact(door.refusedPerSec)} refused.`]
+      : []),
+  ],
+};

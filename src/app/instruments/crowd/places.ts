@@ -1,0 +1,46 @@
+/** The places of the dots of a crowd, in the order in which they are taken. They stay, whatever the counts are. */
+import type { Box, Point } from '../../canvas/geometry';
+import type { Named } from '../drawers';
+
+const MOST_DOTS = 1_000;
+const PITCH = { least: 7, most: 15 };
+
+/** The number of things for which a dot stands: 1, 2 or 5 times a power of ten. */
+export function unitOf(size: number, { width, height }: Box): number {
+  const room = Math.min(MOST_DOTS, Math.floor(width / PITCH.least) * Math.floor(height / PITCH.least));
+  for (let power = 1; ; power *= 10)
+    for (const step of [1, 2, 5]) if (size / (step * power) <= Math.max(1, room)) return step * power;
+}
+
+/** A number from 0 to 1 that looks like chance. */
+function rough(cell: number): number {
+  const mixed = (value: number): number => Math.imul(value ^ (value >>> 15), 0x85ebca6b);
+  return (mixed(mixed(Math.imul(cell + 1, 0x9e3779b1))) >>> 16) / 0x10000;
+}
+
+export function placesOf(
+  form: Named<'crowd'>['form'],
+  dots: number,
+  field: Box,
+): { places: Point[]; pitch: number } {
+  let pitch = Math.max(
+    PITCH.least,
+    Math.min(PITCH.most, Math.sqrt((field.width * field.height) / Math.max(1, dots))),
+  );
+  const fits = (): number => Math.floor(field.width / pitch) * Math.floor(field.height / pitch);
+  while (fits() < dots && pitch > PITCH.least) pitch = Math.max(PITCH.least, pitch - 0.25);
+  const [across, down] = [Math.floor(field.width / pitch), Math.floor(field.height / pitch)];
+  const cells = Array.from({ length: across * down }, (_, i) => {
+    const [column, row] = [i % across, Math.floor(i / across)];
+    const toDoor = Math.hypot(across - column, 1.25 * (row - (down - 1) / 2));
+    const rank = {
+      fills: column - row * across,
+      spreads: i,
+      presses: toDoor * (1 + rough(i) / 3),
+      scattered: rough(i),
+    };
+    const x = field.x + field.width - (across - column - 0.5) * pitch;
+    return { x, y: field.y + field.height - (down - row - 0.5) * pitch, rank: rank[form] };
+  });
+  return { places: cells.sort((a, b) => a.rank - b.rank).slice(0, dots), pitch };
+}

@@ -1,0 +1,74 @@
+/** The numbers in opened cards are those of the run's metrics. */
+import { expect, it } from 'vitest';
+import { play } from '../run/beats/play';
+import { gaugeOf } from '../run/beats/figure';
+import { showInsides, type Instrument } from '../run/insides';
+import { viewOf } from '../run/view';
+import { beatsOf } from '../scenario/beats';
+import { loadInsides } from '../scenario/parts';
+import { loadBeats } from './beats';
+import { openLab } from './testing/open-lab';
+
+/** The run of a beat at its end, and the instruments of one node in it. */
+async function after(id: string, beat: number, node: string) {
+  const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
+  if (!beats) throw new Error(`${id} has no beats.`);
+  const { session } = play(lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 12.7 });
+  await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
+  const all = showInsides(session, { cards: [{ id: node }], names: {} }).cards[node]?.instruments ?? [];
+  const of = <N extends Instrument['is']>(name: N) =>
+    all.filter((one): one is Extract<Instrument, { is: N }> => one.is === name);
+  return { session, of };
+}
+
+it('the queue of seats is that of the gauge, and only callers who have waited too long are gone', async () => {
+  const { session, of } = await after('retries', 0, 'api');
+  const [{ queue }] = of('seats');
+  expect(queue.length).toBe(gaugeOf(session, 'api.queueLength'));
+  // A caller waits for a second, and sends three tries for each of thirty requests in it.
+  expect(queue.length - queue.gone).toBeGreaterThan(50);
+  expect(queue.length - queue.gone).toBeLessThan(130);
+});
+
+it('a request fails after three tries without a budget, and sooner only for want of a token', async () => {
+  const failedIn = async (beat: number) =>
+    (await after('retries', beat, 'clients')).of('attempts')[0].rows.filter(({ end }) => end === 'failed');
+  const [without, within] = [await failedIn(0), await failedIn(1)];
+  expect(new Set(without.map(({ bars, why }) => `${String(bars.length)} ${String(why)}`))).toEqual(
+    new Set(['3 undefined']),
+  );
+  expect(within.length).toBeGreaterThan(0);
+  expect(within.filter(({ bars, why }) => bars.length < 3 !== (why === 'no token'))).toEqual([]);
+});
+
+it('the vessel has the tokens of the gauge', async () => {
+  const { session, of } = await after('retries', 2, 'clients');
+  expect(Math.abs(of('vessel')[0].level - gaugeOf(session, 'clients.retryTokens'))).toBeLessThanOrEqual(1);
+});
+
+it.each([0, 1])('the crowds of a gateway hold every client once, in beat %i', async (beat) => {
+  const { session, of } = await after('chat', beat, 'gateway2');
+  const [outside, inside] = of('crowd').map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0));
+  const open = of('crowd')[1].parts.reduce(
+    (sum, { state, count }) => sum + (state === 'waits' ? 0 : count),
+    0,
+  );
+  expect(open).toBeGreaterThanOrEqual(gaugeOf(session, 'gateway2.connections'));
+  expect(outside).toBeLessThanOrEqual(gaugeOf(session, 'crowd*.offline'));
+  // Those whose answer is on its way are on both sides of the door, and they are at most one backlog.
+  expect(outside + inside).toBeGreaterThanOrEqual(20_000);
+  expect(outside + inside).toBeLessThanOrEqual(21_008);
+});
+
+it('the feeds that have the photo are among the writes, and with the others they are all followers', async () => {
+  const { session, of } = await after('social-feed', 0, 'f1');
+  const [has, lacks] = of('crowd')[0].parts.map(({ count }) => count);
+  expect(has + lacks).toBe(100_000);
+  expect(viewOf(session).count('feedWrites', 12.7) - has).toBeGreaterThanOrEqual(0);
+  expect(viewOf(session).count('feedWrites', 12.7) - has).toBeLessThan(75 * 30);
+});
+
+it('the votes in front of the only busy tally are all that wait', async () => {
+  const { session, of } = await after('live-voting', 0, 'tally0');
+  expect(of('crowd')[0].parts[0].count).toBe(gaugeOf(session, 'votesWaiting'));
+});
