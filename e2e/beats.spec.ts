@@ -30,7 +30,7 @@ test(
     await setSpeed(page, '5×');
     await button(page, 'Stall the API for 2 s').click();
     await expect(line(page)).toContainText('the retries keep it down');
-    await clock(page).toBe(19);
+    await clock(page).toBe(17.5);
     await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
     const harm = page.getByRole('group', { name: 'Harm' });
     const failed = Number(await harm.locator('b').innerText());
@@ -62,9 +62,9 @@ test('a protocol holds, stops and loses a rule; another act leaves the beats, an
   await goTo(page, 11);
   await setSpeed(page, '1×');
   await button(page, 'Crash the leader').click();
-  await expect(line(page)).toContainText('The protocol holds.');
+  await expect(line(page)).toContainText('a new leader was elected');
   await button(page, 'Crash three of five').click();
-  await expect(line(page)).toContainText('The protocol stops');
+  await expect(line(page)).toContainText('nobody can lead');
   await page.getByRole('button', { name: 'Heal everything' }).click();
   await expect(step(page)).toHaveCount(0);
   await button(page, 'Back to “Stops”').click();

@@ -35,6 +35,7 @@ for (const id of testedLabs) {
     const first = page
       .locator('.react-flow__node, [aria-label="Ring"] button:has(small)')
       .filter({ hasText: /answered|failed|records a second|trips\/s/ })
+      .or(page.locator('[data-inside]'))
       .first();
     await expect(first).not.toContainText('–');
     expect(await spoiltWords(page)).toEqual([]);

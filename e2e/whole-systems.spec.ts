@@ -1,9 +1,16 @@
 /** Groups that fold, and parts that open as their own lab, with the social feed. */
+import type { Page } from '@playwright/test';
 import { barriers, clock, expect, goTo, link, menu, node, openLab, openTool, test } from './support';
 
-test('a group opens where one looks, and folds with the fault of its member', async ({ page }) => {
+async function openWhole(page: Page): Promise<void> {
   await openLab(page, 'social-feed');
-  await expect(page.locator('.react-flow__node')).toHaveCount(9);
+  await page.getByRole('button', { name: 'Other views' }).click();
+  await page.getByRole('menu').getByText('Topology').click();
+}
+
+test('a group opens where one looks, and folds with the fault of its member', async ({ page }) => {
+  await openWhole(page);
+  await expect(page.locator('.react-flow__node')).toHaveCount(12);
   await expect(node(page, 'writers')).toContainText('×4');
 
   await node(page, 'writers').click();
@@ -22,14 +29,14 @@ test('a group opens where one looks, and folds with the fault of its member', as
 });
 
 test('the link of one member can be cut while its group is folded', async ({ page }) => {
-  await openLab(page, 'social-feed');
+  await openWhole(page);
   await menu(page, link(page, 'posts', 'w3'), 'Cut both ways');
   await expect(link(page, 'posts', 'w3')).toHaveAccessibleName(/cut/);
   await expect(link(page, 'posts', 'w2')).not.toHaveAccessibleName(/cut/);
 });
 
 test('a part opens as its own lab with its settings, and leads back to the same moment', async ({ page }) => {
-  await openLab(page, 'social-feed');
+  await openWhole(page);
   await goTo(page, 20);
   await clock(page).toBe(20);
   await menu(page, node(page, 'resizers'), 'Open in “');

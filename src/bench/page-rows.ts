@@ -56,6 +56,22 @@ export function smoothness(stage: Stage): SingleRow {
   };
 }
 
+/** Measures a page whose run plays at real time, and closes it. */
+async function framesAtRealTime(page: Page, ms: number): Promise<{ says: string; met: boolean }> {
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const before = await spentMs(devTools, 'TaskDuration');
+  const { atUs: fromUs } = await page.evaluate(takeDoings);
+  const gaps = await page.evaluate(timeFrames, ms);
+  const { atUs } = await page.evaluate(takeDoings);
+  const busyMs = (await spentMs(devTools, 'TaskDuration')) - before;
+  await page.context().close();
+  const totalMs = gaps.reduce((sum, gap) => sum + gap, 0);
+  const [rate, pace] = [(gaps.length * 1000) / totalMs, (atUs - fromUs) / 1000 / totalMs];
+  const says = `${rate.toFixed(1)} frames/s, ${(busyMs / gaps.length).toFixed(1)} ms of processor time a frame, ${pace.toFixed(2)} × real time`;
+  return { says, met: rate >= FRAMES_PER_SEC && pace > 0.98 };
+}
+
 /** The lab on gossip with 50 members. They lose messages, so that beliefs change all the time. */
 export function beliefMatrix(stage: Stage): SingleRow {
   return {
@@ -71,20 +87,29 @@ export function beliefMatrix(stage: Stage): SingleRow {
       }
       await knobs.click();
       await page.waitForTimeout(SETTLE_MS);
-      const devTools = await page.context().newCDPSession(page);
-      await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
-      const before = await spentMs(devTools, 'TaskDuration');
-      const { atUs: fromUs } = await page.evaluate(takeDoings);
-      const gaps = await page.evaluate(timeFrames, FRAMES_MS);
-      const { atUs } = await page.evaluate(takeDoings);
-      const busyMs = (await spentMs(devTools, 'TaskDuration')) - before;
-      await page.context().close();
-      const totalMs = gaps.reduce((sum, ms) => sum + ms, 0);
-      const [rate, pace] = [(gaps.length * 1000) / totalMs, (atUs - fromUs) / 1000 / totalMs];
-      const says = `${rate.toFixed(1)} frames/s, ${(busyMs / gaps.length).toFixed(1)} ms of processor time a frame, ${pace.toFixed(2)} × real time`;
-      return { says, met: rate >= FRAMES_PER_SEC && pace > 0.98 };
+      return framesAtRealTime(page, FRAMES_MS);
     },
   };
+}
+
+/** Labs whose opened cards have, together, every instrument. */
+const OPENED = ['retries', 'cache-stampede', 'idempotency', 'distributed-lock', 'zero-trust', 'chat'];
+/** The measurement ends before the first beat pauses the run. */
+const BEAT_MS = 2_000;
+
+/** Opened cards, while the lab's own trouble goes on. */
+export function openedCards(stage: Stage): SingleRow[] {
+  return OPENED.map((lab) => ({
+    name: `page: opened cards of ${lab}`,
+    goal: `≥ ${String(FRAMES_PER_SEC)} frames/s at real time`,
+    measure: async () => {
+      const page = await openLab(stage, lab);
+      await page.locator('[data-inside]').first().waitFor();
+      await page.getByRole('region', { name: 'What happens' }).getByRole('button').last().click();
+      await page.locator('[aria-current="step"]').waitFor();
+      return framesAtRealTime(page, BEAT_MS);
+    },
+  }));
 }
 
 /** A running lab never blocks the main thread for long. */

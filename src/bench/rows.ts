@@ -1,7 +1,7 @@
 /** The rows of the benchmark's table: the measured number, its comparison, and the goal. */
 import { labRows } from './lab-rows';
 import { median } from './measure';
-import { beliefMatrix, longTasks, smoothness, workWhilePaused } from './page-rows';
+import { beliefMatrix, longTasks, openedCards, smoothness, workWhilePaused } from './page-rows';
 import type { Place, Stage } from './places';
 import { inNode } from './places';
 import { sizes } from './sizes';
@@ -147,6 +147,7 @@ export function singleRows(stage: Stage): SingleRow[] {
     seek('Chromium worker', stage.inChromium),
     smoothness(stage),
     beliefMatrix(stage),
+    ...openedCards(stage),
     longTasks(stage),
     workWhilePaused(stage),
     ...sizes(stage),

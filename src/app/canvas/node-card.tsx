@@ -142,11 +142,14 @@ function Handles() {
 
 /** The mark in the corner of a card that has an inside. The key `O` does the same, so Tab passes over it. */
 function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
-  const label = `${isOpened ? 'Close' : 'Open'} the card of ${id}`;
+  const label = `${isOpened ? 'Hide' : 'Show'} the inside`;
   const Icon = isOpened ? Minimize2 : Maximize2;
   return (
-    <span
+    <button
+      type="button"
+      tabIndex={-1}
       className={classes(isOpened ? styles.closes : styles.opens, 'nodrag')}
+      aria-label={label}
       title={`${label} (O)`}
       onClick={(event) => {
         event.stopPropagation();
@@ -157,7 +160,7 @@ function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
       }}
     >
       <Icon size={isOpened ? 14 : 11} aria-hidden="true" />
-    </span>
+    </button>
   );
 }
 

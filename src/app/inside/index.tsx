@@ -1,5 +1,5 @@
 import { ViewportPortal } from '@xyflow/react';
-import { memo } from 'react';
+import { memo, type MouseEvent } from 'react';
 import type { Glyph, InsidesAsk, ShownInsides } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
 import { GlyphMark } from '../../ui/glyph';
@@ -8,6 +8,7 @@ import type { Size } from '../charts/use-size';
 import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
 import { drawWires } from '../instruments/wires';
 import { useLab } from '../run/store';
+import { replayRequest, useWhy } from '../why/why-store';
 import { Drawing } from './drawing';
 import { useFeed, useInsides } from './feed';
 import styles from './inside.module.css';
@@ -21,6 +22,14 @@ export interface OpenedCardProps extends Size {
 }
 
 const NOTHING: ShownInsides = { nowUs: 0, cards: {}, wires: [] };
+
+/** A click on the row of a request asks *Why?* about it, and does not select the card. */
+function askAboutRow(event: MouseEvent): void {
+  const request = (event.target as Element).closest('[data-request]')?.getAttribute('data-request');
+  if (!request || !useWhy.getState().canReplay) return;
+  event.stopPropagation();
+  void replayRequest(Number(request));
+}
 
 /** What is in an opened card. It is drawn when the insides change, and not with every reading of the face. */
 export const CardInside = memo(function CardInside({ id, glyph, ...card }: OpenedCardProps) {
@@ -42,6 +51,7 @@ export const CardInside = memo(function CardInside({ id, glyph, ...card }: Opene
         height={card.height}
         aria-hidden="true"
         data-inside={id}
+        onClick={askAboutRow}
         data-phone={phone ? '' : undefined}
       >
         <Drawing marks={phone ?? drawInside(ask)} />

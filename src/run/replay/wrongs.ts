@@ -20,6 +20,12 @@ export const WRONGS = {
   },
   staleReads: STALE,
   staleBalances: STALE,
+  outdatedReads: STALE,
+  wrongAnswers: {
+    question: 'Why was this answer wrong?',
+    label: 'wrong answer',
+    ends: 'The answer is wrong, and {me} cannot tell.',
+  },
   ownMissing: {
     question: 'Why did this user not see their own change?',
     label: 'stale read',

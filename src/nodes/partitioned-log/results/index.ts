@@ -235,7 +235,16 @@ export const kind = defineNodeKind({
     outOfOrder: durable.outOfOrder,
   }),
   pictures: [picture],
-  tells: { harm: [{ metric: 'repeats', one: 'record was read twice', many: 'records were read twice' }] },
+  tells: {
+    harm: [
+      {
+        metric: 'skipped',
+        one: 'record was skipped: committed, but not processed',
+        many: 'records were skipped: committed, but not processed',
+      },
+      { metric: 'repeats', one: 'record was read twice', many: 'records were read twice' },
+    ],
+  },
   unaffectedBy: { skew: 'compares no clocks' },
   steps: { messages: MESSAGE_NAMES, events: { writing: '{me} finishes a write' } },
 });
