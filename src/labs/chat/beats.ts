@@ -23,7 +23,7 @@ export const beats: CureBeats = {
     knobs: { 'crowds.jitterSec': 30 },
     setting: 'jitter',
     words: {
-      atSec: 6,
+      atSec: 4,
       during:
         'Same stop, but each client waits a random time first. Attempts refused: {#total.before without jitter}, {#total with it}.',
       outcome:
