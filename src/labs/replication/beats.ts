@@ -1,19 +1,43 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  invitation: {
+    is: 'db1 is the primary. It tells users “saved” at once, and copies their writes to db2 and db3 later.',
+    try: 'Crash db1. Is every saved write still there?',
+  },
   break: {
     button: 'Crash the primary',
     inputs: ['0s crash db1'],
     when: { gauge: 'db1.unsent', above: 2 },
+    words: {
+      trouble: 'db1 crashes',
+      during: '{db1} has crashed, and {witness} chooses a new primary. Saved writes lost so far: {#total}.',
+      outcome: '{db1} crashed before it had copied its last writes. A replica took over without them: {#total saved writes} are lost.',
+      atSec: 5,
+    },
   },
-  harm: { says: 'confirmed writes lost', metric: 'lostWrites', stat: 'count' },
+  harm: { says: 'saved writes lost', metric: 'lostWrites', stat: 'count' },
   cure: {
     button: 'Wait for one replica',
+    setting: 'a copy before “saved”',
     knobs: { 'dbs.waitsFor': 'some', 'dbs.shipEveryMs': 0, 'witness.answers': 2 },
+    words: {
+      before: 'without waiting',
+      now: 'with waiting',
+      during: 'Same crash, but {db1} said “saved” only when a replica had the write. Lost: {#total.before without waiting}, {#total with it}.',
+      outcome: 'Same crash, but {db1} waited for a replica before it said “saved”. Writes lost: {#total.before without waiting}, {#total with it}.',
+      atSec: 5,
+    },
   },
   price: {
     button: 'What does it cost?',
     inputs: [],
     figure: { says: 'ms at p95 when calm', metric: 'responseTimeMs', stat: 'p95' },
+    chart: { says: 'ms for slow answers (p95)' },
+    words: {
+      during: 'Nothing fails now, but every write waits for a replica. Slow answers take {#figure.before ms without waiting}, {#figure ms with it}.',
+      outcome: 'The price: every write waits for a replica, also when nothing fails. Slow answers: {#figure.before ms without waiting}, {#figure ms with it}.',
+      atSec: 5,
+    },
   },
 };

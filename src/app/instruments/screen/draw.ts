@@ -96,7 +96,8 @@ function asPhone(screen: Screen, { width, height }: Size, name: string): Mark[] 
     ],
     { stroke: 'line2', thick: 1 },
   );
-  const wordings = [`${name}: ${screen.who}`, screen.who, name];
+  const { of = name, who } = screen;
+  const wordings = [of ? `${of}: ${who}` : who, who, name];
   return [
     ...glass(screen, { x: 0, y: 0, width, height: y }),
     edge,

@@ -31,9 +31,9 @@ import { fingerprintOf } from '../paying';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { paymentServiceParams } from './params';
 
-type ServiceContext = Context<typeof paymentServiceParams, PaymentMessages>;
+export type ServiceContext = Context<typeof paymentServiceParams, PaymentMessages>;
 
-type PaymentServiceState = {
+export type PaymentServiceState = {
   /** Number of payments that are being processed. */
   underway: number;
   /** Keys that a crash loses: all keys, or only those in flight when the ledger stores the others. */

@@ -68,3 +68,6 @@ export type LogList = {
 };
 
 export type Log = LogRows | LogList;
+
+/** For the head of a card whose log has the number that matters. */
+export const NO_NUMBER: Said = { value: '', says: '' };

@@ -1,4 +1,5 @@
 /** The instrument *screen*: what one person sees on a phone. Alone in an upright card, it makes the card a phone. */
+import type { Names } from './contract';
 import type { Stress } from './instruments';
 
 export type ScreenItem = {
@@ -21,6 +22,8 @@ export type Screen = {
   title: string;
   /** `one of 20 customers`. */
   who: string;
+  /** The node whose user it is, where that is not the node of the card. Empty for a node whose name says nothing. */
+  of?: string;
   /** What is wrong with the phone: `offline`. */
   status?: string;
   /** At most four, the oldest first. Where room is short, those that did harm and the newest stay. */
@@ -28,3 +31,8 @@ export type Screen = {
   /** `calm` is good news. */
   verdict?: { text: string; stress: Stress };
 };
+
+/** The number of a write in the lab's words: with `€#` as its word `value`, 58 is `€58`. */
+export function valueWords({ words }: Names, number: number): string {
+  return (words?.value ?? 'v#').replace('#', String(number));
+}

@@ -1,0 +1,61 @@
+/** The inside of roaming clients: the phone of one user who writes a key and then reads it. */
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Wire } from '../../serving/insides/instruments';
+import { valueWords, type Screen } from '../../serving/insides/screen';
+import { counted, lasting } from '../../serving/phrases';
+import { ROAMING_CLIENT } from '../kinds';
+import { followedVisit, rankOf, writesOf } from '../visit';
+
+type Clients = Watched<{ sessions: number }>;
+
+function shownOf(seen: Clients) {
+  const visit = followedVisit(seen);
+  if (visit?.client !== seen.node.id) return null;
+  const writes = writesOf(seen.world, visit.then.key);
+  const [had, got] = [visit.first, visit.then]
+    .map((told) => rankOf(writes, told))
+    .map((rank) => (rank > 0 ? valueWords(seen.names, rank) : 'nothing'));
+  return { ...visit, had, got, noun: seen.names.words?.write ?? 'write' };
+}
+
+function screen(seen: Clients): Screen {
+  const [shown, who] = [shownOf(seen), `one of ${counted(seen.params.sessions, 'user')}`];
+  if (!shown) return { is: 'screen', title: 'Your data', of: '', who, items: [] };
+  const { first, then, isHarmed, had, got, noun } = shown;
+  const wrote = first.kind === 'write';
+  const [bad, good] = wrote
+    ? [`Your ${noun} is gone.`, `Your ${noun} is not lost.`]
+    : ['It went back in time.', 'It did not go back.'];
+  const end = `from ${then.replica}, in ${lasting(then.toldUs - then.askedUs)}`;
+  return {
+    is: 'screen',
+    title: seen.names.keys?.[then.key] ?? `Key ${String(then.key)}`,
+    of: '',
+    who,
+    items: [
+      {
+        form: 'value',
+        small: `${wrote ? `Your ${noun}` : 'You read'}, at ${lasting(first.toldUs)}`,
+        text: had,
+        end: `${wrote ? 'saved at' : 'from'} ${first.replica}`,
+        state: 'good',
+      },
+      { form: 'value', small: `You reload, at ${lasting(then.askedUs)}`, text: got, end, ...(isHarmed && { state: 'harm' }) },
+    ],
+    verdict: isHarmed ? { text: bad, stress: 'hurts' } : { text: good, stress: 'calm' },
+  };
+}
+
+function wires(_: readonly Wire[], seen: Clients): Wire[] {
+  const shown = shownOf(seen);
+  if (!shown) return [];
+  const { client, first, then, isHarmed, had, got, noun } = shown;
+  const read = { id: then.request, text: `read ${got}`, look: isHarmed ? 'wrong' : 'answers' } as const;
+  const write = { id: first.request, text: `${noun} ${had}`, look: 'asks' } as const;
+  return [
+    { from: then.replica, to: client, pieces: [read] },
+    ...(first.kind === 'write' ? [{ from: client, to: first.replica, pieces: [write] }] : []),
+  ];
+}
+
+export const inside = defineInside({ kind: ROAMING_CLIENT, lasting: { screen }, wires });

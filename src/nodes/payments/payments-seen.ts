@@ -1,0 +1,91 @@
+/** The recent payments as an observer sees them, and the one that the cards follow. */
+import type { Sent } from '../../kernel/exchange';
+import type { Watched } from '../serving/insides/contract';
+import type { Payment, PaymentMessages } from './messages';
+
+export interface Charge {
+  /** Its number in the ledger. */
+  number: number;
+  ledger: string;
+  order: number;
+  cents: number;
+  atUs: number;
+  isRepeat: boolean;
+}
+
+export interface SeenPayment {
+  /** As it was last sent. */
+  payment: Payment;
+  client: string;
+  service: string;
+  sinceUs: number;
+  tries: number;
+  charges: Charge[];
+  lostAnswers: number;
+  /** Good answers that a service has sent, and whether one has arrived. */
+  receipts: number;
+  isPaid: boolean;
+}
+
+type Message = Sent<PaymentMessages>;
+
+/** A payment that was tried again is followed for one to two times so many real seconds, and another for so many. */
+const HELD_SEC = { troubled: 6, calm: 2 };
+
+function noteSent(seen: Map<number, SeenPayment>, message: Message, atUs: number): void {
+  if (message.type === 'payment' && message.role === 'request') {
+    const { body: payment, from: client, to: service } = message;
+    const fresh = { sinceUs: atUs, tries: 0, charges: [], lostAnswers: 0, receipts: 0, isPaid: false };
+    const before = seen.get(payment.order) ?? fresh;
+    seen.set(payment.order, { ...before, payment, client, service, tries: before.tries + 1 });
+  } else if (message.type === 'charge' && message.role === 'reply') {
+    const { receipt, repeated } = message.body ?? {};
+    const charges = receipt && seen.get(receipt.order)?.charges;
+    if (!charges || repeated) return;
+    const { number, order, cents } = receipt;
+    charges.push({ number, order, cents, atUs, ledger: message.from, isRepeat: charges.length > 0 });
+  }
+}
+
+/** The oldest first. */
+export function paymentsSeen({ recent }: Watched): SeenPayment[] {
+  const seen = new Map<number, SeenPayment>();
+  for (const { kind, subject, atUs } of recent()) {
+    if (kind !== 'send' && kind !== 'deliver' && kind !== 'drop') continue;
+    const message = kind === 'drop' ? (subject as { message: Message }).message : (subject as Message);
+    if (kind === 'send') noteSent(seen, message, atUs);
+    if (message.type !== 'payment' || message.role !== 'reply') continue;
+    const one = seen.get(message.body?.receipt?.order ?? -1);
+    if (!one) continue;
+    if (kind === 'send') one.receipts++;
+    else if (kind === 'drop') one.lostAnswers++;
+    else one.isPaid = true;
+  }
+  return [...seen.values()];
+}
+
+/** The first of late that was charged twice, or else tried again, or else any. */
+export function followedIn(all: readonly SeenPayment[], { nowUs, secondUs }: Watched): SeenPayment | undefined {
+  const since = (sec: number, back: number): SeenPayment[] => {
+    const fromUs = (Math.floor(nowUs / (sec * secondUs)) - back) * sec * secondUs;
+    return all.filter(({ sinceUs }) => sinceUs >= fromUs);
+  };
+  const late = since(HELD_SEC.troubled, 1);
+  return (
+    late.find(({ charges }) => charges.length > 1) ??
+    late.find(({ lostAnswers }) => lostAnswers > 0) ??
+    late.find(({ tries }) => tries > 1) ??
+    since(HELD_SEC.calm, 1).at(0) ??
+    all.at(-1)
+  );
+}
+
+/** A whole amount: `€30`. */
+export function euros(cents: number): string {
+  return `€${String(Math.round(cents / 100))}`;
+}
+
+/** The end of a key, which is enough to tell it from its neighbours. */
+export function shortKey(key: string): string {
+  return key.slice(-4);
+}
