@@ -123,8 +123,8 @@ export function drawInside(ask: CardAsk): Mark[] {
   if (phone) return phone;
   const { face, insides, width, height } = ask;
   const { instruments = [] } = insides.cards[face.id] ?? {};
-  const linesUp = instruments.some((one) => drawerOf(one)?.linesUp?.(one));
-  const isLow = (height < LOW.height || linesUp) && width >= LOW.width;
+  const side = instruments.map((one) => drawerOf(one)?.headSide?.(one)).find(Boolean);
+  const isLow = (side ? side === 'left' : height < LOW.height) && width >= LOW.width;
   const [head, room] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
   const all = instrumentsOf(insides);
   const drawn = boxesFor(instruments, room).flatMap(({ x, y, ...size }, i) => {

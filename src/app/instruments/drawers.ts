@@ -17,8 +17,8 @@ export interface Drawer<I extends Instrument> {
   draw: (data: I, place: Place<I>) => Mark[];
   /** For screen readers: a sentence, and then the entries of a list. */
   say: (data: I, nowUs: number) => readonly string[];
-  /** Tells whether it lines up with those of other cards. It then begins at the same place in cards of any height. */
-  linesUp?: (data: I) => boolean;
+  /** Where it lines up with those of other cards: the side of the head in a wide card of any height. */
+  headSide?: (data: I) => 'left' | 'top' | undefined;
   /** Draws the whole of an upright card in which it is alone, as a phone. @param name of the node */
   asPhone?: (data: I, size: Size, name: string) => Mark[];
 }

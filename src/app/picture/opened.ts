@@ -58,7 +58,8 @@ function across({ lanes }: Slots, room: Room, small: Small): { widths: number[];
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
   const more = sum(ranges.map(([short, long]) => long - short));
   // Links grow only when the opened cards have about half of the picture.
-  const spare = Math.max(0, Math.min(1, (free - room.width * 0.56) / Math.max(1, more), room.width / 1216));
+  const kept = Math.max(room.width * 0.56, LEAST.width * shares.filter(Boolean).length);
+  const spare = Math.max(0, Math.min(1, (free - kept) / Math.max(1, more), room.width / 1216));
   const opened = sharedOut(free - spare * more, shares);
   return {
     widths: least.map((width, i) => width + (opened[i] ?? 0)),

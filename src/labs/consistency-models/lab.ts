@@ -129,8 +129,15 @@ export const lab: Lab = {
   ],
   mainKnobs: ['c.model', 'c.means', 'c.writeRatio', 'c.keys'],
   figure: { chart: 'sessions', series: 'back', title: 'Reads gone back' },
-  opening: { cards: ['c', 'replicas'], columns: [1, 1], opened: [{ id: 'c', wide: 0.28 }, { id: 'replicas' }] },
-  names: { keys: ['Auction: a bicycle', 'Auction: a guitar', 'Auction: a lamp'], words: { value: '€#', write: 'bid' } },
+  opening: {
+    cards: ['c', 'replicas'],
+    columns: [1, 1],
+    opened: [{ id: 'c', wide: 0.28 }, { id: 'replicas' }],
+  },
+  names: {
+    keys: ['Auction: a bicycle', 'Auction: a guitar', 'Auction: a lamp'],
+    words: { value: '€#', write: 'bid' },
+  },
   views: ['anomalies', 'operation-timeline', 'space-time'],
   invariants: ['sessions-get-their-model', 'copies-become-equal'],
   outcomes: [

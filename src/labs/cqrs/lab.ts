@@ -195,6 +195,11 @@ export const lab: Lab = {
   ],
   mainKnobs: ['users.ownReads', 'bus.pollMs', 'bus.delivery', 'models.intake'],
   figure: { chart: 'own-changes', title: 'Own change not seen' },
+  opening: {
+    cards: ['users', 'writer', 'store', 'bus', 'balances'],
+    columns: [1, 4],
+    opened: [{ id: 'users', wide: 0.28 }, { id: 'store' }, { id: 'balances' }],
+  },
   views: ['event-stream', 'space-time'],
   invariants: ['read-models-match-log', 'no-event-disappears', 'version-asked-is-read'],
   presets: PRESETS,

@@ -16,7 +16,10 @@ export const lab: Lab = {
     try: 'Lose the answers and see whether anybody pays twice.',
   },
   firstBreak: 'cut pay1->clients',
-  opening: { cards: ['clients', 'payments', 'ledger'], opened: [{ id: 'clients', wide: 0.72 }, { id: 'payments' }, { id: 'ledger' }] },
+  opening: {
+    cards: ['clients', 'payments', 'ledger'],
+    opened: [{ id: 'clients', wide: 0.72 }, { id: 'payments' }, { id: 'ledger' }],
+  },
   scenario: {
     version: 1,
     title: 'Idempotency',

@@ -160,6 +160,12 @@ export const lab: Lab = {
   ],
   figure: { chart: 'waiting', title: 'Events in the outbox' },
   mainKnobs: ['orders.events', 'database.rollbackRatio', 'relay.reads', 'relay.ticksOffFirst'],
+  opening: {
+    cards: ['orders', 'database', 'shipments', 'relay', 'broker', 'shipping'],
+    columns: [1, 2, 3],
+    opened: [{ id: 'orders', wide: 0.3 }, { id: 'database', high: 1.7 }, { id: 'shipments' }],
+  },
+  names: { words: { things: 'parcels', done: 'shipped' } },
   views: ['space-time'],
   invariants: [
     'no-event-lost',

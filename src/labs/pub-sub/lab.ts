@@ -148,6 +148,11 @@ export const lab: Lab = {
   ],
   figure: { chart: 'copies', series: 'lost', title: 'Messages lost' },
   mainKnobs: ['screen.subscription', 'broker.overflow', 'broker.buffer', 'broker.window'],
+  opening: {
+    cards: ['shops', 'mail', 'broker', 'screen'],
+    columns: [1, 3],
+    opened: [{ id: 'mail' }, { id: 'broker', high: 1.55 }, { id: 'screen' }],
+  },
   views: ['space-time'],
   invariants: ['durable-misses-nothing', 'nobody-waits-for-others', 'copies-conserved'],
   outcomes: [

@@ -12,8 +12,9 @@ export const beats: CureBeats = {
     words: {
       trouble: 'db1 crashes',
       during: '{db1} has crashed, and {witness} chooses a new primary. Saved writes lost so far: {#total}.',
-      outcome: '{db1} crashed before it had copied its last writes. A replica took over without them: {#total saved writes} are lost.',
-      atSec: 5,
+      outcome:
+        '{db1} crashed before it had copied its last writes. A replica took over without them: {#total saved writes} are lost.',
+      atSec: 3.5,
     },
   },
   harm: { says: 'saved writes lost', metric: 'lostWrites', stat: 'count' },
@@ -24,9 +25,11 @@ export const beats: CureBeats = {
     words: {
       before: 'without waiting',
       now: 'with waiting',
-      during: 'Same crash, but {db1} said “saved” only when a replica had the write. Lost: {#total.before without waiting}, {#total with it}.',
-      outcome: 'Same crash, but {db1} waited for a replica before it said “saved”. Writes lost: {#total.before without waiting}, {#total with it}.',
-      atSec: 5,
+      during:
+        'Same crash, but {db1} said “saved” only when a replica had the write. Lost: {#total.before without waiting}, {#total with it}.',
+      outcome:
+        'Same crash, but {db1} waited for a replica before it said “saved”. Writes lost: {#total.before without waiting}, {#total with it}.',
+      atSec: 3.5,
     },
   },
   price: {
@@ -35,8 +38,10 @@ export const beats: CureBeats = {
     figure: { says: 'ms at p95 when calm', metric: 'responseTimeMs', stat: 'p95' },
     chart: { says: 'ms for slow answers (p95)' },
     words: {
-      during: 'Nothing fails now, but every write waits for a replica. Slow answers take {#figure.before ms without waiting}, {#figure ms with it}.',
-      outcome: 'The price: every write waits for a replica, also when nothing fails. Slow answers: {#figure.before ms without waiting}, {#figure ms with it}.',
+      during:
+        'Nothing fails now, but every write waits for a replica. Slow answers take {#figure.before ms without waiting}, {#figure ms with it}.',
+      outcome:
+        'The price: every write waits for a replica, also when nothing fails. Slow answers: {#figure.before ms without waiting}, {#figure ms with it}.',
       atSec: 5,
     },
   },

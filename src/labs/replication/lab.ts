@@ -204,7 +204,11 @@ export const lab: Lab = {
   ],
   figure: { chart: 'answers', series: 'writes', title: 'Writes answered' },
   mainKnobs: ['dbs.waitsFor', 'dbs.shipEveryMs', 'witness.leaseMs'],
-  opening: { cards: ['app1', 'dbs', 'witness'], columns: [1, 1, 1], opened: [{ id: 'app1', wide: 0.3 }, { id: 'dbs' }] },
+  opening: {
+    cards: ['app1', 'witness', 'dbs'],
+    columns: [2, 1],
+    opened: [{ id: 'app1', wide: 0.3 }, { id: 'dbs' }],
+  },
   names: { words: { title: 'Your address', value: '# Mill Lane' } },
   views: ['log-grid', 'role-timeline', 'statechart', 'space-time'],
   invariants: ['one-primary-acknowledges', 'primary-has-acknowledged-writes'],

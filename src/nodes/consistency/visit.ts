@@ -58,7 +58,8 @@ export function writesOf({ nodes }: SeenWorld, key: number): Write[] {
   const found = new Map<number, Write>();
   for (const node of nodes)
     for (const log of diskOf(node, PEER_REPLICA)?.copy.logs.values() ?? [])
-      for (let i = 0; i < log.length; i++) if (log.items[i].key === key) found.set(log.items[i].value, log.items[i]);
+      for (let i = 0; i < log.length; i++)
+        if (log.items[i].key === key) found.set(log.items[i].value, log.items[i]);
   return [...found.values()].sort((a, b) => (isNewer(a, b) ? 1 : -1));
 }
 

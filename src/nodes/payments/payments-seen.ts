@@ -65,14 +65,19 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
 }
 
 /** The first of late that was charged twice, or else tried again, or else any. */
-export function followedIn(all: readonly SeenPayment[], { nowUs, secondUs }: Watched): SeenPayment | undefined {
+export function followedIn(
+  all: readonly SeenPayment[],
+  { nowUs, secondUs }: Watched,
+): SeenPayment | undefined {
   const since = (sec: number, back: number): SeenPayment[] => {
     const fromUs = (Math.floor(nowUs / (sec * secondUs)) - back) * sec * secondUs;
     return all.filter(({ sinceUs }) => sinceUs >= fromUs);
   };
   const late = since(HELD_SEC.troubled, 1);
   return (
+    late.find(({ charges, isPaid }) => charges.length === 2 && isPaid) ??
     late.find(({ charges }) => charges.length > 1) ??
+    late.find(({ lostAnswers, isPaid }) => lostAnswers === 1 && isPaid) ??
     late.find(({ lostAnswers }) => lostAnswers > 0) ??
     late.find(({ tries }) => tries > 1) ??
     since(HELD_SEC.calm, 1).at(0) ??

@@ -29,7 +29,10 @@ export function tailOf({ disk, kept }: Copy): number {
 
 /** Those that exist of the entries from one index to another. */
 export function entriesOf({ disk }: Copy, from: number, to = lastIndex(disk.store)): Entry[] {
-  return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => entryAt(disk.store, from + i) ?? []).flat();
+  return Array.from(
+    { length: Math.max(0, to - from + 1) },
+    (_, i) => entryAt(disk.store, from + i) ?? [],
+  ).flat();
 }
 
 /** Null while no member has been primary. */
@@ -38,7 +41,9 @@ export function copiesOf({ nodes }: SeenWorld, group: string): Copies | null {
     const disk = node.present && node.params.group === group && diskOf(node, REPLICA);
     return disk ? [{ id: node.id, isUp: node.up, disk }] : [];
   });
-  const leaders = members.filter(({ id, disk }) => disk.primary === id).sort((a, b) => b.disk.term - a.disk.term);
+  const leaders = members
+    .filter(({ id, disk }) => disk.primary === id)
+    .sort((a, b) => b.disk.term - a.disk.term);
   const newest = leaders.at(0);
   if (!newest) return null;
   const all = members.map((one) => {

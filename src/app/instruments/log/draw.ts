@@ -56,5 +56,8 @@ export const drawer: Drawer<Named<'log'>> = {
   wants: ({ form }) => (form === 'row' ? { least: 280, grows: 3 } : { least: 170, grows: 1 }),
   draw: (log, place) => (log.form === 'row' ? drawRows(log, place) : drawList(log, place)),
   say: (log) => (log.form === 'row' ? sayRows(log) : sayList(log)),
-  linesUp: (log) => log.form === 'row' && log.group !== undefined,
+  headSide: (log) => {
+    if (log.form === 'list' || log.group === undefined) return undefined;
+    return log.rows.some(({ name }) => name) ? 'top' : 'left';
+  },
 };

@@ -26,12 +26,40 @@ const SAID = 72;
 const NAME: Type = { size: 14, ink: 'ink', isBold: true };
 /** A narrower place has smaller cells. */
 const WIDE = 440;
+const FEW = 6;
 
 const wordsOf = ({ text: words, at }: Entry): string => words ?? String(at);
 
-function gridOf(log: Rows, { width, alike }: Place<Named<'log'>>): Grid {
+/** The logs of the group, itself included. */
+function matesOf(log: Rows, { alike }: Place<Named<'log'>>): readonly Rows[] {
   const isMate = (one: Named<'log'>): one is Rows => one.form === 'row' && one.group === log.group;
-  const logs = log.group === undefined ? [log] : alike.filter(isMate);
+  return log.group === undefined ? [log] : alike.filter(isMate);
+}
+
+/** A row with what it lacks of the other logs. */
+function completed(row: Row, logs: readonly Rows[]): Row {
+  if (!row.lacks) return row;
+  const all = new Map(row.entries.map((one) => [one.at, one]));
+  for (const { at, state } of logs.flatMap(({ rows }) => rows.flatMap(({ entries }) => entries)))
+    if (!all.has(at)) all.set(at, { at, state: state === 'harm' ? 'gap' : 'due' });
+  const gaps = [...all.values()].flatMap(({ at, state }) => (state === 'gap' ? at : []));
+  const note = { from: Math.min(...gaps), to: Math.max(...gaps), words: row.lacks, stress: 'hurts' } as const;
+  return { ...row, entries: [...all.values()], note: gaps.length > 0 ? note : row.note };
+}
+
+/** The columns of the positions from 1 on. Where they are few, they stay with what is kept and leave the end out. */
+function columnsOf(end: number, keep: readonly number[], count: number): Column[] {
+  const [first] = keep;
+  if (first !== undefined && count < FEW && end - first >= count - 1) {
+    const from = Math.max(1, first - Math.floor((count - 1) / 2));
+    return Array.from({ length: count }, (_, i) => ({ from: from + i, to: from + i }));
+  }
+  // The numbers tell that a log begins earlier, so a fold at its start gives its room to an entry.
+  const [start, ...rest] = columnsFor({ last: end, end, keep }, count + 1);
+  return start && isFold(start) ? rest : columnsFor({ last: end, end, keep }, count);
+}
+
+function gridOf(logs: readonly Rows[], width: number): Grid {
   const rows = logs.flatMap((one) => one.rows);
   const entries = rows.flatMap((row) => row.entries);
   const named = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
@@ -48,10 +76,7 @@ function gridOf(log: Rows, { width, alike }: Place<Named<'log'>>): Grid {
   const last = Math.max(...positions) - before;
   const followed = entries.flatMap(({ at, isFollowed }) => (isFollowed ? [at] : []));
   const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - before);
-  // The numbers tell that a log begins earlier, so a fold at its start gives its room to an entry.
-  const roomy = columnsFor({ last, end: last, keep }, count + 1);
-  const columns =
-    roomy[0] && isFold(roomy[0]) ? roomy.slice(1) : columnsFor({ last, end: last, keep }, count);
+  const columns = columnsOf(last, keep, count);
   return { ...grid, columns: columns.map(({ from, to }) => ({ from: from + before, to: to + before })) };
 }
 
@@ -66,7 +91,8 @@ function entryMarks(entry: Entry, { cell, size }: Grid, height: number): Mark[] 
 /** A fold counts the entries that this row has in it, and has their look when all are alike. */
 function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, height: number): Mark[] {
   const folded = entries.filter(({ at }) => at >= from && at <= to);
-  const state = folded[0]?.state ?? 'settled';
+  const state = folded[0]?.state;
+  if (!state) return [];
   const isAlike = state !== 'settled' && folded.every((one) => one.state === state);
   const body = isAlike ? cellOf({ state }, { x: 0, y: 0, width: cell, height }) : null;
   const type = { size: 12, ink: body?.ink ?? 'ink2', align: 'middle' } as const;
@@ -136,8 +162,11 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
 }
 
 export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
-  const grid = gridOf(log, place);
-  const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));
+  const logs = matesOf(log, place);
+  const grid = gridOf(logs, place.width);
+  const rows = log.rows
+    .slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)))
+    .map((row) => completed(row, logs));
   const pitch = place.height / rows.length;
   // The room of a note is always kept, so that nothing moves when one comes.
   const note = pitch - RING - NOTE >= HEIGHT.least ? NOTE : RING;

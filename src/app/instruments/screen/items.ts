@@ -11,6 +11,8 @@ export interface Drawn {
 }
 
 const PAD = 10;
+/** A value of up to so many letters has the largest type. */
+const SHORT = 7;
 const INKS = { harm: 'bad', waits: 'warn', good: 'ok', own: 'ink' } as const;
 
 export const inkOf = ({ state }: Item): Ink => (state ? INKS[state] : 'ink');
@@ -45,7 +47,9 @@ function row(item: Item, width: number): Drawn {
 function value(item: Item, width: number): Drawn {
   const y = item.small ? 41 : 22;
   const height = y + (item.end ? 38 : 22);
-  const size = [28, 22, 18].find((one) => widthOf(item.text, { size: one, isBold: true }) <= width - 2 * PAD);
+  const size = [item.text.length > SHORT ? 22 : 28, 18].find(
+    (one) => widthOf(item.text, { size: one, isBold: true }) <= width - 2 * PAD,
+  );
   const type: Type = { size: size ?? 15, isBold: true, ink: item.state === 'harm' ? 'bad' : 'ink' };
   const marks = [
     body(item, width, height),

@@ -40,7 +40,13 @@ function screen(seen: Clients): Screen {
         end: `${wrote ? 'saved at' : 'from'} ${first.replica}`,
         state: 'good',
       },
-      { form: 'value', small: `You reload, at ${lasting(then.askedUs)}`, text: got, end, ...(isHarmed && { state: 'harm' }) },
+      {
+        form: 'value',
+        small: `You reload, at ${lasting(then.askedUs)}`,
+        text: got,
+        end,
+        ...(isHarmed && { state: 'harm' }),
+      },
     ],
     verdict: isHarmed ? { text: bad, stress: 'hurts' } : { text: good, stress: 'calm' },
   };

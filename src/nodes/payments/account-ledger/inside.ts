@@ -14,11 +14,21 @@ function charges(seen: Watched): LogList {
     .map(({ number, order, cents, isRepeat }): LogEntry => {
       const [name, isFollowed] = [`order ${String(order)}`, order === followed];
       const state = isRepeat ? 'harm' : isFollowed ? 'fresh' : 'settled';
-      return { at: number, text: isRepeat ? `${name} again|${name}` : name, end: euros(cents), state, isFollowed };
+      return {
+        at: number,
+        text: isRepeat ? `${name} again|${name}` : name,
+        end: euros(cents),
+        state,
+        isFollowed,
+      };
     })
     .sort((a, b) => a.at - b.at);
   const tooMuch = diskOf(seen.node, ACCOUNT_LEDGER)?.tooManyCents ?? 0;
-  const said = { value: euros(tooMuch), says: 'charged too much', stress: tooMuch > 0 ? 'hurts' : 'calm' } as const;
+  const said = {
+    value: euros(tooMuch),
+    says: 'charged too much',
+    stress: tooMuch > 0 ? 'hurts' : 'calm',
+  } as const;
   return { is: 'log', form: 'list', entries, empty: 'no charge yet', said };
 }
 

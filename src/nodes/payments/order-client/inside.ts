@@ -12,25 +12,31 @@ function followedOf(seen: Clients): SeenPayment | undefined {
   return followedIn(own, seen);
 }
 
-function itemsOf({ payment, charges, tries, lostAnswers }: SeenPayment): ScreenItem[] {
-  const rows = charges.map(
-    ({ number, cents, atUs, isRepeat }): ScreenItem => ({
-      id: number,
-      form: 'row',
-      text: `Order ${String(payment.order)}`,
-      end: `−${euros(cents)}`,
-      small: `charged ${isRepeat ? 'again ' : ''}at ${lasting(atUs)}`,
-      ...(isRepeat && { state: 'harm' }),
-    }),
-  );
+function itemsOf({ payment, charges, tries, lostAnswers, isPaid }: SeenPayment): ScreenItem[] {
+  const rows = charges.map(({ number, cents, atUs, isRepeat }): ScreenItem => ({
+    id: number,
+    form: 'row',
+    text: `Order ${String(payment.order)}`,
+    end: `−${euros(cents)}`,
+    small: `charged ${isRepeat ? 'again ' : ''}at ${lasting(atUs)}`,
+    ...(isRepeat && { state: 'harm' }),
+  }));
   const text = lostAnswers > 0 ? 'The answer was lost' : 'No receipt came';
   const small = tries > 1 ? 'so the app tried again' : 'the app waits';
-  const wait: ScreenItem[] = tries > 1 || lostAnswers > 0 ? [{ form: 'row', text, small, state: 'waits' }] : [];
+  const wait: ScreenItem[] =
+    tries > 1 || lostAnswers > 0 ? [{ form: 'row', text, small, state: 'waits' }] : [];
+  if (rows.length === 1 && tries > 1 && isPaid)
+    return [
+      ...rows,
+      ...wait,
+      { form: 'row', text: 'The receipt came', small: 'no second charge', state: 'good' },
+    ];
   return [...rows.slice(0, 1), ...wait, ...rows.slice(1, 3)];
 }
 
 function verdictOf({ charges: { length }, isPaid }: SeenPayment): Screen['verdict'] {
-  if (length > 1) return { text: `You paid ${length > 2 ? counted(length, 'time') : 'twice'}.`, stress: 'hurts' };
+  if (length > 1)
+    return { text: `You paid ${length > 2 ? counted(length, 'time') : 'twice'}.`, stress: 'hurts' };
   if (!isPaid) return { text: 'No receipt yet.', stress: 'warns' };
   return length === 1 ? { text: 'You paid once.', stress: 'calm' } : undefined;
 }

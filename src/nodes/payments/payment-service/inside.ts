@@ -16,11 +16,15 @@ function storeOf({ params, state, world }: Service): Readonly<KeyStore> | undefi
   return ledger && diskOf(ledger, ACCOUNT_LEDGER)?.keys;
 }
 
-function stepsOf({ payment, charges, receipts }: SeenPayment, hasKeys: boolean): Pick<LogList, 'above' | 'below'> {
+function stepsOf(
+  { payment, charges, receipts }: SeenPayment,
+  hasKeys: boolean,
+): Pick<LogList, 'above' | 'below'> {
   const name = hasKeys ? `Key ${shortKey(payment.key)}` : `Order ${String(payment.order)}`;
   if (charges.length === 0) return {};
   const above = { text: `${name} arrives: charge it`, state: 'settled' } as const;
-  if (charges.length > 1) return { above, below: { text: 'The retry looks new: charge it again', state: 'harm' } };
+  if (charges.length > 1)
+    return { above, below: { text: 'The retry looks new: charge it again', state: 'harm' } };
   if (receipts < 2 || !hasKeys) return { above };
   return { above, below: { text: 'The retry has a known key: no charge', state: 'late' } };
 }

@@ -3,10 +3,11 @@ import { US_PER_MS } from '../../../kernel/time';
 import { lastIndex, type Entry } from '../../../patterns/replication/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
-import { NO_NUMBER, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
+import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import { lasting } from '../../serving/phrases';
 import { copiesOf, entriesOf, numberOf, tailOf, type Copies, type Copy } from '../copies-seen';
 import { REPLICA } from '../kinds';
+import { writeAtRisk } from '../saved-write';
 import type { ReplicaContext, ReplicaState } from './state';
 
 type Params = ReplicaContext['params'];
@@ -17,7 +18,10 @@ const WINDOW = { newest: 120, around: 12 };
 function shownOf(copy: Copy, { primary, former, fork }: Copies): Entry[] {
   const [last, end] = [lastIndex(primary.disk.store), (former ?? fork).kept];
   const from = Math.max(1, last - WINDOW.newest);
-  return [...entriesOf(copy, end - WINDOW.around, Math.min(from - 1, end + WINDOW.around)), ...entriesOf(copy, from)];
+  return [
+    ...entriesOf(copy, end - WINDOW.around, Math.min(from - 1, end + WINDOW.around)),
+    ...entriesOf(copy, from),
+  ];
 }
 
 function stateOf({ index, term }: Entry, own: Copy, { primary, all }: Copies): LogEntry['state'] {
@@ -36,41 +40,46 @@ function entriesFor(own: Copy, copies: Copies): LogEntry[] {
     for (const entry of shownOf(primary, copies)) found.set(numberOf(copies, primary, entry), 'due');
   for (const { index } of shownOf(fork, copies))
     if (index > fork.kept && index <= fork.disk.acknowledged) found.set(index, 'gap');
-  for (const entry of shownOf(own, copies)) found.set(numberOf(copies, own, entry), stateOf(entry, own, copies));
+  for (const entry of shownOf(own, copies))
+    found.set(numberOf(copies, own, entry), stateOf(entry, own, copies));
   return [...found].map(([at, state]) => ({ at, state })).sort((a, b) => a.at - b.at);
 }
 
 function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Copies): LogRow['note'] {
-  const over = (state: LogEntry['state'], words: string[], stress?: 'warns' | 'hurts'): LogRow['note'] => {
-    const found = entries.filter((one) => one.state === state);
-    return found.length > 0 ? { from: found[0].at, to: found[found.length - 1].at, words, stress } : undefined;
-  };
   const saved = former?.disk.acknowledged ?? 0;
   const hasAll = own === primary && former !== undefined && saved > 0 && saved <= former.kept;
   return (
-    over('harm', ['users were told “saved”'], 'hurts') ??
-    over('gap', ['never copied'], 'hurts') ??
+    noteOver(entries, 'harm', ['users were told “saved”'], 'hurts') ??
+    noteOver(entries, 'gap', ['never copied'], 'hurts') ??
     (hasAll ? { from: saved - 2, to: saved, words: ['has every write that was “saved”'] } : undefined) ??
-    over('tentative', own === primary ? ['not “saved” until it is copied', 'waits for a copy'] : ['never confirmed']) ??
-    over('fresh', ['“saved”, but not copied yet', 'not copied yet'], 'warns')
+    noteOver(
+      entries,
+      'tentative',
+      own === primary ? ['not “saved” until it is copied', 'waits for a copy'] : ['never confirmed'],
+    ) ??
+    noteOver(entries, 'fresh', ['“saved”, but not copied yet', 'not copied yet'], 'warns')
   );
 }
 
-function saidOf(own: Copy, { primary }: Copies): LogRow['said'] {
+function saidOf(own: Copy, { primary, former }: Copies): LogRow['said'] {
   const [lost, behind] = [own.disk.acknowledged - own.kept, primary.kept - own.kept];
   if (lost > 0) return { value: lost, says: 'lost', stress: 'hurts' };
+  if (own === former) return { value: 0, says: 'lost' };
   if (own === primary) return { value: '', says: own.isUp ? 'takes the writes' : '' };
   return behind > 0 ? { value: behind, says: 'behind' } : { value: '', says: 'up to date' };
 }
 
-function log({ world, params, node }: Watched<Params>): LogRows | null {
+function log(seen: Watched<Params>): LogRows | null {
+  const { world, params, node } = seen;
   const copies = copiesOf(world, params.group);
   const own = copies?.all.find(({ id }) => id === node.id);
   if (!copies || !own) return null;
-  const entries = entriesFor(own, copies);
+  const saved = writeAtRisk(seen, copies);
+  const followed = saved && numberOf(copies, saved.copy, saved.entry);
+  const entries = entriesFor(own, copies).map((one) => ({ ...one, isFollowed: one.at === followed }));
   const end = (copies.former ?? copies.fork).kept;
   const tail = Array.from({ length: Math.min(4, tailOf(copies.fork)) }, (_, i) => end + 1 + i);
-  const keep = copies.former || tail.length > 0 ? [...tail, end, end - 1] : [];
+  const keep = copies.former || tail.length > 0 ? [...tail, end, end - 1, end - 2] : [];
   const row = { entries, said: saidOf(own, copies), note: noteOf(entries, own, copies) };
   return { is: 'log', form: 'row', group: params.group, rows: [row], keep };
 }
@@ -81,10 +90,13 @@ function head({ state, params, mean }: Seen<ReplicaState, Params>): Pick<Inside,
   const every = lasting(params.shipEveryMs * US_PER_MS);
   const waitMs = Math.round(mean('waitsForReplicasMs'));
   if (params.waitsFor === 'none')
-    return { setting: params.shipEveryMs > 0 ? `${role}: sends copies every ${every}` : role, said: NO_NUMBER };
+    return {
+      setting: params.shipEveryMs > 0 ? `${role}: sends copies every ${every}` : role,
+      said: NO_NUMBER,
+    };
   return {
     setting: `${role}: waits for a copy of each write`,
-    said: waitMs > 0 ? { value: waitMs, says: 'ms of waiting', stress: 'warns' } : NO_NUMBER,
+    said: waitMs > 0 ? { value: waitMs, says: 'ms wait a write', stress: 'warns' } : NO_NUMBER,
   };
 }
 

@@ -32,6 +32,11 @@ export type LogRow = {
   note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
   /** The row is a defence that is switched off. These words stand in its place, from the longest to the shortest. */
   off?: readonly string[];
+  /**
+   * The row gets what the other logs of its group have. What it lacks is due, or a gap where it does harm there. These
+   * words stand below its gaps.
+   */
+  lacks?: readonly string[];
 };
 
 export type LogRows = {
@@ -71,3 +76,19 @@ export type Log = LogRows | LogList;
 
 /** For the head of a card whose log has the number that matters. */
 export const NO_NUMBER: Said = { value: '', says: '' };
+
+/** A bracket from the first to the last entry with a state; none without such an entry. */
+export function noteOver(
+  entries: readonly LogEntry[],
+  state: LogEntry['state'],
+  words: readonly string[],
+  stress?: Stress,
+): LogRow['note'] {
+  const found = entries.filter((one) => one.state === state);
+  return found.length > 0 ? { from: found[0].at, to: found[found.length - 1].at, words, stress } : undefined;
+}
+
+/** The positions that show where something begins: its first three, and the two before them. */
+export function keptAround(first: number | undefined): number[] {
+  return first === undefined ? [] : [0, -1, 1, 2, -2].map((step) => first + step);
+}

@@ -1,0 +1,39 @@
+/** The inside of a broker: the last messages of its topic, and those that it keeps for subscribers who are away. */
+import { diskOf } from '../../../kernel/kinds';
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
+import { listed } from '../../serving/phrases';
+import { copiesFor, publishedBy } from '../copies-seen';
+import { BROKER } from '../kinds';
+
+function keptRow(seen: Watched): LogRow {
+  const subscriptions = [...(diskOf(seen.node, BROKER)?.subscriptions ?? [])];
+  const [kept, whom] = [new Map<number, LogEntry>(), new Set<string>()];
+  for (const [id, { connected, lifetime }] of subscriptions)
+    for (const { at, state } of lifetime === 'ephemeral' ? [] : copiesFor(id, seen.node, seen)) {
+      if (state === 'due' && !connected) kept.set(at, { at, state: 'fresh' });
+      else if (state === 'late') kept.set(at, kept.get(at) ?? { at, state, text: 'sent' });
+      else continue;
+      whom.add(id);
+    }
+  const unkept = subscriptions.flatMap(([id, { lifetime }]) => (lifetime === 'ephemeral' ? id : []));
+  if (kept.size === 0 && unkept.length > 0)
+    return { name: 'kept', entries: [], off: [`Nothing is kept for ${listed(unkept)}`, 'Nothing is kept'] };
+  const [entries, names] = [[...kept.values()].sort((a, b) => a.at - b.at), listed([...whom])];
+  const { length } = entries.filter(({ state }) => state === 'fresh');
+  const note =
+    noteOver(entries, 'fresh', [`${String(length)} copies pile up for ${names}`, 'they pile up'], 'warns') ??
+    noteOver(entries, 'late', [`kept for ${names}, and sent later`, 'sent later']);
+  return { name: 'kept', entries, note };
+}
+
+function topic(seen: Watched): LogRows {
+  const entries = publishedBy(seen.node, seen).map((at): LogEntry => ({ at, state: 'settled' }));
+  return { is: 'log', form: 'row', group: seen.node.id, rows: [{ name: 'topic', entries }, keptRow(seen)] };
+}
+
+export const inside = defineInside({
+  kind: BROKER,
+  head: () => ({ setting: 'sends each subscriber a copy of every message', said: NO_NUMBER }),
+  lasting: { topic },
+});

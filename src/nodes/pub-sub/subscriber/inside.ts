@@ -1,0 +1,34 @@
+/** The inside of a subscriber: the copies that it has got, waits for, or has lost. */
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import { keptAround, NO_NUMBER, noteOver, type LogRows } from '../../serving/insides/log';
+import { copiesFor } from '../copies-seen';
+import { SUBSCRIBER } from '../kinds';
+
+type Subscriber = Watched<{ broker: string; subscription: keyof typeof SETTINGS }>;
+
+const SETTINGS = {
+  ephemeral: 'subscriber: nothing is kept for it',
+  durable: 'durable subscriber: its copies are kept',
+  resuming: 'subscriber: asks for what it missed',
+};
+
+function copies(seen: Subscriber): LogRows {
+  const { world, params, node } = seen;
+  const broker = world.nodes.find(({ id }) => id === params.broker);
+  const entries = broker ? copiesFor(node.id, broker, seen) : [];
+  const count = (state: string): number => entries.filter((one) => one.state === state).length;
+  const note =
+    noteOver(entries, 'gap', [`${String(count('gap'))} never came`], 'hurts') ??
+    noteOver(entries, 'late', [`${String(count('late'))} came late, none is lost`, 'came late']) ??
+    (node.up
+      ? undefined
+      : noteOver(entries, 'due', [`${String(count('due'))} wait in ${params.broker}`], 'warns'));
+  const keep = note ? [...keptAround(note.from), note.to] : [];
+  return { is: 'log', form: 'row', group: params.broker, rows: [{ name: 'received', entries, note }], keep };
+}
+
+export const inside = defineInside({
+  kind: SUBSCRIBER,
+  head: ({ params }: Subscriber) => ({ setting: SETTINGS[params.subscription], said: NO_NUMBER }),
+  lasting: { copies },
+});
