@@ -9,8 +9,8 @@ export const beats: CureBeats = {
     'clients.writeRatio': 0,
   },
   invitation: {
-    is: 'A key has three copies on five servers. A write waits for one copy, and a read asks one.',
-    try: 'Split the servers, and write. Do reads find the newest value?',
+    is: 's1, s3 and s5 each keep a copy of a price. A write waits for one copy, and a read asks one.',
+    try: 'Split the servers, and change the price. Do reads find the newest one?',
   },
   chart: { says: 'stale reads' },
   break: {
@@ -18,8 +18,7 @@ export const beats: CureBeats = {
     inputs: ['0s partition s2,s3 | s1,s4,s5', '0s set clients.writeRatio 0.4'],
     words: {
       trouble: 'servers split',
-      during:
-        '{s2} and {s3} are cut off from the others, and both sides answer. Stale reads so far: {#total}.',
+      during: '{s3} is cut off from {s1} and {s5}, and both sides answer. Stale reads so far: {#total}.',
       outcome:
         'One side confirmed a write, and a read asked a copy on the other side. {#total reads} got an old value.',
     },

@@ -222,7 +222,12 @@ export const lab: Lab = {
     },
   ],
   figure: 'hints',
-  opening: { view: { id: 'copies', share: 0.28 } },
+  opening: {
+    cards: ['c1', 'c2', 's1', 's3', 's5'],
+    columns: [2, 3],
+    opened: [{ id: 'c1', wide: 0.28 }, { id: 's1' }, { id: 's3' }, { id: 's5' }],
+  },
+  names: { words: { title: 'Price of a ticket', value: '€#' } },
   views: ['copies', 'operation-timeline', 'space-time'],
   invariants: ['linearizable', 'no-stale-quorum-read', 'acknowledged-writes-kept'],
   outcomes: [

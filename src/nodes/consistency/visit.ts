@@ -1,5 +1,6 @@
 /** The user whom the cards follow: one who has written or read a key, and then reads it. */
 import { diskOf, type SeenWorld } from '../../kernel/kinds';
+import type { Message } from '../../kernel/message';
 import { isNewer, type Write } from '../../patterns/consistency/index';
 import type { Watched } from '../serving/insides/contract';
 import { PEER_REPLICA, ROAMING_CLIENT } from './kinds';
@@ -11,14 +12,16 @@ export interface Visit {
   then: Told;
   /** The read has an older value than the first operation. */
   isHarmed: boolean;
+  /** The time for which the replica held the read back. */
+  waitedUs: number;
 }
 
 /** A visit is followed for so many real seconds, and is at most so many times as old. */
 const HELD = { sec: 3, times: 3 };
 
 /** The reads since a time, each with the last write of its session to that key, or else its last read. */
-function visitsOf(client: string, { told }: Findings, fromUs: number): Visit[] {
-  const visits: Visit[] = [];
+function visitsOf(client: string, { told }: Findings, fromUs: number): Omit<Visit, 'waitedUs'>[] {
+  const visits: Omit<Visit, 'waitedUs'>[] = [];
   for (let i = told.length - 1; i >= 0 && told.items[i].toldUs >= fromUs; i--) {
     const then = told.items[i];
     const before: Told[] = [];
@@ -32,20 +35,41 @@ function visitsOf(client: string, { told }: Findings, fromUs: number): Visit[] {
   return visits;
 }
 
-/** One who missed their own write, or else read it from another replica, or else any. */
-export function followedVisit({ world, nowUs, secondUs }: Watched): Visit | undefined {
+/** By request: the time from its arrival to its answer. */
+function waitsOf({ recent }: Watched): Map<number, number> {
+  const [arrived, waits] = [new Map<number, number>(), new Map<number, number>()];
+  for (const { kind, subject, atUs } of recent()) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const { request, role } = subject as Message;
+    if (kind === 'deliver' && role === 'request') arrived.set(request, atUs);
+    else if (kind === 'send' && role === 'reply') waits.set(request, atUs - (arrived.get(request) ?? atUs));
+  }
+  return waits;
+}
+
+/** Tells whether the replica that answered still lacks the first operation's write. */
+function isStillMissing({ nodes }: SeenWorld, { first: { place }, then }: Visit): boolean {
+  const replica = nodes.find(({ id }) => id === then.replica);
+  const reach = replica && diskOf(replica, PEER_REPLICA)?.copy.reach;
+  return place !== null && !(reach && place.stamp <= reach[place.site]);
+}
+
+/** One who missed their own write, or else had to wait for it, or else any. */
+export function followedVisit(seen: Watched): Visit | undefined {
+  const [{ world, nowUs, secondUs }, waits] = [seen, waitsOf(seen)];
   const stepUs = HELD.sec * secondUs;
   const stepOf = ({ then }: Visit): number => Math.floor(then.toldUs / stepUs);
   const all = world.nodes.flatMap((node) => {
     const findings = diskOf(node, ROAMING_CLIENT)?.findings;
-    return findings ? visitsOf(node.id, findings, nowUs - HELD.times * stepUs) : [];
+    const visits = findings ? visitsOf(node.id, findings, nowUs - HELD.times * stepUs) : [];
+    return visits.map((one) => ({ ...one, waitedUs: waits.get(one.then.request) ?? 0 }));
   });
   const own = all.filter(({ first }) => first.kind === 'write');
   const moved = own.filter(({ first, then }) => first.replica !== then.replica);
   const some = [
+    own.filter((one) => one.isHarmed && isStillMissing(world, one)),
     own.filter(({ isHarmed }) => isHarmed),
-    // Nothing came between the two, so a replica that lacked the write had to wait for it.
-    moved.filter(({ first, then }) => then.askedUs - first.toldUs < then.toldUs - then.askedUs),
+    moved.filter(({ waitedUs }) => waitedUs > 0),
     moved,
     own,
     all,

@@ -17,9 +17,12 @@ export interface Order {
   publishedUs?: number;
   /** It has no event, and nobody tries to publish one any more. */
   isForgotten: boolean;
-  /** Its event was in the outbox for longer than a real second. */
+  /** Its event was in the outbox for longer than two real seconds. */
   wasKept: boolean;
 }
+
+/** So many of the last requests are looked at. */
+const NEWEST = 250;
 
 /** The orders that a database has stored, by their number. */
 export function ordersIn(
@@ -52,11 +55,13 @@ export function ordersIn(
   // The event of an order at the start of the trace may have been published before that start.
   const knownUs = recent()[0]?.event > 1 ? recent()[0].atUs + secondUs : 0;
   return [...asked]
-    .filter(([key, { storedUs }]) => disk.changes.has(key) && storedUs >= knownUs)
+    .filter(
+      ([key, { storedUs }]) => key > world.requests - NEWEST && disk.changes.has(key) && storedUs >= knownUs,
+    )
     .map(([key, { hasEvent, storedUs }]) => {
       const publishedUs = published.get(key);
       const isForgotten = !hasEvent && publishedUs === undefined && !open.has(key);
-      const wasKept = hasEvent && (publishedUs ?? nowUs) - storedUs > secondUs;
+      const wasKept = hasEvent && (publishedUs ?? nowUs) - storedUs > 2 * secondUs;
       return { key, storedUs, hasEvent, publishedUs, isForgotten, wasKept, waits: disk.outbox.has(key) };
     })
     .sort((a, b) => a.key - b.key);

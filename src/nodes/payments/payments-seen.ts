@@ -30,7 +30,7 @@ export interface SeenPayment {
 type Message = Sent<PaymentMessages>;
 
 /** A payment that was tried again is followed for one to two times so many real seconds, and another for so many. */
-const HELD_SEC = { troubled: 6, calm: 2 };
+const HELD_SEC = { troubled: 10, calm: 2 };
 
 function noteSent(seen: Map<number, SeenPayment>, message: Message, atUs: number): void {
   if (message.type === 'payment' && message.role === 'request') {

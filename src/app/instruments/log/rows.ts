@@ -43,8 +43,13 @@ function completed(row: Row, logs: readonly Rows[]): Row {
   for (const { at, state } of logs.flatMap(({ rows }) => rows.flatMap(({ entries }) => entries)))
     if (!all.has(at)) all.set(at, { at, state: state === 'harm' ? 'gap' : 'due' });
   const gaps = [...all.values()].flatMap(({ at, state }) => (state === 'gap' ? at : []));
+  if (gaps.length === 0) return { ...row, entries: [...all.values()] };
   const note = { from: Math.min(...gaps), to: Math.max(...gaps), words: row.lacks, stress: 'hurts' } as const;
-  return { ...row, entries: [...all.values()], note: gaps.length > 0 ? note : row.note };
+  // The note that told why entries are late gives way, and so does their look.
+  const entries = [...all.values()].map((one): Entry =>
+    one.state === 'late' ? { ...one, state: 'settled' } : one,
+  );
+  return { ...row, entries, note };
 }
 
 /** The columns of the positions from 1 on. Where they are few, they stay with what is kept and leave the end out. */
@@ -55,8 +60,10 @@ function columnsOf(end: number, keep: readonly number[], count: number): Column[
     return Array.from({ length: count }, (_, i) => ({ from: from + i, to: from + i }));
   }
   // The numbers tell that a log begins earlier, so a fold at its start gives its room to an entry.
-  const [start, ...rest] = columnsFor({ last: end, end, keep }, count + 1);
-  return start && isFold(start) ? rest : columnsFor({ last: end, end, keep }, count);
+  const within = (room: number): Column[] =>
+    columnsFor({ last: end, end, keep }, room).filter((one, i) => i > 0 || !isFold(one));
+  const roomy = within(count + 1);
+  return roomy.length <= count ? roomy : within(count);
 }
 
 function gridOf(logs: readonly Rows[], width: number): Grid {
@@ -117,12 +124,12 @@ function noteMarks({ note }: Row, grid: Grid, y: number, room: number): Mark[] {
   const half = widthOf(words, type) / 2;
   const x = Math.max(half, Math.min(room - half, (left + right) / 2));
   const bracket: Leg[] = [
-    [left, y + 4],
-    [left, y + 8],
-    [right, y + 8],
-    [right, y + 4],
+    [left, y + 6],
+    [left, y + 9],
+    [right, y + 9],
+    [right, y + 6],
   ];
-  return [line(bracket, { stroke: ink }), text(words, { x, y: y + 18 }, type)];
+  return [line(bracket, { stroke: ink }), text(words, { x, y: y + 19 }, type)];
 }
 
 function saidAtRight({ value, says, stress = 'calm' }: Said, x: number, y: number, room: number): Mark[] {
@@ -151,6 +158,15 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
     const type = { size: 15, ink: 'you', isBold: true, align: 'middle' } as const;
     const words = fitted(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, type);
     return [...name, offPlace({ x: grid.left, y: 0, width: grid.width, height }), ...words];
+  }
+  if (row.empty && grid.columns.length === 0) {
+    const { marks, ink } = cellOf({ state: 'due' }, { x: grid.left, y: 0, width: grid.width, height });
+    const type = { size: 15, ink, align: 'middle' } as const;
+    return [
+      ...name,
+      ...marks,
+      ...fitted([row.empty], { x: grid.left + grid.width / 2, y }, grid.width, type),
+    ];
   }
   const cells = grid.columns.flatMap((column, i) => {
     const at = { x: grid.left + i * (grid.cell + GAP), y: 0 };

@@ -15,14 +15,19 @@ type Params = { group: string; pullEveryMs: number };
 const NEWEST = 100;
 
 function noteOf({ node, names }: Watched, visit: Visit, had: number, got: number): LogRow['note'] {
-  const { first, then, isHarmed } = visit;
+  const { first, then, isHarmed, waitedUs } = visit;
   const [mine, read] = [valueWords(names, had), got > 0 ? valueWords(names, got) : 'nothing'];
   if (node.id === then.replica && isHarmed) {
     const words = [`answered ${read}: it did not have ${mine} yet`, `answered ${read}`];
     return { from: got || had, to: got || had, words, stress: 'hurts' };
   }
   if (node.id === then.replica && node.id !== first.replica) {
-    const words = [`answered ${read} after ${lasting(then.toldUs - then.askedUs)}`, `answered ${read}`];
+    const words = [
+      ...(waitedUs > 0
+        ? [`waited ${lasting(waitedUs)} to catch up, then answered ${read}`, `waited ${lasting(waitedUs)}`]
+        : []),
+      `answered ${read}`,
+    ];
     return { from: got, to: got, words };
   }
   const words = [first.kind === 'write' ? `you wrote ${mine} here` : `you read ${mine} here`];
@@ -39,7 +44,7 @@ function log(seen: Watched<Params>): LogRows {
     const at = writes.length - length + i + 1;
     const isRead = at === got && node.id === visit?.then.replica;
     const isFollowed = isRead || (at === had && node.id === visit?.first.replica);
-    const here = isRead && visit.isHarmed ? 'harm' : isFollowed ? 'fresh' : at === had ? 'late' : 'settled';
+    const here = isRead && visit.isHarmed ? 'harm' : isFollowed ? 'fresh' : 'settled';
     return { at, text: valueWords(names, at), state: stamp <= reach[site] ? here : 'due', isFollowed };
   });
   const lacks = writes.filter(({ site, stamp }) => !(stamp <= reach[site])).length;

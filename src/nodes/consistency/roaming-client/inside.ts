@@ -24,7 +24,7 @@ function screen(seen: Clients): Screen {
   const { first, then, isHarmed, had, got, noun } = shown;
   const wrote = first.kind === 'write';
   const [bad, good] = wrote
-    ? [`Your ${noun} is gone.`, `Your ${noun} is not lost.`]
+    ? [`Your ${noun} is gone.`, `You see ${got === had ? 'your' : 'a newer'} ${noun}.`]
     : ['It went back in time.', 'It did not go back.'];
   const end = `from ${then.replica}, in ${lasting(then.toldUs - then.askedUs)}`;
   return {

@@ -1,14 +1,14 @@
-/** The inside of an event store: its last events. */
+/** The inside of an event store: its last events that move money. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRows } from '../../serving/insides/log';
 import { EVENT_STORE } from '../kinds';
-import { followedChange, lastEvents, wordOf } from '../own-change';
+import { followedChange, lastPayments, amountOf } from '../own-change';
 
 function events(seen: Watched): LogRows {
-  const own = followedChange(seen)?.event.position;
-  const entries = lastEvents(seen, 120).map((event): LogEntry => {
-    const isFollowed = event.position === own;
-    return { at: event.position, text: wordOf(event), state: isFollowed ? 'fresh' : 'settled', isFollowed };
+  const own = followedChange(seen)?.at;
+  const entries = lastPayments(seen).map(({ at, event }): LogEntry => {
+    const isFollowed = at === own;
+    return { at, text: amountOf(event), state: isFollowed ? 'fresh' : 'settled', isFollowed };
   });
   const row = { name: 'events', entries, note: noteOver(entries, 'fresh', ['your change is stored']) };
   return { is: 'log', form: 'row', group: 'events', rows: [row] };

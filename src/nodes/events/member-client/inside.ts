@@ -4,7 +4,7 @@ import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Wire } from '../../serving/insides/instruments';
 import type { Screen } from '../../serving/insides/screen';
 import { counted, lasting } from '../../serving/phrases';
-import { euros, followedChange, wordOf } from '../own-change';
+import { euros, followedChange, amountOf } from '../own-change';
 
 function screen(seen: Watched<{ users: number }>): Screen {
   const empty = {
@@ -22,7 +22,7 @@ function screen(seen: Watched<{ users: number }>): Screen {
       {
         form: 'value',
         small: movementCents(event) > 0 ? 'You paid in' : 'You took out',
-        text: wordOf(event),
+        text: amountOf(event),
         end: `Saved: now ${euros(saved.balanceCents)}`,
         state: 'good',
       },
@@ -31,7 +31,7 @@ function screen(seen: Watched<{ users: number }>): Screen {
         : { form: 'value', small, text, end: `after ${lasting(toldUs - askedUs)}` },
     ],
     verdict: isMissing
-      ? { text: 'Your change is not there.', stress: 'hurts' }
+      ? { text: 'Your change is missing.', stress: 'hurts' }
       : { text: 'You see your change.', stress: 'calm' },
   };
 }
@@ -42,7 +42,7 @@ function wires(_: readonly Wire[], seen: Watched<{ to: string }>): Wire[] {
   const { user, model, event, answer, isMissing } = own;
   const [id, text] = [event.position, `read ${euros(Number(answer.value))}`];
   return [
-    { from: user, to: seen.params.to, pieces: [{ id, text: `write ${wordOf(event)}`, look: 'asks' }] },
+    { from: user, to: seen.params.to, pieces: [{ id, text: `write ${amountOf(event)}`, look: 'asks' }] },
     { from: model, to: user, pieces: [{ id, text, look: isMissing ? 'wrong' : 'answers' }] },
   ];
 }

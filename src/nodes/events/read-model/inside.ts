@@ -1,15 +1,13 @@
-/** The inside of a read model: which of the last events of the store it has applied. */
+/** The inside of a read model: which of the last payments of the store it has applied. */
 import { diskOf } from '../../../kernel/kinds';
-import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
+import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { LogEntry, LogRow, LogRows } from '../../serving/insides/log';
 import { lasting } from '../../serving/phrases';
-import { storedIn } from '../behind';
 import { READ_MODEL } from '../kinds';
-import { followedChange, lastEvents, wordOf, type OwnChange } from '../own-change';
-import type { ReadModelState } from './index';
+import { followedChange, lastPayments, amountOf, type OwnChange } from '../own-change';
 
-function noteOf({ event: { position }, isMissing, answer, askedUs, toldUs }: OwnChange): LogRow['note'] {
-  const over = { from: position, to: position };
+function noteOf({ at, isMissing, answer, askedUs, toldUs }: OwnChange): LogRow['note'] {
+  const over = { from: at, to: at };
   if (isMissing)
     return { ...over, words: ['it answered before your change was here', 'came too late'], stress: 'hurts' };
   const waited = `it answered only with your change, after ${lasting(toldUs - askedUs)}`;
@@ -20,11 +18,11 @@ function events(seen: Watched): LogRows {
   const versions = diskOf(seen.node, READ_MODEL)?.model.entries;
   const followed = followedChange(seen);
   const own = followed?.model === seen.node.id ? followed : undefined;
-  const entries = lastEvents(seen, 120).map((event): LogEntry => {
-    const isFollowed = event.position === own?.event.position;
+  const entries = lastPayments(seen).map(({ at, event }): LogEntry => {
+    const isFollowed = at === own?.at;
     const here = !isFollowed ? 'settled' : own.isMissing ? 'harm' : 'fresh';
     const has = event.version <= (versions?.get(event.stream)?.version ?? 0);
-    return { at: event.position, text: wordOf(event), state: has ? here : 'due', isFollowed };
+    return { at, text: amountOf(event), state: has ? here : 'due', isFollowed };
   });
   return {
     is: 'log',
@@ -34,10 +32,10 @@ function events(seen: Watched): LogRows {
   };
 }
 
-function head({ state, world }: Seen<ReadModelState>) {
-  const behind = Math.max(0, storedIn(world.nodes) - state.durable.model.taken);
-  const says = behind === 1 ? 'event behind' : 'events behind';
-  return { setting: 'the read side: a copy for queries', said: { value: behind, says } };
+function head(seen: Watched) {
+  const { length } = events(seen).rows[0].entries.filter(({ state }) => state === 'due');
+  const says = length === 1 ? 'payment behind' : 'payments behind';
+  return { setting: 'the read side: a copy for queries', said: { value: length, says } };
 }
 
 export const inside = defineInside({ kind: READ_MODEL, head, lasting: { events } });

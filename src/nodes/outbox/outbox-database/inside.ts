@@ -13,8 +13,6 @@ import { counted } from '../../serving/phrases';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE } from '../kinds';
 import { ordersIn, troubledIn, type Order } from '../orders-seen';
 
-const NEWEST = 250;
-
 function outboxRow(orders: readonly Order[], { world, node }: Watched): LogRow {
   const waiting = diskOf(node, OUTBOX_DATABASE)?.outbox.size ?? 0;
   const isUsed = world.nodes.some(
@@ -35,13 +33,13 @@ function outboxRow(orders: readonly Order[], { world, node }: Watched): LogRow {
     );
   const waits = counted(waiting, 'event waits', 'events wait');
   const note =
-    noteOver(entries, 'late', ['stored with the order, and sent later', 'kept, and sent later']) ??
+    noteOver(entries, 'late', ['events waited here, and were sent later', 'kept, and sent later']) ??
     noteOver(entries, 'tentative', [`${waits} to be sent`, waits]);
   return { name: 'outbox', entries, note };
 }
 
 function tables(seen: Watched): LogRows {
-  const orders = ordersIn(seen.node, seen).filter(({ key }) => key > seen.world.requests - NEWEST);
+  const orders = ordersIn(seen.node, seen);
   const troubled = troubledIn(orders);
   const entries = orders.map((one): LogEntry => ({
     at: one.key,

@@ -11,10 +11,15 @@ type Service = Watched<{ database: string; broker: string }>;
 
 const HELD_SEC = 2;
 
-function eventOf({ publishedUs, isForgotten, waits }: Order, broker: string): ScreenItem {
+function eventOf({ publishedUs, isForgotten, waits, wasKept }: Order, broker: string): ScreenItem {
   if (isForgotten) return { form: 'hole', text: `Its event never reached ${broker}` };
   if (publishedUs !== undefined)
-    return { form: 'row', text: 'Event sent', small: `at ${lasting(publishedUs)}`, state: 'good' };
+    return {
+      form: 'row',
+      text: wasKept ? 'Its event was kept' : 'Its event',
+      small: `sent at ${lasting(publishedUs)}`,
+      state: 'good',
+    };
   return {
     form: 'row',
     text: 'Event not sent yet',

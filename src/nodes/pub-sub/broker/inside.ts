@@ -9,9 +9,10 @@ import { BROKER } from '../kinds';
 function keptRow(seen: Watched): LogRow {
   const subscriptions = [...(diskOf(seen.node, BROKER)?.subscriptions ?? [])];
   const [kept, whom] = [new Map<number, LogEntry>(), new Set<string>()];
+  const down = seen.world.nodes.flatMap(({ id, up }) => (up ? [] : id));
   for (const [id, { connected, lifetime }] of subscriptions)
     for (const { at, state } of lifetime === 'ephemeral' ? [] : copiesFor(id, seen.node, seen)) {
-      if (state === 'due' && !connected) kept.set(at, { at, state: 'fresh' });
+      if (state === 'due' && (!connected || down.includes(id))) kept.set(at, { at, state: 'fresh' });
       else if (state === 'late') kept.set(at, kept.get(at) ?? { at, state, text: 'sent' });
       else continue;
       whom.add(id);

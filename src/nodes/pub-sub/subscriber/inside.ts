@@ -20,7 +20,7 @@ function copies(seen: Subscriber): LogRows {
   const note =
     noteOver(entries, 'gap', [`${String(count('gap'))} never came`], 'hurts') ??
     noteOver(entries, 'late', [`${String(count('late'))} came late, none is lost`, 'came late']) ??
-    (node.up
+    (node.up || params.subscription === 'ephemeral'
       ? undefined
       : noteOver(entries, 'due', [`${String(count('due'))} wait in ${params.broker}`], 'warns'));
   const keep = note ? [...keptAround(note.from), note.to] : [];

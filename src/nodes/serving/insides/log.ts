@@ -26,6 +26,8 @@ export type LogRow = {
   /** It stands at the left, where a card has several rows. */
   name?: string;
   entries: readonly LogEntry[];
+  /** It stands in a place of its own while the whole group has no entry. */
+  empty?: string;
   /** It stands at the right: `2`, `behind`. */
   said?: Said;
   /** A bracket below some positions, with its words from the longest to the shortest. */

@@ -1,0 +1,55 @@
+/** The logs and screens of opened cards agree with the metrics of the run. */
+import { expect, it } from 'vitest';
+import { play } from '../run/beats/play';
+import { showInsides } from '../run/insides';
+import { countOf } from '../run/metrics-of';
+import { beatsOf } from '../scenario/beats';
+import { loadInsides } from '../scenario/parts';
+import { loadBeats } from './beats';
+import { openLab } from './testing/open-lab';
+
+/** The run of a beat at its end. */
+async function after(id: string, beat: number) {
+  const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
+  if (!beats) throw new Error(`${id} has no beats.`);
+  const { session } = play(lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 4 });
+  await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
+  const first = (node: string) =>
+    showInsides(session, { cards: [{ id: node }], names: {} }).cards[node]?.instruments[0];
+  const { model, sim, playheadUs } = session;
+  return {
+    count: (metric: string) => countOf(model, sim.world.metrics, metric, 0, playheadUs, playheadUs),
+    entries: (node: string, state: string) => {
+      const log = first(node);
+      if (log?.is !== 'log') throw new Error(`${node} shows no log.`);
+      return (log.form === 'list' ? log : log.rows[0]).entries.filter((one) => one.state === state).length;
+    },
+    verdict: (node: string) => {
+      const screen = first(node);
+      return screen?.is === 'screen' ? screen.verdict?.stress : 'no screen';
+    },
+  };
+}
+
+it.each([
+  ['idempotency', 'ledger', 'harm', 'ledger.chargedAgain'],
+  ['replication', 'db1', 'harm', 'lostWrites'],
+  ['replication', 'db3', 'gap', 'lostWrites'],
+  ['pub-sub', 'screen', 'gap', 'screen.missed'],
+])('in %s, %s has as many entries in the state %s as %s counts', async (id, node, state, metric) => {
+  const [broken, cured] = [await after(id, 0), await after(id, 1)];
+  expect(broken.count(metric)).toBeGreaterThan(0);
+  expect(broken.entries(node, state)).toBe(broken.count(metric));
+  expect(cured.entries(node, state)).toBe(0);
+});
+
+it.each([
+  ['idempotency', 'clients'],
+  ['replication', 'app1'],
+  ['consistency-models', 'c'],
+  ['outbox', 'orders'],
+  ['cqrs', 'users'],
+  ['quorum-store', 'c1'],
+])('in %s, the user of %s is harmed by the break, and not with the cure', async (id, node) => {
+  expect([(await after(id, 0)).verdict(node), (await after(id, 1)).verdict(node)]).toEqual(['hurts', 'calm']);
+});
