@@ -13,7 +13,7 @@ import type { Session } from './session';
 export type { Inside, Instrument, Piece, Said, Stress, Wire } from '../nodes/serving/insides/instruments';
 
 export interface InsidesAsk {
-  /** Ids of nodes, each with the names of the parts to show. */
+  /** Ids of nodes, or of groups that are one card, each with the names of the parts to show. */
   cards: readonly { id: string; shows?: readonly string[] }[];
   names: Names;
 }
@@ -35,27 +35,34 @@ const PARTS = 2;
 /** A wire shows the first message of each step, for so many steps. */
 const SAMPLE = { stepsASecond: 4, steps: 5 };
 
+function named({ model, sim }: Session, name: string): SimNode[] {
+  return (model.groups.get(name) ?? []).map((index) => sim.world.nodes[index]).filter(({ present }) => present);
+}
+
 function watch(
   session: Session,
   node: SimNode,
-  shared: Pick<Watched, 'names' | 'recent' | 'shows'>,
+  shared: Pick<Watched, 'names' | 'recent' | 'shows' | 'members'>,
 ): Watched {
   const { model, sim, playheadUs: nowUs, spec } = session;
   const { metrics } = sim.world;
   const secondUs = spec.scenario.pace * US_PER_S;
   const full = (name: string): string =>
     model.catalog.places.has(`${node.id}.${name}`) ? `${node.id}.${name}` : name;
+  const sum = (name: string, of: (metric: string) => number): number =>
+    full(name) === name ? of(name) : shared.members.reduce((all, { id }) => all + of(`${id}.${name}`), 0);
   const since = (us: number): number => Math.max(0, nowUs - us);
   const steadyUs = since(STEADY_SEC * Math.max(US_PER_S, secondUs));
   return {
     ...shared,
     node,
+    named: (name) => named(session, name),
     params: node.params,
     world: sim.world,
     nowUs,
     secondUs,
-    count: (name, overUs) => countOf(model, metrics, full(name), since(overUs), nowUs, nowUs),
-    rate: (name) => rateOf(model, metrics, full(name), steadyUs, nowUs, nowUs) || 0,
+    count: (name, overUs) => sum(name, (one) => countOf(model, metrics, one, since(overUs), nowUs, nowUs)),
+    rate: (name) => sum(name, (one) => rateOf(model, metrics, one, steadyUs, nowUs, nowUs) || 0),
     mean: (name) => meanOf(model, metrics, full(name), steadyUs, nowUs, nowUs),
   };
 }
@@ -122,10 +129,11 @@ export function showInsides(session: Session, { cards, names }: InsidesAsk): Sho
   const shown: Record<string, Inside> = {};
   const wires: ShownInsides['wires'][number][] = [];
   for (const { id, shows = [] } of cards) {
-    const node = session.sim.world.nodes.find((one) => one.id === id && one.present);
+    const members = named(session, id);
+    const node = members.find(({ up }) => up) ?? members.at(0);
     const kind = node && kindInsides.get(node.kind);
     if (!node || !kind) continue;
-    const asked = watch(session, node, { names, recent, shows });
+    const asked = watch(session, node, { names, recent, shows, members });
     const parts = partsOf(kind, node, asked);
     const seen = shows.length > 0 ? asked : { ...asked, shows: [...parts.keys()] };
     const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;

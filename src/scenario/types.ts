@@ -197,6 +197,8 @@ export interface OpenedCard {
   /** Its share of the width, and of the height of its column, beside other opened cards; 1 when left out. */
   wide?: number;
   high?: number;
+  /** The group is one card, which shows its members together. */
+  asOne?: true;
 }
 
 /** One of several systems that a lab compares. Each is drawn as a column under its title. */

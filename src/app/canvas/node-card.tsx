@@ -91,6 +91,7 @@ export const NodeCard = memo(function NodeCard({
         <Handles />
         <CardInside
           id={id}
+          members={data.members}
           glyph={data.glyph}
           {...{ fault, width, height }}
           condition={face ? looksOf(face) : 'unknown'}

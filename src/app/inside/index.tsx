@@ -3,6 +3,7 @@ import { memo, type MouseEvent } from 'react';
 import type { Glyph, InsidesAsk, ShownInsides } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
 import { GlyphMark } from '../../ui/glyph';
+import { cardFace } from '../canvas/group-face';
 import type { Scene } from '../canvas/scene';
 import type { Size } from '../charts/use-size';
 import { drawInside, drawPhone, headY, sayInside } from '../instruments/card';
@@ -15,6 +16,8 @@ import styles from './inside.module.css';
 
 export interface OpenedCardProps extends Size {
   id: string;
+  /** The nodes that the card stands for. */
+  members: readonly string[];
   glyph: Glyph;
   fault: string;
   /** It changes with the condition of the node. */
@@ -32,9 +35,9 @@ function askAboutRow(event: MouseEvent): void {
 }
 
 /** What is in an opened card. It is drawn when the insides change, and not with every reading of the face. */
-export const CardInside = memo(function CardInside({ id, glyph, ...card }: OpenedCardProps) {
+export const CardInside = memo(function CardInside({ id, members, glyph, ...card }: OpenedCardProps) {
   const insides = useInsides((state) => state.insides) ?? NOTHING;
-  const face = useLab.getState().faces[id];
+  const face = cardFace(id, members.flatMap((one) => useLab.getState().faces[one] ?? []));
   if (!face) return null;
   const ask = { ...card, face, insides };
   const phone = drawPhone(ask);

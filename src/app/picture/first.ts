@@ -20,7 +20,8 @@ export function openedNodes(nodes: Readonly<Opened['nodes']>, opened: readonly O
   return opened.flatMap((card) =>
     nodes
       .filter(({ id, group, hasInside }) => hasInside && (id === card.id || group === card.id))
-      .map(({ id }) => ({ ...card, id })),
+      .map(({ id }) => ({ ...card, id }))
+      .concat(card.asOne ? [card] : []),
   );
 }
 
@@ -46,7 +47,11 @@ export function pictureNodes(lab: Lab | null, nodes: Opened['nodes'], wish: Wish
 
 /** The groups that are one card until the user selects a member. */
 export function foldedIn(lab: Lab | null, opening: Opening | null): string[] {
-  return [...(lab?.folded ?? []), ...(opening?.folded ?? [])];
+  return [...(lab?.folded ?? []), ...(opening?.folded ?? []), ...openedAsOne(opening)];
+}
+
+function openedAsOne(opening: Opening | null): string[] {
+  return (opening?.opened ?? []).flatMap(({ id, asOne }) => (asOne ? [id] : []));
 }
 
 /** @param open those of the folded groups that show their members */
@@ -62,7 +67,7 @@ export function placeWished(
   const rest = [...cards];
   const columns = counts?.map((count) => rest.splice(0, count));
   const folded = foldedIn(lab, opening).filter(
-    (group) => !nodes.some((one) => one.group === group && one.opened),
+    (group) => openedAsOne(opening).includes(group) || !nodes.some((one) => one.group === group && one.opened),
   );
   return placePicture(nodes, links, { ...room, columns }, { stacks: lab?.stacks, folded }, open);
 }

@@ -18,10 +18,12 @@ export type Small = Extract<Level, 'tile' | 'name'>;
 const INSET = 12;
 const PASSING = 8;
 const HEIGHTS = { tile: 76, name: 40, line: 48 };
-const LEAST = { width: 220, height: 52 };
+const LEAST = { width: 220, height: 38 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
 const LINKS = { opened: [56, 148], other: [32, 64] } as const;
 const PHONE = { share: 400, least: 104, most: 220, gap: 30, tiles: 6 };
+/** On a phone, more opened cards than this are lower and closer. */
+const MANY = { cards: 4, height: 68, gap: 14 };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const openedIn = ({ members }: Slot): PictureNode['opened'] => members[0]?.opened;
@@ -133,15 +135,17 @@ function rowOf(slots: readonly Slot[], room: Room, openedHeight: (share: number)
 export function openedRows(slots: Slots, room: Room): OpenedFit {
   const shares = sum(slots.lanes.flat().map((slot) => openedIn(slot)?.high ?? 0));
   const closed = slots.lanes.filter((lane) => !lane.some(openedIn)).length;
-  const free = PHONE.share - closed * HEIGHTS.name - (slots.lanes.length - 1) * PHONE.gap;
+  const isMany = slots.lanes.flat().filter(openedIn).length > MANY.cards;
+  const gap = isMany ? MANY.gap : PHONE.gap;
+  const free = PHONE.share - closed * HEIGHTS.name - (slots.lanes.length - 1) * gap;
   const heightOf = (share: number): number =>
-    Math.max(PHONE.least, Math.min(PHONE.most, (free * share) / shares));
+    Math.max(isMany ? MANY.height * share : PHONE.least, Math.min(PHONE.most, (free * share) / shares));
   const lanes = slots.lanes.map((lane) => rowOf(lane, room, heightOf));
   const middles = alignLanes(lanes, slots.routes, room.width / 2);
   const [stood, edges] = [new Map<Slot, Stood>(), [] as [number, number][]];
   for (const row of lanes) {
     const height = Math.max(...row.bodies.map((body) => body.height));
-    const y = (edges.at(-1)?.[1] ?? INSET / 2 - PHONE.gap) + PHONE.gap;
+    const y = (edges.at(-1)?.[1] ?? INSET / 2 - gap) + gap;
     edges.push([y, y + height]);
     for (const [i, body] of row.bodies.entries()) {
       const slot = row.slots[i];

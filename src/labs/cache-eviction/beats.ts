@@ -1,19 +1,52 @@
 import type { CureBeats } from '../../scenario/beats';
 
+const HITS = { says: 'hits', metric: 'cache.hits' };
+
 export const beats: CureBeats = {
   opening: {
-    'readers.keyOrder': 'loop',
-    'readers.keys': 8,
-    'readers.ratePerSec': 6,
+    'readers.keys': 6,
+    'readers.keySkew': 0.2,
+    'readers.ratePerSec': 8,
     'readers.arrivals': 'even',
+    'readers.changeEvery': 10,
+    'readers.scanKeys': 8,
     'links.latencyMs': 15,
   },
-  break: { button: 'Read one key more than fits', inputs: ['0s set readers.keys 9'] },
-  harm: { says: 'reads that reach db', metric: 'db.reads', stat: 'count' },
-  cure: { button: 'Admit only frequent keys', knobs: { 'cache.policy': 'tinyLfu' } },
+  invitation: {
+    is: 'Readers want six popular pages. The cache has eight places, and evicts the key that was unused longest: LRU.',
+    try: 'Start scans of keys that are read only once.',
+  },
+  chart: { opposite: HITS },
+  break: {
+    button: 'Start scans',
+    inputs: ['0s set readers.keyOrder scans'],
+    words: {
+      trouble: 'scans begin',
+      during: 'Scans read keys that nobody will want again. Each of them takes a place in {cache}.',
+      outcome: 'The scans push the popular pages out of {cache}. {#total reads} of evicted pages had to go to {db}.',
+    },
+  },
+  harm: { says: 'misses of evicted keys', metric: 'cache.missedAgain', stat: 'count' },
+  cure: {
+    button: 'Evict the least often used',
+    setting: 'LFU',
+    knobs: { 'cache.policy': 'lfu' },
+    words: {
+      before: 'with LRU',
+      now: 'with LFU',
+      during: 'The same scans, but {cache} counts uses, and evicts the key with the fewest: LFU.',
+      outcome: 'LFU counts uses, so scans only evict each other. Misses of evicted pages: {#total.before with LRU}, {#total with LFU}.',
+    },
+  },
   price: {
     button: 'Make other keys popular',
-    inputs: ['0s set readers.firstKey 20', '0s set readers.keys 6'],
-    figure: { says: 'reads that reach db', metric: 'db.reads', stat: 'count' },
+    inputs: ['0s set readers.firstKey 6'],
+    figure: { says: 'misses', metric: 'db.reads', stat: 'count' },
+    chart: { opposite: HITS },
+    words: {
+      trouble: 'other pages become popular',
+      during: 'Now six other pages are popular. The old ones still have their high counts.',
+      outcome: 'The price: old favourites keep their places, and new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
+    },
   },
 };

@@ -1,4 +1,5 @@
 import type { ChartSeries, ChartSpec, Lab } from '../../scenario/types';
+import { PAGES } from '../shop-names';
 import { experiments } from './experiments';
 
 /** Hit ratios of eviction policies among the shadow caches, by title. */
@@ -56,6 +57,8 @@ export const lab: Lab = {
     try: 'Crash db and see which reads are still answered.',
   },
   firstBreak: 'crash db',
+  opening: { cards: ['readers', 'cache', 'db'], columns: [1, 1, 1], opened: [{ id: 'cache' }] },
+  names: { keys: [...PAGES.slice(0, 6), 'skis', 'gloves', 'coats', 'sleds', 'boots', 'socks'] },
   scenario: {
     version: 1,
     title: 'Cache eviction',
@@ -144,7 +147,6 @@ export const lab: Lab = {
     },
   ],
   charts,
-  opening: { cards: ['readers', 'cache', 'db'] },
   mainKnobs: ['cache.policy', 'cache.capacity', 'readers.keyOrder', 'readers.keySkew'],
   figure: { chart: 'cache-hits', title: 'Hit ratio' },
   views: ['race', 'space-time'],

@@ -1,4 +1,5 @@
 import type { Lab } from '../../scenario/types';
+import { GOODS, PRICES } from '../shop-names';
 import { experiments } from './experiments';
 
 const apps = [1, 2, 3];
@@ -9,6 +10,8 @@ export const lab: Lab = {
     try: 'Crash bus and see how many reads are stale: out of date.',
   },
   firstBreak: 'crash bus',
+  opening: { cards: ['clients', 'lb', 'apps', 'db', 'bus'], columns: [2, 1, 2], opened: [{ id: 'apps', wide: 2 }, { id: 'db', shows: ['values'] }] },
+  names: { keys: GOODS, values: PRICES },
   scenario: {
     version: 1,
     title: 'Cache invalidation',

@@ -1,17 +1,42 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 },
+  opening: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3, 'clients.keys': 6 },
+  invitation: {
+    is: 'The cache confirms each new price at once, and saves it to db up to two seconds later: write-behind.',
+    try: 'Crash the cache in between.',
+  },
   break: {
     button: 'Crash the cache before it can flush',
-    inputs: ['0s..1s crash cache'],
-    when: { gauge: 'cache.unsentWrites', above: 5 },
+    inputs: ['0s..3s crash cache'],
+    when: { gauge: 'cache.unsentWrites', above: 3 },
+    words: {
+      trouble: 'cache crashes',
+      during: '{cache} has crashed with prices that {db} does not have.',
+      outcome: '{cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
+      atSec: 2.5,
+    },
   },
   harm: { says: 'confirmed writes lost', metric: 'cache.writesLost', stat: 'count' },
-  cure: { button: 'Write through', knobs: { 'app.strategy': 'writeThrough' } },
+  cure: {
+    button: 'Write through',
+    setting: 'write-through',
+    knobs: { 'app.strategy': 'writeThrough' },
+    words: {
+      before: 'with write-behind',
+      now: 'with write-through',
+      during: 'The same crash, but a write is confirmed only when {db} has it.',
+      outcome: 'Now a write is confirmed only when {db} has it. Writes lost: {#total.before with write-behind}, {#total with write-through}.',
+      atSec: 2.5,
+    },
+  },
   price: {
     button: 'What does it cost?',
     inputs: [],
-    figure: { says: 'ms for a write when calm', metric: 'app.writeTimeMs', stat: 'mean' },
+    figure: { says: 'ms for a write', metric: 'app.writeTimeMs', stat: 'mean' },
+    words: {
+      during: 'No crash this time. Every write waits for {db}.',
+      outcome: 'The price: every write waits for {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
+    },
   },
 };

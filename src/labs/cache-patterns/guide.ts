@@ -68,7 +68,7 @@ export const guide: Guide = {
       run: { knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 } },
       atSec: 9.9,
       caption: 'A third pattern, write-behind: the cache acknowledges writes and saves them later.',
-      text: 'Writes are fast, because they do not wait for db. Until they are flushed to db, only the cache has them: the amber squares.',
+      text: 'Writes are fast, because they do not wait for db. Until they are flushed to db, only the cache has them: the amber keys.',
       look: { nodes: ['cache'] },
       task: { says: 'Crash the cache again.', does: 'crash cache' },
       shows: [{ metric: 'cache.dirtyWrites', stat: 'now', atLeast: 1 }],

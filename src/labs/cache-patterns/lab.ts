@@ -1,4 +1,5 @@
 import type { Experiment, Lab } from '../../scenario/types';
+import { GOODS, PRICES } from '../shop-names';
 
 /** Few keys, many writes, no expiry, and a connection to the cache on which messages can overtake each other. */
 const race: Pick<Experiment, 'knobs' | 'inputs' | 'untilSec'> = {
@@ -18,6 +19,8 @@ export const lab: Lab = {
     is: 'app reads from the cache, and the cache fetches from db what it lacks.',
     try: 'Crash the cache and see who still gets an answer.',
   },
+  opening: { cards: ['clients', 'app', 'cache', 'db'], columns: [1, 1, 2], opened: [{ id: 'cache', high: 1.15 }, { id: 'db', shows: ['values'] }] },
+  names: { keys: GOODS, values: PRICES },
   scenario: {
     version: 1,
     title: 'Cache patterns',

@@ -5,16 +5,47 @@ export const beats: CureBeats = {
   opening: {
     'apps.loading': 'everyone',
     'cache.ttlMs': 3_600_000,
-    'apps.warmKeys': 30,
+    'apps.warmKeys': 8,
+    'apps.databaseTimeoutMs': 2500,
+    'clients.keys': 8,
     'clients.startSec': 3,
-    'clients.ratePerSec': 80,
+    'clients.ratePerSec': 60,
+    'db.serviceTimeMs': 1000,
   },
-  break: { button: 'Expire the hot key', inputs: ['0s do cache expire'] },
+  invitation: {
+    is: 'Most readers want the page home, and the cache has a copy. Loading it from db takes a second.',
+    try: 'Let that one copy expire. How many loads will db get?',
+  },
+  figures: { loads: { says: 'loads', metric: 'db.requests.arrived', stat: 'count' } },
+  break: {
+    button: 'Expire the hot key',
+    inputs: ['0s do cache expire'],
+    words: {
+      trouble: 'home expires',
+      during: 'The copy of home has expired. Every reader who misses it asks {db}.',
+      outcome: 'The hot key home expired, and every reader went to load it. {db} got {#loads loads} of one page, where one would do.',
+      atSec: 1,
+    },
+  },
   harm: { says: 'needless loads', metric: 'app*.needlessLoads', stat: 'count' },
-  cure: { button: 'Use single flight', knobs: { 'apps.loading': 'singleFlight' } },
+  cure: {
+    button: 'Use single flight',
+    setting: 'single flight',
+    knobs: { 'apps.loading': 'singleFlight' },
+    words: {
+      during: 'The same key expires. Now one reader on each server loads it, and the others wait for that answer.',
+      outcome: 'One reader on each server loads home, and the others wait. Loads at {db}: {#loads.before without single flight}, {#loads with it}.',
+      atSec: 1,
+    },
+  },
   price: {
     button: 'Lose the first loads',
     inputs: ['0s do cache expire', '0s..0.3s cut app1->db', '0s..0.3s cut app2->db', '0s..0.3s cut app3->db'],
-    figure: { says: 'reads failed', metric: 'errorsPerSec', stat: 'count' },
+    figure: { says: 'readers wait', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },
+    words: {
+      trouble: 'first loads are lost',
+      during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
+      outcome: 'The price: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without single flight}, {#figure with it}.',
+    },
   },
 };

@@ -1,4 +1,5 @@
 import type { Lab, ScenarioNode } from '../../scenario/types';
+import { PAGES } from '../shop-names';
 import { experiments } from './experiments';
 
 /** Application servers that share one cache. */
@@ -16,6 +17,8 @@ export const lab: Lab = {
     try: 'Crash the cache and see what db has to do now.',
   },
   firstBreak: 'crash cache',
+  opening: { cards: ['clients', 'apps', 'cache', 'db'], columns: [1, 1, 2], opened: [{ id: 'apps', wide: 0.62 }, { id: 'cache', high: 1.3 }, { id: 'db', shows: ['seats'], high: 2.3 }] },
+  names: { keys: PAGES },
   scenario: {
     version: 1,
     title: 'Cache stampede',

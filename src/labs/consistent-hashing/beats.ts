@@ -2,11 +2,42 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'router.scheme': 'modulo' },
-  break: { button: 'Add a node', inputs: ['0s join node-5'] },
+  invitation: {
+    is: 'Five caches share 200 keys. The owner of a key is its hash modulo the number of caches.',
+    try: 'Add a sixth cache. How many keys get a new owner?',
+  },
+  chart: { says: 'keys moved' },
+  break: {
+    button: 'Add a node',
+    inputs: ['0s join node-5'],
+    words: {
+      trouble: 'node-5 joins',
+      during: 'A sixth cache joins, so {router} now divides each hash by six.',
+      outcome: 'One more cache, and {#total of 200 keys} have a new owner. Each of them misses there and must be loaded again.',
+      atSec: 3,
+    },
+  },
   harm: { says: 'of 200 keys moved', metric: 'router.keysMoved', stat: 'count' },
-  cure: { button: 'Put the nodes on a ring', knobs: { 'router.scheme': 'ring' } },
+  cure: {
+    button: 'Put the nodes on a ring',
+    setting: 'a ring',
+    knobs: { 'router.scheme': 'ring' },
+    words: {
+      before: 'with modulo',
+      now: 'with a ring',
+      during: 'The same cache joins. On a ring, a key belongs to the next point of a cache.',
+      outcome: 'On a ring the new cache takes only the keys before its points. Keys moved: {#total.before with modulo}, {#total with a ring}.',
+      atSec: 3,
+    },
+  },
   price: {
     button: 'What does it cost?',
     figure: { says: 'unevenness (deviation of keys a node ÷ mean)', metric: 'router.spread', stat: 'last' },
+    chart: { says: 'unevenness' },
+    words: {
+      during: 'The points of the caches lie at random, so their parts of the ring differ in size.',
+      outcome: 'The price: random points give uneven shares. They deviate from the mean by {#figure.before with modulo}, {#figure with a ring}.',
+      atSec: 3,
+    },
   },
 };

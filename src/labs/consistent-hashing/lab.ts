@@ -17,6 +17,7 @@ export const lab: Lab = {
     try: 'Crash node-2 and see which keys are out of reach.',
   },
   firstBreak: 'crash node-2',
+  opening: { cards: ['router', 'nodes'], columns: [1, 1], folded: ['nodes'], opened: [{ id: 'router' }], view: { id: 'hash-ring', share: 0.37 } },
   scenario: {
     version: 1,
     title: 'Consistent hashing',
@@ -180,7 +181,6 @@ export const lab: Lab = {
     },
   ],
   figure: 'waiting',
-  opening: { cards: ['clients', 'router', 'nodes'], view: { id: 'hash-ring', share: 0.37 } },
   views: ['hash-ring', 'space-time'],
   invariants: ['only-needed-keys-move', 'copies-on-distinct-nodes', 'bounded-load'],
   outcomes: [

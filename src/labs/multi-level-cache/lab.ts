@@ -1,4 +1,5 @@
 import type { Lab, ScenarioNode } from '../../scenario/types';
+import { GOODS, PAGES } from '../shop-names';
 import { experiments } from './experiments';
 
 /** One of the levels: its place, the next level, its capacity, and its time to live. */
@@ -28,6 +29,15 @@ export const lab: Lab = {
     try: 'Crash the disk and see how many reads still get an answer.',
   },
   firstBreak: 'crash disk',
+  opening: {
+    cards: ['clients', ...LEVELS.map(({ id }) => id), 'disk'],
+    columns: [1, LEVELS.length + 1],
+    opened: [
+      ...LEVELS.map(({ id }) => ({ id, shows: ['funnel'], ...((id === 'apps' || id === 'shared') && { asOne: true as const }) })),
+      { id: 'disk', shows: ['funnel', 'seats'] },
+    ],
+  },
+  names: { keys: [...PAGES, ...GOODS.slice(1)] },
   scenario: {
     version: 1,
     title: 'Multi-level cache',

@@ -3,6 +3,7 @@
  * room; this file does everything else. All accesses take constant time on average.
  */
 import type { Plain } from '../../kernel/plain';
+import type { LfuOrder } from './lfu';
 import type { CacheKey } from './rule';
 import { RULES, type EvictionOrder, type EvictionPolicy } from './rules';
 
@@ -276,6 +277,14 @@ export function sizeOf(state: CacheState): number {
  */
 export function entriesOf<V extends Plain>(state: CacheState<V>): CacheEntry<V>[] {
   return RULES[state.policy].order(state.order).map((slot) => entryAt(state, slot));
+}
+
+/** How often an entry was used since it was stored; null when there is none, or when the rule is not `lfu`. */
+export function usesOf(state: CacheState, key: CacheKey): number | null {
+  const slot = state.slotOf.get(key);
+  if (slot === undefined || state.policy !== 'lfu') return null;
+  const { uses, bucketOf } = state.order as LfuOrder;
+  return uses[bucketOf[slot]];
 }
 
 function entryAt<V extends Plain>(state: CacheState<V>, slot: number): CacheEntry<V> {

@@ -12,6 +12,7 @@ export {
   sizeOf,
   store,
   storeIfNewer,
+  usesOf,
   type CacheEntry,
   type CacheOptions,
   type CacheState,

@@ -9,6 +9,7 @@ import { packLinks, packMessages } from '../../../worker/frame';
 import { insidesOf } from '../../../worker/insides';
 import { openedOf } from '../../../worker/opened';
 import { drawLinks, drawMessages } from '../../canvas/draw';
+import { cardFace } from '../../canvas/group-face';
 import { paletteOf } from '../../canvas/palette';
 import { sceneOf } from '../../canvas/scene';
 import { drawCards } from '../../export/cards';
@@ -54,7 +55,7 @@ export async function lookAt(lab: Lab, session: Session) {
     const picture = placeWished(lab, pictureNodes(lab, nodes, wish), links, room, opening);
     const scene = sceneOf(links, picture);
     const inCards = picture.cards.flatMap((card) => {
-      const face = faces.find(({ id }) => id === card.id && card.level === 'opened');
+      const face = cardFace(card.id, faces.filter(({ id }) => card.nodes.includes(id) && card.level === 'opened'));
       return face
         ? flawsOfMarks(drawInside({ ...card, face, fault: '', insides }), card).map(
             (flaw) => `${card.id}: ${flaw}`,

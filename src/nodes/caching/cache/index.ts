@@ -30,7 +30,7 @@ import { cacheParams } from './params';
 import { expire } from './refreshing';
 import { endRequest, serve } from './requests';
 import { tellShadows } from './telling';
-import { chanceOf, DATABASE, showFill, ttlUsOf, type CacheContext, type CacheNodeState } from './state';
+import { chanceOf, DATABASE, LOSSES, REMEMBERED, showFill, ttlUsOf, type CacheContext, type CacheNodeState, type Losses } from './state';
 
 export type { CacheNodeState } from './state';
 
@@ -48,6 +48,8 @@ function boot(ctx: CacheContext): CacheNodeState {
     toldToLoad: new Map(),
     flights: new Map(),
     refreshing: new Set(),
+    evicted: [],
+    expiredAtUs: new Map(),
     flush: startFlushing(ctx),
     flushIntervalMs: ctx.params.flushIntervalMs,
   };
@@ -128,6 +130,8 @@ export const kind = defineNodeKind({
   onParams,
   onLoss: (ctx, { buffer }) => {
     ctx.count('writesLost', buffer.waiting.size);
+    const lost = { count: buffer.waiting.size, writes: [...buffer.waiting.values()].slice(0, REMEMBERED) };
+    ctx.observer.notes<Losses>(LOSSES, () => new Map()).set(ctx.id, lost);
   },
   actions: {
     empty: {

@@ -33,6 +33,12 @@ export const cacheMetrics = {
     help: 'entries evicted because the cache was full',
     better: 'less',
   },
+  missedAgain: {
+    type: 'counter',
+    unit: 'lookups',
+    help: 'lookups that missed one of the last 32 evicted keys',
+    better: 'less',
+  },
   refusedFills: {
     type: 'counter',
     unit: 'fills',

@@ -81,13 +81,14 @@ export type Arrival = {
  */
 export function keep<T>(
   ctx: CacheContext,
-  { cache, refresh }: CacheNodeState,
+  { cache, refresh, expiredAtUs }: CacheNodeState,
   key: number,
   { loadUs, missing }: Arrival,
   put: () => T,
   otherwise: T,
 ): T {
   const { ttlMode, graceMs, earlyRefresh, ttlJitterRatio, servesTooOld } = ctx.params;
+  expiredAtUs.delete(key);
   // With a sliding TTL, a copy that is read often never expires.
   const plain =
     ttlMode === 'sliding' || (graceMs === 0 && earlyRefresh === 0 && ttlJitterRatio === 0 && !servesTooOld);

@@ -18,6 +18,7 @@ import {
 import {
   dirtyCount,
   unflushed,
+  type BufferedWrite,
   type Versioned,
   type WriteBuffer,
 } from '../../../patterns/caching-strategies/index';
@@ -40,10 +41,21 @@ export type CacheNodeState = {
   flights: Flights<ThroughRequest>;
   /** Read-through: keys that the cache refreshes while it serves their copy. */
   refreshing: Set<number>;
+  /** The keys that were evicted last, the oldest first. */
+  evicted: CacheKey[];
+  /** For the lowest keys, when the copy that they lack has expired. */
+  expiredAtUs: Map<number, number>;
   /** The timer of the next flush, and its interval. */
   flush: EventHandle;
   flushIntervalMs: number;
 };
+
+/** By cache, the number of writes that its last crash has deleted, and the oldest of them. */
+export type Losses = Map<string, { count: number; writes: BufferedWrite[] }>;
+export const LOSSES = 'cacheLosses';
+
+/** So many evicted keys, expired keys and lost writes are remembered. */
+export const REMEMBERED = 32;
 
 /** Key of the policies for calls to the database. */
 export const DATABASE = 'database';
@@ -72,6 +84,8 @@ export function find(ctx: CacheContext, state: CacheNodeState, key: number): Fou
   ctx.count('lookups');
   const found = lookup(state.cache, key, ctx.nowUs);
   const entry = found.outcome === 'hit' ? found.entry : null;
+  if (key < REMEMBERED && found.outcome === 'expired') state.expiredAtUs.set(key, found.entry.expiresAtUs);
+  if (found.outcome === 'miss' && state.evicted.includes(key)) ctx.count('missedAgain');
   const facts = entry === null ? null : factsOf(state.refresh, entry);
   if (facts === null) state.refresh.facts.delete(key);
   else if (facts.missing && ctx.nowUs >= facts.freshUntilUs) return null;
@@ -85,6 +99,7 @@ export function find(ctx: CacheContext, state: CacheNodeState, key: number): Fou
 export function countEvicted(ctx: CacheContext, state: CacheNodeState, evicted: CacheKey | null): void {
   if (evicted === null) return;
   state.refresh.facts.delete(evicted);
+  if (state.evicted.push(evicted) > REMEMBERED) state.evicted.shift();
   ctx.count('evictions');
 }
 

@@ -21,6 +21,10 @@ export type Names = {
 /** What an observer sees of a node, whether it runs or not. */
 export interface Watched<P = unknown> {
   node: SeenNode;
+  /** The nodes that the card stands for: its own, or the members of a group that is one card. */
+  members: readonly SeenNode[];
+  /** The node or the members of the group with this name. */
+  named: (name: string) => readonly SeenNode[];
   params: P;
   world: SeenWorld;
   nowUs: number;
@@ -31,7 +35,7 @@ export interface Watched<P = unknown> {
   shows: readonly string[];
   /** The entries of the last few thousand events of all nodes, the oldest first. */
   recent: () => readonly TraceEntry[];
-  /** The count of a metric of the node, or else of the run, in the last microseconds. */
+  /** The count of a metric of its nodes, or else of the run, in the last microseconds. */
   count: (metric: string, overUs: number) => number;
   /** The same for each simulated second, over a time that gives a steady number. */
   rate: (metric: string) => number;

@@ -1,0 +1,110 @@
+/** One slot. The lower it is, the fewer lines it has. */
+import type { Size } from '../../charts/use-size';
+import type { Named } from '../drawers';
+import { around, box, ORIGIN, text, type Ink, type Mark, type Paint, type Type } from '../marks';
+import { inkOf } from '../signs';
+import { broken, widthOf } from '../type';
+
+export type Slot = Named<'slots'>['slots'][number];
+
+const DASH = [4, 4] as const;
+const LOOKS: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink }>> = {
+  held: { paint: { fill: 'acc2' }, ink: 'ink' },
+  hit: { paint: { fill: 'acc' }, ink: 'on-acc' },
+  dim: { paint: { fill: 'hover' }, ink: 'ink2' },
+  warns: { paint: { fill: 'warn2', stroke: 'warn', thick: 2 }, ink: 'warn' },
+  stale: { paint: { fill: 'bad2', stroke: 'bad', thick: 2 }, ink: 'bad', note: 'ink' },
+  missed: { paint: { stroke: 'bad', thick: 2, dash: DASH }, ink: 'bad' },
+  loading: { paint: { stroke: 'acc', thick: 2 }, ink: 'acc', note: 'ink' },
+  absent: { paint: { stroke: 'link', thick: 1, dash: DASH }, ink: 'ink2' },
+  off: { paint: { fill: 'youbg', stroke: 'you', dash: DASH }, ink: 'you' },
+};
+const SIZES = [24, 20, 17, 15, 14, 13, 12];
+const LEAD = 4;
+const DOT = { most: 12, least: 5 };
+/** The last part of a life is amber. */
+const NEARLY_OVER = 0.2;
+
+type Line = Type & { words: string; size: number };
+
+/** The first wording that fits, as large as it can be. */
+function lineOf(wordings: readonly string[], room: number, most: number, type: Type): Line[] {
+  for (const words of wordings) {
+    const size = SIZES.find((one) => one <= most && widthOf(words, { ...type, size: one }) <= room);
+    if (size) return [{ ...type, words, size }];
+  }
+  return [];
+}
+
+const heightOf = (lines: readonly Line[]): number => lines.reduce((sum, { size }) => sum + size + LEAD, -LEAD);
+
+/** The fullest words that fit. */
+function linesOf({ title, state, value, note = [], isWide }: Slot, room: number, height: number): Line[] {
+  const { ink, note: noteInk = ink } = LOOKS[state];
+  const bold: Type = { ink, isBold: true };
+  const remark = lineOf(note, room, state === 'held' ? 13 : 15, { ink: noteInk });
+  const small = lineOf(note, room, 13, { ink: noteInk });
+  const name = (most: number): Line[] => lineOf([title], room, most, bold);
+  const wrapped = broken(title, room, { ...bold, size: 15 }).flatMap((part) => lineOf([part], room, 15, bold));
+  const whole = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
+  const first = wrapped.length > 1 ? whole : name(isWide ? 24 : 20 - (room < 90 ? 3 : 0));
+  const both = lineOf([`${title} ${value ?? ''}`.trim(), title], room, 15, bold);
+  const choices =
+    value === undefined
+      ? [[...first, ...remark], [...whole, ...small], [...both, ...small], both]
+      : [
+          [...name(15), ...lineOf([value], room, /\d$/.test(value) ? 24 : 17, bold), ...remark],
+          [...name(13), ...lineOf([value], room, 17, bold), ...small],
+          small.length > 0 ? [...both, ...small] : [...name(13), ...lineOf([value], room, 15, bold)],
+          both,
+        ];
+  return choices.find((lines) => lines.length > 0 && heightOf(lines) <= height) ?? [];
+}
+
+/** The dots in rows from `top` down, as large as they fit. Where they do not, there are none. */
+function dotMarks({ dots = [] }: Slot, { width, height }: Size, top: number): Mark[] {
+  const all = dots.reduce((sum, { count }) => sum + count, 0);
+  let pitch = DOT.most;
+  while (pitch >= DOT.least && Math.floor(width / pitch) * Math.floor(height / pitch) < all) pitch--;
+  if (pitch < DOT.least) return [];
+  const across = Math.min(all, Math.floor(width / pitch));
+  let next = 0;
+  return dots.map(({ look, count }) => {
+    const places = Array.from({ length: count }, () => next++).flatMap((i) => [
+      ((i % across) + 0.5 - across / 2) * pitch,
+      top + (Math.floor(i / across) + 0.5) * pitch,
+    ]);
+    return { is: 'dots', places, radius: pitch * 0.38, fill: inkOf({ look }) };
+  });
+}
+
+/** A slot around the origin. */
+export function slotMarks(slot: Slot, { width, height }: Size): Mark[] {
+  const { life, dots } = slot;
+  const hasBar = life !== undefined && height >= 72;
+  const words = (room: number): Line[] => linesOf(slot, width - 8, room);
+  const free = height - 6 - (hasBar ? 12 : 0);
+  const lines = words(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
+  const under = dots && height >= 64 ? Math.min(64, free - heightOf(lines) - 10) : 0;
+  let y = -(heightOf(lines) + under + (hasBar ? 10 : 0)) / 2;
+  const marks: Mark[] = [box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), LOOKS[slot.state].paint)];
+  for (const { words: one, ...type } of lines) {
+    marks.push(text(one, { x: 0, y: y + type.size / 2 }, { ...type, align: 'middle' }));
+    y += type.size + LEAD;
+  }
+  if (under > 0) marks.push(...dotMarks(slot, { width: width - 16, height: under }, y));
+  if (!hasBar) return marks;
+  const bar = { x: 10 - width / 2, y: height / 2 - 12, width: width - 20, height: 4 };
+  const fill = slot.state === 'stale' ? 'bad' : life < NEARLY_OVER ? 'warn' : 'acc';
+  return [...marks, box(bar, 2, { fill: 'ground' }), box({ ...bar, width: bar.width * life }, 2, { fill })];
+}
+
+/** The width below which a slot would lose its name. */
+export function leastWidth({ title, value = '', state }: Slot): number {
+  const longest = Math.max(...[...title.split(state === 'held' ? '\n' : ' '), value].map((one) => widthOf(one, { size: 13, isBold: true })));
+  return Math.max(value === '' ? 54 : 62, longest + 12);
+}
+
+export function slotWords({ title, state, value, note = [] }: Slot): string {
+  return `${[title, value, state === 'stale' ? 'wrong' : '', note[0]].filter(Boolean).join(', ')}.`;
+}

@@ -1,0 +1,62 @@
+/** The inside of an application: the readers that load a key, and those that wait for them. */
+import type { LostMessage } from '../../../kernel/message';
+import { defineInside, type Seen } from '../../serving/insides/contract';
+import { keyWord, type Slot, type Slots } from '../../serving/insides/slots';
+import { counted } from '../../serving/phrases';
+import { STRATEGIES } from '../../../patterns/caching-strategies/index';
+import { APPLICATION } from '../kinds';
+import { LOADING } from './params';
+import type { ApplicationContext, ApplicationState } from './state';
+
+type Application = Seen<ApplicationState, ApplicationContext['params']>;
+
+/** The loads that it still waits for, although a link has lost their question or their answer. */
+function lostLoads({ node, recent }: Application): number {
+  return recent().filter(({ kind, subject }) => {
+    if (kind !== 'drop') return false;
+    const { from, to, type, role, call, callSlot } = (subject as LostMessage).message;
+    return type === 'read' && (role === 'reply' ? to : from) === node.id && node.calls.at(callSlot)?.id === call;
+  }).length;
+}
+
+function loadsOf(seen: Application): Slot {
+  const { loads } = seen.state;
+  const all = [...loads.values()].reduce((sum, count) => sum + count, 0);
+  if (all === 0) return { id: 'loads', title: 'no load', state: 'absent' };
+  const [title, lost] = [counted(all, 'load'), lostLoads(seen)];
+  const of = loads.size === 1 ? keyWord(seen, [...loads.keys()][0]) : counted(loads.size, 'key');
+  if (lost >= all) return { id: 'loads', title, state: 'missed', note: ['lost on the way', 'lost'] };
+  const dots = [
+    { look: 'asks', count: loads.size },
+    { look: 'repeat', count: all - loads.size },
+  ] as const;
+  return { id: 'loads', title, state: all > loads.size ? 'warns' : 'loading', note: [`of ${of}`], dots };
+}
+
+function waitersOf({ state, params }: Application, { state: load }: Slot): Slot {
+  const id = 'waiters';
+  const held = [...state.tasks.values()].filter((task) => task.heldUpSinceUs >= 0 && task.step === 'askCache');
+  const count = state.sharing + held.length;
+  if (count === 0 && params.loading === 'everyone')
+    return { id, title: 'no single flight', state: 'off', note: ['each miss loads'] };
+  const note = [count === 1 ? 'shares one load' : 'share one load'];
+  if (count === 0) return { id, title: 'nobody waits', state: 'absent' };
+  const isStuck = load === 'missed';
+  const title = `${String(count)} ${count === 1 ? 'waits' : 'wait'}`;
+  return { id, title, state: isStuck ? 'stale' : 'held', note, dots: [{ look: isStuck ? 'wrong' : 'asks', count }] };
+}
+
+function readers(seen: Application): Slots | null {
+  if (seen.params.strategy !== 'cacheAside') return null;
+  const loads = loadsOf(seen);
+  return { is: 'slots', slots: [loads, waitersOf(seen, loads)], more: 0 };
+}
+
+export const inside = defineInside<ApplicationState, ApplicationContext['params']>({
+  kind: APPLICATION,
+  head: ({ params: { strategy, loading }, state }) => ({
+    setting: strategy === 'cacheAside' && loading !== 'everyone' ? LOADING[loading].title : STRATEGIES[strategy].title,
+    said: { value: state.tasks.size + state.sharing, says: 'in progress' },
+  }),
+  parts: { readers },
+});

@@ -1,0 +1,131 @@
+/** The inside of a cache: its copies, and after a crash the writes that it has lost. */
+import { stateOf, type SeenNode } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import type { ParamsOf } from '../../../kernel/params';
+import { US_PER_MS } from '../../../kernel/time';
+import { peek, sizeOf } from '../../../patterns/cache/index';
+import { factsOf } from '../../../patterns/cache-refresh/index';
+import { dirtyCount, STRATEGIES, unflushed, type CachingStrategy } from '../../../patterns/caching-strategies/index';
+import { clientFields } from '../../serving/client-fields';
+import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
+import type { Inside } from '../../serving/insides/instruments';
+import { firstKeys, keysAsked, keyWord, scanNumber, valueWord } from '../../serving/insides/slots';
+import type { Slot, Slots } from '../../serving/insides/slots';
+import { counted, lasting } from '../../serving/phrases';
+import { agoWords, copySlot, databaseOf, hasValues, keyAnswered, KEYS_SHOWN, MOST_KEYS } from '../copies';
+import { truthWords, usersOf } from '../copies';
+import { APPLICATION, CACHE } from '../kinds';
+import { evictionOptions } from './eviction-options';
+import type { cacheParams } from './params';
+import { readsOf, SHELF_PLACES, shelfOf } from './shelf';
+import { LOSSES, type CacheNodeState, type Losses } from './state';
+
+type Params = ParamsOf<typeof cacheParams>;
+type Cache = Seen<CacheNodeState, Params>;
+
+function head(seen: Cache): Pick<Inside, 'setting' | 'said'> {
+  const { params, mean } = seen;
+  const policy = evictionOptions.find(({ value }) => value === params.policy)?.title ?? '';
+  const setting =
+    params.capacity <= SHELF_PLACES || params.ttlMs === 0
+      ? `${counted(params.capacity, 'place')}, evicts by ${policy}`
+      : `keeps a copy for ${params.ttlMs >= 120_000 ? `${String(Math.round(params.ttlMs / 60_000))} min` : lasting(params.ttlMs * US_PER_MS)}`;
+  const writeMs = usersOf(seen).map(({ id }) => mean(`${id}.writeTimeMs`));
+  if (writeMs.length === 1 && writeMs[0] > 0)
+    return { setting, said: { value: Math.round(writeMs[0]), says: 'ms to confirm a write' } };
+  const lookups = seen.count('lookups', seen.secondUs);
+  if (lookups === 0) return { setting };
+  const value = Math.round((100 * seen.count('hits', seen.secondUs)) / lookups);
+  return { setting, said: { value, says: '% hits', stress: value < 50 ? 'hurts' : 'calm' } };
+}
+
+/** A key without a copy. It is missed while somebody loads it. */
+function emptySlot(seen: Cache, key: number): Slot {
+  const { state, nowUs } = seen;
+  const isWanted =
+    state.cache.leases.has(key) || usersOf(seen).some((user) => stateOf(user, APPLICATION)?.loads.has(key));
+  const expiredUs = peek(state.cache, key)?.expiresAtUs ?? state.expiredAtUs.get(key);
+  const note = expiredUs === undefined ? ['no copy'] : agoWords('expired', nowUs - expiredUs);
+  return { id: key, title: keyWord(seen, key), state: isWanted ? 'missed' : 'absent', note };
+}
+
+function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot {
+  const { state, nowUs } = seen;
+  const [entry, unsaved] = [peek(state.cache, key), unflushed(state.buffer, key)];
+  if (unsaved) {
+    const note = [`not in ${database?.id ?? 'the database'} yet`, 'not saved'];
+    return { id: key, title: keyWord(seen, key), state: 'warns', value: valueWord(seen, key, unsaved.value), note };
+  }
+  if (!entry || entry.expiresAtUs <= nowUs) return emptySlot(seen, key);
+  const expiresAtUs = factsOf(state.refresh, entry)?.freshUntilUs ?? entry.expiresAtUs;
+  const slot = copySlot(seen, database, key, { ...entry, expiresAtUs }, state.cache.ttlUs);
+  if (expiresAtUs > nowUs) return slot;
+  return { ...slot, state: 'warns', life: 0, note: ['expired, still served', 'in grace'] };
+}
+
+/** How the applications write, and what only the cache has. */
+function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
+  const strategy = usersOf(seen).at(0)?.params.strategy as CachingStrategy | undefined;
+  if (!strategy || !database || !hasValues(seen, database)) return undefined;
+  const [{ title }, dirty] = [STRATEGIES[strategy], dirtyCount(seen.state.buffer)];
+  const only = `${counted(dirty, 'confirmed write is', 'confirmed writes are')} only here`;
+  if (dirty > 0 || strategy === 'writeBehind') return { words: [`${title}: ${only}`, only], stress: 'warns' };
+  return { words: [`${title}: a write is confirmed when ${database.id} has it`, title] };
+}
+
+function copies(seen: Cache): Slots {
+  const { state, params, nowUs, secondUs } = seen;
+  const database = databaseOf(seen);
+  if (params.capacity <= SHELF_PLACES) return shelfOf(seen, (key) => slotOf(seen, database, key));
+  const held = state.cache.keys.slice(1, MOST_KEYS).filter((key) => state.cache.slotOf.has(key));
+  const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
+  const reads = readsOf(seen);
+  const hasHotKey = seen.world.nodes.some((node) => Number(node.params.hotRatio) > 0);
+  const slots = keys.map((key): Slot => {
+    const slot = slotOf(seen, database, key);
+    if (key !== 0 || !hasHotKey) return slot;
+    const wants = reads.filter((one) => one.key === key && one.atUs > nowUs - secondUs && one.isHit).length;
+    return { note: [`the hot key: ${counted(wants, 'hit')} just now`, 'the hot key'], ...slot, isWide: true };
+  });
+  const more = sizeOf(state.cache) - keys.filter((key) => state.cache.slotOf.has(key)).length;
+  return { is: 'slots', slots, more, caption: captionOf(seen, database) };
+}
+
+/** What a cache that is down has taken with it. */
+function losses(seen: Watched<Params>): Slots {
+  const database = databaseOf(seen);
+  const { count = 0, writes = [] } = (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(seen.node.id) ?? {};
+  const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map((key): Slot => {
+    const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
+    const note = database && hasValues(seen, database) ? truthWords(seen, database, key, lost?.value ?? null) : [];
+    if (!lost) return { id: key, title, state: 'absent', note: [...note, 'no copy'] };
+    return { id: key, title, state: 'stale', value: `${valueWord(seen, key, lost.value)} lost`, note };
+  });
+  const lost = `${counted(count, 'confirmed write is', 'confirmed writes are')} lost`;
+  const caption: Slots['caption'] =
+    count > 0 ? { words: [lost], stress: 'hurts' } : { words: ['Only copies are gone: no write waited here', 'Only copies are gone'] };
+  return { is: 'slots', slots, more: 0, caption };
+}
+
+function slots(seen: Watched<Params>): Slots {
+  const state = stateOf(seen.node, CACHE);
+  return state ? copies({ ...seen, state }) : losses(seen);
+}
+
+const piece: KindInside<CacheNodeState, Params>['piece'] = (message: Message, seen) => {
+  if (message.type === 'get' && message.role === 'reply' && message.status === 'completed') {
+    const key = keyAnswered(message, seen);
+    if (key === undefined) return null;
+    const isHit = (message.body as { hit: boolean }).hit;
+    return isHit ? { text: keyWord(seen, key), look: 'answers' } : { text: 'miss', look: 'wrong' };
+  }
+  const { key, value = 0 } = clientFields(message);
+  if (message.role !== 'request' || typeof key !== 'number') return null;
+  if (message.type.startsWith('write'))
+    return { text: `${keyWord(seen, key)} ← ${valueWord(seen, key, value)}`, look: 'asks' };
+  if (!message.type.startsWith('read') || usersOf(seen).length > 0) return null;
+  const look = message.from === seen.node.id ? 'wrong' : 'asks';
+  return { text: keyWord(seen, key), look: scanNumber(seen, key) > 0 ? 'dim' : look };
+};
+
+export const inside = defineInside<CacheNodeState, Params>({ kind: CACHE, head, lasting: { slots }, piece });

@@ -1,0 +1,89 @@
+/** The instrument *slots*: named things in their places, such as the keys of a cache. */
+import { diskOf, type SeenNode } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import { clientFields } from '../client-fields';
+import { DATABASE, TRAFFIC_SOURCE } from '../kinds';
+import type { Watched } from './contract';
+import type { Piece, Said, Stress } from './instruments';
+
+export type Slot = {
+  id: number | string;
+  /** Mostly its key. */
+  title: string;
+  /**
+   * `hit`: it was just used. `dim`: it matters little. `warns`: it is old, needless or not saved. `stale`: it is wrong.
+   * `missed`: it is wanted and not there. `off`: the place of a defence that is switched off.
+   */
+  state: 'held' | 'hit' | 'dim' | 'warns' | 'stale' | 'missed' | 'loading' | 'absent' | 'off';
+  value?: string;
+  /** Wordings of one remark, the longest first. */
+  note?: readonly string[];
+  /** The part of its time to live that is left. */
+  life?: number;
+  /** A dot for each of the things that are in it. */
+  dots?: readonly { look: Piece['look']; count: number }[];
+  /** It is the case that is followed, and twice as wide. */
+  isWide?: boolean;
+};
+
+/** All places of a small cache, the next victim last. */
+export type Shelf = {
+  places: number;
+  /** What stands at the left and at the right end; empty where the order says nothing. */
+  ends: readonly [string, string];
+  /** The last victims and the last reads, the newest last. */
+  out: readonly Slot[];
+  reads: readonly (Piece & { isHit: boolean })[];
+};
+
+/** The requests a second that reach a level, and those that go on to the next one. */
+export type Funnel = { reach: number; passed: number; said?: Said };
+
+export type Slots = {
+  is: 'slots';
+  slots: readonly Slot[];
+  /** So many further keys are held. */
+  more: number;
+  /** A line above the slots, in wordings from long to short. `frame` encloses them, or shows the place for that. */
+  caption?: { words: readonly string[]; stress?: Stress; frame?: 'on' | 'off' };
+  shelf?: Shelf;
+  funnel?: Funnel;
+};
+
+/** The number of a key within the scans of a source; 0 for a key of no scan. */
+export function scanNumber({ world }: Watched, key: number): number {
+  const source = world.nodes.find(({ kind, params }) => kind === TRAFFIC_SOURCE && params.keyOrder === 'scans');
+  return source ? Math.max(0, key + 1 - Number(source.params.firstKey) - Number(source.params.keys)) : 0;
+}
+
+export function keyWord(seen: Watched, key: number): string {
+  const scan = scanNumber(seen, key);
+  return scan > 0 ? `scan ${String(scan)}` : (seen.names.keys?.at(key) ?? `key ${String(key)}`);
+}
+
+/** Keys that were never written have the value 0, and yet each gets another name. */
+export function valueWord({ names: { values } }: Watched, key: number, value: number): string {
+  return values ? values[(value + key) % values.length] : String(value);
+}
+
+/** The keys of the last requests to the nodes of a card. */
+export function keysAsked({ recent, members }: Watched): number[] {
+  const keys = new Set<number>();
+  for (const { kind, subject } of recent()) {
+    const message = subject as Message;
+    if (kind !== 'send' || message.role !== 'request' || !members.some(({ id }) => id === message.to)) continue;
+    const { key } = clientFields(message);
+    if (typeof key === 'number') keys.add(key);
+  }
+  return [...keys];
+}
+
+/** The lowest of some keys, which are the most popular. They keep their places. */
+export function firstKeys(keys: readonly number[], most: number): number[] {
+  return [...new Set(keys)].sort((a, b) => a - b).slice(0, most);
+}
+
+/** The row of a key, as a database has it on its disk. */
+export function rowOf(database: SeenNode, key: number): { value: number; version: number } {
+  return diskOf(database, DATABASE)?.table.get(key) ?? { value: 0, version: 0 };
+}
