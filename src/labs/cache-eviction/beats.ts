@@ -9,7 +9,7 @@ export const beats: CureBeats = {
     'readers.ratePerSec': 8,
     'readers.arrivals': 'even',
     'readers.changeEvery': 10,
-    'readers.scanKeys': 8,
+    'readers.scanKeys': 6,
     'links.latencyMs': 15,
   },
   invitation: {

@@ -2,11 +2,28 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'app.users': 40 },
-  break: { button: 'Crash a shard amid transfers', inputs: ['0s crash shard2'] },
+  invitation: {
+    is: 'Four databases get the same transfers of coins. Two make both writes in one transaction, and two do not.',
+    try: 'Crash one of their three shards.',
+  },
+  break: {
+    button: 'Crash a shard amid transfers',
+    inputs: ['0s crash shard2'],
+    words: {
+      trouble: 'shard2 crashes',
+      during: 'A shard has crashed. Transfers to its accounts can take the coins, but cannot give them.',
+      outcome: 'Without a transaction the first write stays, and its coins are gone. {key-value} and {wide-column} left {#total transfers} half done.',
+    },
+  },
   harm: { says: 'transfers half done', metric: 'app.halfTransfers', stat: 'count' },
   cure: {
     button: 'Use transactions everywhere',
+    setting: 'transactions',
     knobs: { 'key-value.transactions': true, 'wide-column.transactions': true },
+    words: {
+      during: 'The same crash, but all four databases make both writes or neither.',
+      outcome: 'A transfer that cannot end is undone. Transfers half done: {#total.before without transactions}, {#total with them}.',
+    },
   },
   price: {
     button: 'What does it cost?',
@@ -15,6 +32,11 @@ export const beats: CureBeats = {
       says: 'calls to shards for transfers in these two databases when calm',
       metric: '{key-value,wide-column}.writeCalls',
       stat: 'count',
+    },
+    chart: { says: 'calls to shards' },
+    words: {
+      during: 'No crash this time. A transaction first asks each shard to prepare, and then to commit.',
+      outcome: 'The price: each shard must prepare, then commit. Calls of the last two databases: {#total.before without transactions}, {#total with them}.',
     },
   },
 };

@@ -8,6 +8,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'Four databases get the same tasks. Each spreads its data over three shards.',
       text: 'A shard holds a part of the data. A trip is one query and its answer. For friends of friends, key-value needs a trip for each friend.',
+      look: { views: ['matrix'] },
       pace: 2,
       task: { says: 'Let key-value read many keys in one query.', does: 'set key-value.multiGet true' },
       shows: [
@@ -19,6 +20,7 @@ export const guide: Guide = {
       atSec: 18,
       caption: 'Now key-value needs far fewer trips. This is called multi-get.',
       text: 'For friends of friends, relational needs only one: it follows the links itself, with a join.',
+      look: { views: ['matrix'] },
       pace: 0.005,
       task: { says: 'Crash shard2.', does: 'crash shard2' },
       shows: [{ metric: 'app.friendsMs.keyValue', stat: 'p50', fromSec: 13, atMost: 220 }],
@@ -40,7 +42,7 @@ export const guide: Guide = {
     {
       atSec: 28,
       caption: 'Key-value and wide-column lost coins: one write worked, the next one failed.',
-      text: 'A transaction makes both writes or neither. The last row of the table shows the loss.',
+      text: 'A transaction makes both writes or neither. Each card shows the same transfer.',
       shows: [{ metric: 'app.halfTransfers', stat: 'count', atLeast: 1 }],
     },
     {

@@ -14,6 +14,8 @@ function level(
   return { id, kind: 'cache-level', at, params: { next, capacity, ttlMs, lookupTimeMs: 1, ...params } };
 }
 
+const MORE_GOODS = 'cups jars mats pans toys vases kites oars nets pots bells caps fans keys mugs ties'.split(' ');
+
 const LEVELS = [
   { id: 'browser', name: 'Browser' },
   { id: 'cdn', name: 'CDN' },
@@ -34,10 +36,10 @@ export const lab: Lab = {
     columns: [1, LEVELS.length + 1],
     opened: [
       ...LEVELS.map(({ id }) => ({ id, shows: ['funnel'], ...((id === 'apps' || id === 'shared') && { asOne: true as const }) })),
-      { id: 'disk', shows: ['funnel', 'seats'] },
+      { id: 'disk', shows: ['funnel'] },
     ],
   },
-  names: { keys: [...PAGES, ...GOODS.slice(1)] },
+  names: { keys: [...PAGES, ...GOODS.slice(1), ...MORE_GOODS] },
   scenario: {
     version: 1,
     title: 'Multi-level cache',

@@ -3,6 +3,7 @@ import { diskOf, type SeenNode } from '../../kernel/kinds';
 import type { Message } from '../../kernel/message';
 import type { CacheEntry } from '../../patterns/cache/index';
 import type { Versioned } from '../../patterns/caching-strategies/index';
+import { versionsAt } from '../serving/acknowledged';
 import { clientFields } from '../serving/client-fields';
 import type { Watched } from '../serving/insides/contract';
 import { keyWord, rowOf, valueWord, type Slot } from '../serving/insides/slots';
@@ -42,7 +43,12 @@ export function truthWords(seen: Watched, database: SeenNode, key: number, value
   return [`${database.id} has ${truth}`, `${database.id}: ${truth}`];
 }
 
-/** A copy that is served: with its value and the life that is left, and stale when the database has a newer one. */
+/** The first version after this one that was confirmed to its writer. A read that begins after that is stale. */
+export function newerVersion({ world }: Watched, database: SeenNode, key: number, version: number): number | undefined {
+  return versionsAt(world, database.id, key).find((one) => one > version);
+}
+
+/** A copy that is served: with its value and the life that is left, and stale when a newer value was confirmed. */
 export function copySlot(
   seen: Watched,
   database: SeenNode | undefined,
@@ -50,7 +56,7 @@ export function copySlot(
   { value, version, expiresAtUs }: Versioned & Pick<CacheEntry, 'expiresAtUs'>,
   ttlUs: number,
 ): Slot {
-  const isStale = database !== undefined && rowOf(database, key).version > version;
+  const isStale = database !== undefined && rowOf(database, key).version > version && newerVersion(seen, database, key, version) !== undefined;
   return {
     id: key,
     title: keyWord(seen, key),

@@ -1,8 +1,11 @@
 /** The acknowledged writes of each store, whoever has made them. Reads are judged against them. */
+import type { SeenWorld } from '../../kernel/kinds';
 import type { Observer, Operation } from '../../kernel/observer';
 
 /** For each key, the last acknowledged versions, the newest last. A version is the time at which its write took effect. */
 type Versions = Map<number, readonly number[]>;
+
+const WRITES = 'writes';
 
 /** Number of stored versions per key. */
 const VERSIONS_KEPT = 32;
@@ -13,7 +16,7 @@ const VERSIONS_KEPT = 32;
  */
 export function storeBehind(observer: Observer, to: string, op: Operation, route = ''): string {
   const stores = observer.storesBehind(to, op);
-  return ['writes', ...stores, ...(stores.length === 1 ? [] : [to, route])].join(' ');
+  return [WRITES, ...stores, ...(stores.length === 1 ? [] : [to, route])].join(' ');
 }
 
 function versionsIn(observer: Observer, store: string): Versions {
@@ -22,6 +25,11 @@ function versionsIn(observer: Observer, store: string): Versions {
 
 export function versionsOf(observer: Observer, store: string, key: number): readonly number[] {
   return versionsIn(observer, store).get(key) ?? [];
+}
+
+/** The same for a reader of the world, and a store that is one node. */
+export function versionsAt({ notes }: SeenWorld, node: string, key: number): readonly number[] {
+  return (notes.get(`${WRITES} ${node}`) as Versions | undefined)?.get(key) ?? [];
 }
 
 export function noteAcknowledged(observer: Observer, store: string, key: number, version: number): void {

@@ -1,5 +1,6 @@
 /** The paths on which families of databases reach their data. Rules [AP1] … in `SPEC.md`. */
 export { PEOPLE, shardOf } from './data';
+export { AMOUNT } from './paths';
 export { beginPath, takeAnswer, TASKS } from './paths';
 export type { Change, Path, Query, ReadQuery, Task } from './paths';
 export { gather, perform, readsOf } from './reads';

@@ -3,7 +3,7 @@ import { formatNumber } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import { box, type Mark } from '../marks';
 import { fitted, saidWords, STRESS } from '../type';
-import { FUNNEL, funnelMarks } from './funnel';
+import { funnelMarks } from './funnel';
 import { gridMarks } from './grid';
 import { shelfMarks } from './shelf';
 import { slotWords } from './slot';
@@ -44,8 +44,7 @@ function say({ slots, more, caption, shelf, funnel }: Slots): string[] {
 }
 
 export const drawer: Drawer<Slots> = {
-  wants: ({ funnel, slots }) =>
-    funnel && slots.length === 0 ? { least: FUNNEL.wide + FUNNEL.narrow + 10, grows: 0 } : { least: 190, grows: 1 },
+  wants: () => ({ least: 190, grows: 1 }),
   draw,
   say,
 };

@@ -14,7 +14,7 @@ const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
 
 /** The rows at which the slots are largest; null when not all of them fit. */
 function rowsOf(slots: readonly Slot[], { width, height }: Box): Slot[][] | null {
-  const least = Math.max(...slots.map((slot) => leastWidth(slot) / spanOf(slot))) + GAP;
+  const least = Math.max(...slots.map((slot) => leastWidth(slot, height) / spanOf(slot))) + GAP;
   let best: { rows: Slot[][]; size: number } | null = null;
   for (let across = slots.length; across >= 1; across--) {
     const count = Math.ceil(slots.length / across);

@@ -21,6 +21,8 @@ const LOOKS: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink
 };
 const SIZES = [24, 20, 17, 15, 14, 13, 12];
 const LEAD = 4;
+/** From this height on, a long name is broken into lines. */
+const TWO_LINES = 46;
 const DOT = { most: 12, least: 5 };
 /** The last part of a life is amber. */
 const NEARLY_OVER = 0.2;
@@ -47,8 +49,8 @@ function linesOf({ title, state, value, note = [], isWide }: Slot, room: number,
   const name = (most: number): Line[] => lineOf([title], room, most, bold);
   const wrapped = broken(title, room, { ...bold, size: 15 }).flatMap((part) => lineOf([part], room, 15, bold));
   const whole = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
-  const first = wrapped.length > 1 ? whole : name(isWide ? 24 : 20 - (room < 90 ? 3 : 0));
-  const both = lineOf([`${title} ${value ?? ''}`.trim(), title], room, 15, bold);
+  const first = wrapped.length > 1 || state === 'off' ? whole : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
+  const both = lineOf([value === undefined ? title : `${title}: ${value}`, title], room, 15, bold);
   const choices =
     value === undefined
       ? [[...first, ...remark], [...whole, ...small], [...both, ...small], both]
@@ -100,8 +102,8 @@ export function slotMarks(slot: Slot, { width, height }: Size): Mark[] {
 }
 
 /** The width below which a slot would lose its name. */
-export function leastWidth({ title, value = '', state }: Slot): number {
-  const longest = Math.max(...[...title.split(state === 'held' ? '\n' : ' '), value].map((one) => widthOf(one, { size: 13, isBold: true })));
+export function leastWidth({ title, value = '' }: Slot, height: number): number {
+  const longest = Math.max(...[...title.split(height < TWO_LINES || value !== '' ? '\n' : ' '), value].map((one) => widthOf(one, { size: 13, isBold: true })));
   return Math.max(value === '' ? 54 : 62, longest + 12);
 }
 

@@ -5,9 +5,10 @@ import { peek } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
-import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../../serving/insides/slots';
+import { firstKeys, keysAsked, keyWord, valueWord, type Slot, type Slots } from '../../serving/insides/slots';
+import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { counted, lasting } from '../../serving/phrases';
-import { copySlot, databaseOf, keyAnswered, KEYS_SHOWN, MOST_KEYS } from '../copies';
+import { copySlot, databaseOf, keyAnswered, KEYS_SHOWN, MOST_KEYS, newerVersion } from '../copies';
 import { CACHE_LEVEL } from '../kinds';
 import type { LevelAnswer } from '../messages';
 import type { CacheLevelState, LevelContext } from './state';
@@ -15,7 +16,7 @@ import type { CacheLevelState, LevelContext } from './state';
 type Params = LevelContext['params'];
 type Level = Seen<CacheLevelState, Params>;
 
-const OFF: Slot = { id: 'off', title: 'switched off', state: 'off', isWide: true };
+const OFF: Slot = { id: 'off', title: 'cache is off', state: 'off', isWide: true };
 
 /** The copies that would be served, by key. Of several copies of one key, a stale one is shown. */
 function copiesOf(seen: Level): Map<number, Slot> {
@@ -84,13 +85,25 @@ function funnel(seen: Level): Slots | null {
   const [held, reach, hits] = [copiesOf(seen), rate('requests.arrived'), rate('hits')];
   const slots = firstKeys([...held.keys()], KEYS_SHOWN)
     .flatMap((key) => held.get(key) ?? [])
-    .map(({ id, title, state }): Slot => ({ id, title, state, ...(state === 'stale' && { value: 'stale' }) }));
-  const said = params.on ? { value: Math.round(hits), says: 'answered here/s' } : undefined;
+    .map(({ id, title, state }): Slot => ({ id, title: state === 'stale' ? `stale ${title}` : title, state }));
+  const said = params.on ? { value: Math.round(hits), says: 'hits/s' } : undefined;
   const flow = { reach, passed: Math.max(0, reach - hits), said };
   return { is: 'slots', slots: params.on ? slots : [OFF], more: held.size - slots.length, funnel: flow };
 }
 
-/** News, and answers to reads. An answer is wrong when the database had a newer value before it was sent. */
+/** Tells whether a write of this version was confirmed to its client before the request of an answer began. */
+function isConfirmedBefore(version: number, { request }: Message, { recent, world }: Watched): boolean {
+  let hasBegun = false;
+  for (const { kind, subject, node } of recent()) {
+    const message = subject as Message;
+    hasBegun ||= kind === 'send' && message.request === request;
+    const isConfirmation = kind === 'deliver' && message.type === 'write' && message.role === 'reply' && world.nodes[node].kind === TRAFFIC_SOURCE;
+    if (isConfirmation && (message.body as LevelAnswer | null)?.version === version) return !hasBegun;
+  }
+  return true;
+}
+
+/** News, and answers to reads. The answer to a stale read is wrong. */
 const piece: KindInside<CacheLevelState, Params>['piece'] = (message, seen) => {
   if (isNews(message))
     return message.to === seen.node.id && seen.params.onNews !== 'ignore' ? { text: newsWords(message, seen), look: 'note' } : null;
@@ -98,8 +111,8 @@ const piece: KindInside<CacheLevelState, Params>['piece'] = (message, seen) => {
   const [key, database] = [keyAnswered(message, seen), databaseOf(seen)];
   if (key === undefined) return null;
   const { value = 0, version = 0 } = message.body as LevelAnswer;
-  const newest = database ? rowOf(database, key).version : 0;
-  const look = newest > version && newest < message.sentAtUs ? 'wrong' : 'answers';
+  const newer = database && newerVersion(seen, database, key, version);
+  const look = newer !== undefined && isConfirmedBefore(newer, message, seen) ? 'wrong' : 'answers';
   const shown = seen.names.values ? ` ${valueWord(seen, key, value)}` : '';
   return { text: `${keyWord(seen, key)}${shown}`, look };
 };

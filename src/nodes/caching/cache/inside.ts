@@ -9,12 +9,13 @@ import { dirtyCount, STRATEGIES, unflushed, type CachingStrategy } from '../../.
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
-import { firstKeys, keysAsked, keyWord, scanNumber, valueWord } from '../../serving/insides/slots';
+import { firstKeys, keysAsked, keyWord, rowOf, scanNumber, valueWord } from '../../serving/insides/slots';
 import type { Slot, Slots } from '../../serving/insides/slots';
 import { counted, lasting } from '../../serving/phrases';
-import { agoWords, copySlot, databaseOf, hasValues, keyAnswered, KEYS_SHOWN, MOST_KEYS } from '../copies';
+import { agoWords, copySlot, databaseOf, hasValues, KEYS_SHOWN, MOST_KEYS } from '../copies';
 import { truthWords, usersOf } from '../copies';
 import { APPLICATION, CACHE } from '../kinds';
+import type { GetAnswer } from '../messages';
 import { evictionOptions } from './eviction-options';
 import type { cacheParams } from './params';
 import { readsOf, SHELF_PLACES, shelfOf } from './shelf';
@@ -33,10 +34,14 @@ function head(seen: Cache): Pick<Inside, 'setting' | 'said'> {
   const writeMs = usersOf(seen).map(({ id }) => mean(`${id}.writeTimeMs`));
   if (writeMs.length === 1 && writeMs[0] > 0)
     return { setting, said: { value: Math.round(writeMs[0]), says: 'ms to confirm a write' } };
-  const lookups = seen.count('lookups', seen.secondUs);
+  // A small cache is read in phases, such as scans.
+  const isSmall = params.capacity <= SHELF_PLACES;
+  const overUs = (isSmall ? 4 : 1) * seen.secondUs;
+  const lookups = seen.count('lookups', overUs);
   if (lookups === 0) return { setting };
-  const value = Math.round((100 * seen.count('hits', seen.secondUs)) / lookups);
-  return { setting, said: { value, says: '% hits', stress: value < 50 ? 'hurts' : 'calm' } };
+  const value = Math.round((100 * seen.count('hits', overUs)) / lookups);
+  const hurts = isSmall ? value < 60 && seen.count('missedAgain', overUs) > 0 : value < 50;
+  return { setting, said: { value, says: '% hits', stress: hurts ? 'hurts' : 'calm' } };
 }
 
 /** A key without a copy. It is missed while somebody loads it. */
@@ -52,7 +57,7 @@ function emptySlot(seen: Cache, key: number): Slot {
 function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot {
   const { state, nowUs } = seen;
   const [entry, unsaved] = [peek(state.cache, key), unflushed(state.buffer, key)];
-  if (unsaved) {
+  if (unsaved && !(database && rowOf(database, key).version >= unsaved.version)) {
     const note = [`not in ${database?.id ?? 'the database'} yet`, 'not saved'];
     return { id: key, title: keyWord(seen, key), state: 'warns', value: valueWord(seen, key, unsaved.value), note };
   }
@@ -85,7 +90,7 @@ function copies(seen: Cache): Slots {
     const slot = slotOf(seen, database, key);
     if (key !== 0 || !hasHotKey) return slot;
     const wants = reads.filter((one) => one.key === key && one.atUs > nowUs - secondUs && one.isHit).length;
-    return { note: [`the hot key: ${counted(wants, 'hit')} just now`, 'the hot key'], ...slot, isWide: true };
+    return { note: [`the hot key: ${counted(wants, 'hit')} just now`, `${counted(wants, 'hit')} just now`, 'the hot key'], ...slot, isWide: true };
   });
   const more = sizeOf(state.cache) - keys.filter((key) => state.cache.slotOf.has(key)).length;
   return { is: 'slots', slots, more, caption: captionOf(seen, database) };
@@ -114,10 +119,7 @@ function slots(seen: Watched<Params>): Slots {
 
 const piece: KindInside<CacheNodeState, Params>['piece'] = (message: Message, seen) => {
   if (message.type === 'get' && message.role === 'reply' && message.status === 'completed') {
-    const key = keyAnswered(message, seen);
-    if (key === undefined) return null;
-    const isHit = (message.body as { hit: boolean }).hit;
-    return isHit ? { text: keyWord(seen, key), look: 'answers' } : { text: 'miss', look: 'wrong' };
+    return (message.body as GetAnswer).hit ? null : { text: 'miss', look: 'wrong' };
   }
   const { key, value = 0 } = clientFields(message);
   if (message.role !== 'request' || typeof key !== 'number') return null;

@@ -58,7 +58,7 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
       const idleUs = nowUs - (last?.atUs ?? seen.recent().at(0)?.atUs ?? nowUs);
       const counts = uses === null ? {} : { value: counted(uses, 'use') };
       if (last?.isHit && idleUs < HIT_SEC * secondUs) return { ...slot, ...counts, state: 'hit', note: ['hit'] };
-      if (scanNumber(seen, key) > 0) return { ...slot, ...counts, state: 'dim', note: ['read once', 'once'] };
+      if (scanNumber(seen, key) > 0) return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
       const note = last ? [`unused for ${lasting(idleUs)}`, 'unused'] : ['unused'];
       return idleUs < UNUSED_SEC * secondUs ? { ...slot, ...counts } : { ...slot, ...counts, state: 'warns', note };
     });

@@ -10,11 +10,13 @@ type Router = Seen<HashRouterState, RouterContext['params']>;
 
 /** With more keys, a dot stands for several. */
 const MOST_DOTS = 400;
+/** A node with so many times the mean number of keys is marked. */
+const OVERFULL = 1.8;
 
 function head({ state: { layout, last }, params }: Router): Pick<Inside, 'setting' | 'said'> {
   const rules: Partial<Record<string, string>> = {
     modulo: `owner = hash mod ${String(layout.ids.length)}`,
-    ring: 'owner = next point on the ring',
+    ring: `a ring with ${counted(params.virtualNodes, 'point')} a node`,
   };
   const [setting, keys] = [rules[params.scheme] ?? `owner by ${params.scheme}`, layout.owners.length];
   if (!last) return { setting, said: { value: keys, says: 'keys' } };
@@ -28,13 +30,14 @@ function owners({ state: { layout, last } }: Router): Slots {
     if (owner >= 0) counts[owner][isMoved ? 'moved' : 'kept']++;
   }
   const unit = Math.ceil(layout.owners.length / MOST_DOTS);
+  const mean = layout.owners.length / layout.ids.length;
   const slots = layout.ids.map((id, place): Slot => {
     const { kept, moved } = counts[place];
     const isNew = last !== null && !last.from.ids.includes(id);
     return {
       id,
       title: isNew ? `${id}, new` : id,
-      state: isNew ? 'loading' : moved > kept ? 'stale' : 'held',
+      state: isNew ? 'loading' : moved > kept ? 'stale' : kept + moved > OVERFULL * mean ? 'warns' : 'held',
       value: counted(kept + moved, 'key'),
       note: last ? [moved > 0 ? `${String(moved)} moved here` : 'none moved here', `${String(moved)} moved`] : [],
       dots: [

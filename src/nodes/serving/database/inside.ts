@@ -4,12 +4,13 @@ import type { Message } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import { clientFields } from '../client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../insides/contract';
-import type { Inside } from '../insides/instruments';
+import type { Inside, Said } from '../insides/instruments';
 import { lookOf } from '../insides/pieces';
 import { seatsOf, type Seats } from '../insides/seats';
 import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../insides/slots';
 import { DATABASE } from '../kinds';
-import { lasting } from '../phrases';
+import { grouped, lasting } from '../phrases';
+import { waitingCount } from '../station';
 import type { ParamsOf } from '../../../kernel/params';
 import type { DatabaseState } from './index';
 import type { databaseParams } from './params';
@@ -37,7 +38,6 @@ function head(seen: Database): Pick<Inside, 'setting' | 'said'> {
   const said = { value: Math.round(rate('reads')), says: 'reads/s' };
   const setting = `${lasting(params.serviceTimeMs * US_PER_MS)} a read`;
   if (!shows.includes('seats')) return { setting: shows.includes('values') ? 'the truth' : setting, said };
-  if (shows.includes('funnel')) return { setting, said };
   const [key, { length }] = [...readsOf(seen)].reduce((a, b) => (b[1].length > a[1].length ? b : a), [0, []]);
   if (length < 2) return { setting, said };
   const stress = length > params.workers ? 'hurts' : 'calm';
@@ -80,12 +80,14 @@ function values(seen: Watched<Params>): Slots {
 }
 
 /** The end of a chain of caches. */
-function funnel({ rate, shows }: Database): Slots | null {
+function funnel({ rate, shows, state, params }: Database): Slots | null {
   if (shows.length === 0) return null;
-  const refused = Math.round(rate('requests.rejected'));
-  const said = refused > 0 ? ({ value: refused, says: 'refused/s', stress: 'hurts' } as const) : undefined;
-  const reach = rate('requests.arrived');
-  return { is: 'slots', slots: [], more: 0, funnel: { reach, passed: reach, said } };
+  const [refused, waiting] = [Math.round(rate('requests.rejected')), waitingCount(state.station)];
+  const said: Said = refused > 0 ? { value: refused, says: 'refused/s', stress: 'hurts' } : { value: Math.round(rate('reads')), says: 'reads/s' };
+  const [reach, limit] = [rate('requests.arrived'), (params.workers * 1000) / Math.max(1, params.serviceTimeMs)];
+  const slots: Slot[] = [{ id: 'limit', title: `${grouped(Math.round(limit))}/s at most`, state: reach > limit ? 'stale' : 'dim', isWide: true }];
+  if (waiting > 0) slots.push({ id: 'queue', title: `${grouped(waiting)} queued`, state: 'warns' });
+  return { is: 'slots', slots, more: 0, funnel: { reach, passed: Math.min(reach, limit), limit, said } };
 }
 
 /** Tells whether a read was sent while the answer to another read of its key was still awaited. */

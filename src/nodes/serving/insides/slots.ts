@@ -36,8 +36,8 @@ export type Shelf = {
   reads: readonly (Piece & { isHit: boolean })[];
 };
 
-/** The requests a second that reach a level, and those that go on to the next one. */
-export type Funnel = { reach: number; passed: number; said?: Said };
+/** The requests a second that reach a level, and those that go on to the next one. `limit`: the most that it can serve. */
+export type Funnel = { reach: number; passed: number; limit?: number; said?: Said };
 
 export type Slots = {
   is: 'slots';

@@ -18,6 +18,7 @@ import { TASK_CLIENT } from '../kinds';
 import { candidatesOf, withTask } from '../measures';
 import type { FrontMessages } from '../messages';
 import type { Adviser } from '../shown';
+import { noteTransfer, TRANSFERS, type Transfers } from '../transfers';
 import type { Job, TaskClientState } from './state';
 
 const params = {
@@ -84,7 +85,7 @@ function onTimer(ctx: ClientContext, state: TaskClientState, timer: Timer): void
     }
     const path = beginPath(rules, task, person, other);
     const cost = { trips: 0, rows: 0, shards: new Set<string>(), spreadTrips: 0 };
-    const job = { user, task, database, rules, path, startedAtUs: ctx.nowUs, ...cost };
+    const job: Job = { user, task, database, rules, path, people: [person, other], startedAtUs: ctx.nowUs, ...cost };
     const request = beginAsking(ctx, state);
     state.jobs.set(request, job);
     state.awaited.set(user, (state.awaited.get(user) ?? 0) + 1);
@@ -111,6 +112,12 @@ function proceed(ctx: ClientContext, state: TaskClientState, request: number, jo
 
 function finish(ctx: ClientContext, state: TaskClientState, request: number, job: Job, status: Status): void {
   state.jobs.delete(request);
+  if (job.task === 'transfer') {
+    const { startedAtUs, people: accounts, trips, rules } = job;
+    const ended = { request, startedAtUs, endedAtUs: ctx.nowUs, accounts, trips, status };
+    const all = ctx.observer.notes<Transfers>(TRANSFERS, () => new Map());
+    noteTransfer(all, job.database, { $shared: true, ...ended, isTransaction: rules.transactions });
+  }
   ctx.endRequest(status, job.startedAtUs);
   ctx.gauge('inFlight', --state.waiting);
   ctx.stateChanged();

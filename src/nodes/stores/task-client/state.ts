@@ -9,6 +9,8 @@ export type Job = {
   database: string;
   rules: Rules;
   path: Path;
+  /** The person of the task, and the other one of a transfer. */
+  people: [number, number];
   startedAtUs: number;
   trips: number;
   rows: number;
