@@ -36,7 +36,9 @@ const PARTS = 2;
 const SAMPLE = { stepsASecond: 4, steps: 5 };
 
 function named({ model, sim }: Session, name: string): SimNode[] {
-  return (model.groups.get(name) ?? []).map((index) => sim.world.nodes[index]).filter(({ present }) => present);
+  return (model.groups.get(name) ?? [])
+    .map((index) => sim.world.nodes[index])
+    .filter(({ present }) => present);
 }
 
 function watch(

@@ -37,7 +37,10 @@ function askAboutRow(event: MouseEvent): void {
 /** What is in an opened card. It is drawn when the insides change, and not with every reading of the face. */
 export const CardInside = memo(function CardInside({ id, members, glyph, ...card }: OpenedCardProps) {
   const insides = useInsides((state) => state.insides) ?? NOTHING;
-  const face = cardFace(id, members.flatMap((one) => useLab.getState().faces[one] ?? []));
+  const face = cardFace(
+    id,
+    members.flatMap((one) => useLab.getState().faces[one] ?? []),
+  );
   if (!face) return null;
   const ask = { ...card, face, insides };
   const phone = drawPhone(ask);

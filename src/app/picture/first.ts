@@ -67,7 +67,8 @@ export function placeWished(
   const rest = [...cards];
   const columns = counts?.map((count) => rest.splice(0, count));
   const folded = foldedIn(lab, opening).filter(
-    (group) => openedAsOne(opening).includes(group) || !nodes.some((one) => one.group === group && one.opened),
+    (group) =>
+      openedAsOne(opening).includes(group) || !nodes.some((one) => one.group === group && one.opened),
   );
   return placePicture(nodes, links, { ...room, columns }, { stacks: lab?.stacks, folded }, open);
 }

@@ -84,7 +84,9 @@ function columnOf(
   const isCrowded = slots.length > 4;
   const least = slots
     .slice(1)
-    .map((slot, i) => (areLinked(routes, slots[i], slot) ? (isCrowded ? 6 + 4 * Number(high > 340) : 24) : 8));
+    .map((slot, i) =>
+      areLinked(routes, slots[i], slot) ? (isCrowded ? 6 + 4 * Number(high > 340) : 24) : 8,
+    );
   const free = high - INSET - sum(fixed) - sum(least);
   const bodies = slots.map((slot, i) => {
     const share = openedIn(slot)?.high;

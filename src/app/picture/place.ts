@@ -62,7 +62,9 @@ function placeOpened(
   const isClosed = (group: string): boolean => !nodes.some((node) => node.group === group && node.opened);
   const groups = [...new Set(nodes.flatMap(({ group }) => group ?? []))].filter(isClosed);
   const place = (one: readonly string[], small: Small): Picture =>
-    placeFolded(nodes, links, [...new Set([...folded, ...one])], (left, ends) => fitOpened(left, ends, room, small));
+    placeFolded(nodes, links, [...new Set([...folded, ...one])], (left, ends) =>
+      fitOpened(left, ends, room, small),
+    );
   const first = place(folded, 'tile');
   if (!first.pans && !room.isPhone) return first;
   const second = place(groups, 'tile');

@@ -8,8 +8,8 @@ export const beats: CureBeats = {
     'readers.keySkew': 0.2,
     'readers.ratePerSec': 8,
     'readers.arrivals': 'even',
-    'readers.changeEvery': 10,
-    'readers.scanKeys': 6,
+    'readers.changeEvery': 3,
+    'readers.scanKeys': 5,
     'links.latencyMs': 15,
   },
   invitation: {
@@ -23,7 +23,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'scans begin',
       during: 'Scans read keys that nobody will want again. Each of them takes a place in {cache}.',
-      outcome: 'The scans push the popular pages out of {cache}. {#total reads} of evicted pages had to go to {db}.',
+      outcome:
+        'The scans push the popular pages out of {cache}. {#total reads} of evicted pages had to go to {db}.',
     },
   },
   harm: { says: 'misses of evicted keys', metric: 'cache.missedAgain', stat: 'count' },
@@ -35,7 +36,8 @@ export const beats: CureBeats = {
       before: 'with LRU',
       now: 'with LFU',
       during: 'The same scans, but {cache} counts uses, and evicts the key with the fewest: LFU.',
-      outcome: 'LFU counts uses, so scans only evict each other. Misses of evicted pages: {#total.before with LRU}, {#total with LFU}.',
+      outcome:
+        'LFU counts uses, so scans only evict each other. Misses of evicted pages: {#total.before with LRU}, {#total with LFU}.',
     },
   },
   price: {
@@ -46,7 +48,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'other pages become popular',
       during: 'Now six other pages are popular. The old ones still have their high counts.',
-      outcome: 'The price: old favourites keep their places, and new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
+      outcome:
+        'The price: old favourites keep their places, and new ones evict each other. Misses: {#total.before with LRU}, {#total with LFU}.',
     },
   },
 };

@@ -103,7 +103,7 @@ export const lab: Lab = {
     { target: 'cache.policy', section: 'Cache' },
     { target: 'cache.capacity', range: [1, 1000], section: 'Cache' },
     { target: 'readers.keyOrder', section: 'Reads' },
-    { target: 'readers.changeEvery', range: [10, 10_000], section: 'Reads' },
+    { target: 'readers.changeEvery', range: [1, 10_000], section: 'Reads' },
     { target: 'readers.scanKeys', range: [1, 10_000], section: 'Reads' },
     { target: 'readers.keys', range: [1, 10_000], section: 'Reads' },
     { target: 'readers.keySkew', section: 'Reads' },

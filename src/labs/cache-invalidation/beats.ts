@@ -14,7 +14,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'prices change',
       during: 'A new price goes through one server to {db}. The other servers keep their old copies.',
-      outcome: 'A new price passes only one server, and the others keep the old one. {#total reads} got a price that {db} no longer has.',
+      outcome:
+        'A new price passes only one server, and the others keep the old one. {#total reads} got a price that {db} no longer has.',
     },
   },
   harm: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
@@ -24,7 +25,8 @@ export const beats: CureBeats = {
     knobs: { 'apps.onNews': 'invalidate' },
     words: {
       during: 'The same changes. Now {bus} tells the other servers to forget their copy.',
-      outcome: '{bus} tells the other servers to forget a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
+      outcome:
+        '{bus} tells the other servers to forget a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
     },
   },
   price: {
@@ -35,7 +37,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'bus cannot reach app2',
       during: 'The prices change again, but the messages of {bus} no longer reach {app2}.',
-      outcome: 'The price: copies are only as fresh as the messages. {app2} hears nothing, and {#total read|reads} got an old price.',
+      outcome:
+        'The price: copies are only as fresh as the messages. {app2} hears nothing, and {#total read|reads} got an old price.',
     },
   },
 };

@@ -10,7 +10,14 @@ export const lab: Lab = {
     try: 'Crash bus and see how many reads are stale: out of date.',
   },
   firstBreak: 'crash bus',
-  opening: { cards: ['clients', 'lb', 'apps', 'db', 'bus'], columns: [2, 1, 2], opened: [{ id: 'apps', wide: 2 }, { id: 'db', shows: ['values'] }] },
+  opening: {
+    cards: ['clients', 'lb', 'apps', 'db', 'bus'],
+    columns: [2, 1, 2],
+    opened: [
+      { id: 'apps', wide: 2 },
+      { id: 'db', shows: ['values'] },
+    ],
+  },
   names: { keys: GOODS, values: PRICES },
   scenario: {
     version: 1,

@@ -13,7 +13,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'cache crashes',
       during: '{cache} has crashed with prices that {db} does not have.',
-      outcome: '{cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
+      outcome:
+        '{cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
       atSec: 2.5,
     },
   },
@@ -26,7 +27,8 @@ export const beats: CureBeats = {
       before: 'with write-behind',
       now: 'with write-through',
       during: 'The same crash, but a write is confirmed only when {db} has it.',
-      outcome: 'Now a write is confirmed only when {db} has it. Writes lost: {#total.before with write-behind}, {#total with write-through}.',
+      outcome:
+        'Now a write is confirmed only when {db} has it. Writes lost: {#total.before with write-behind}, {#total with write-through}.',
       atSec: 2.5,
     },
   },
@@ -36,7 +38,8 @@ export const beats: CureBeats = {
     figure: { says: 'ms for a write', metric: 'app.writeTimeMs', stat: 'mean' },
     words: {
       during: 'No crash this time. Every write waits for {db}.',
-      outcome: 'The price: every write waits for {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
+      outcome:
+        'The price: every write waits for {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
     },
   },
 };

@@ -19,7 +19,14 @@ export const lab: Lab = {
     is: 'app reads from the cache, and the cache fetches from db what it lacks.',
     try: 'Crash the cache and see who still gets an answer.',
   },
-  opening: { cards: ['clients', 'app', 'cache', 'db'], columns: [1, 1, 2], opened: [{ id: 'cache', high: 1.15 }, { id: 'db', shows: ['values'] }] },
+  opening: {
+    cards: ['clients', 'app', 'cache', 'db'],
+    columns: [1, 1, 2],
+    opened: [
+      { id: 'cache', high: 1.15 },
+      { id: 'db', shows: ['values'] },
+    ],
+  },
   names: { keys: GOODS, values: PRICES },
   scenario: {
     version: 1,

@@ -23,7 +23,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'home expires',
       during: 'The copy of home has expired. Every reader who misses it asks {db}.',
-      outcome: 'The hot key home expired, and every reader went to load it. {db} got {#loads loads} of one page, where one would do.',
+      outcome:
+        'The hot key home expired, and every reader went to load it. {db} got {#loads loads} of one page, where one would do.',
       atSec: 1,
     },
   },
@@ -33,8 +34,10 @@ export const beats: CureBeats = {
     setting: 'single flight',
     knobs: { 'apps.loading': 'singleFlight' },
     words: {
-      during: 'The same key expires. Now one reader on each server loads it, and the others wait for that answer.',
-      outcome: 'One reader on each server loads home, and the others wait. Loads at {db}: {#loads.before without single flight}, {#loads with it}.',
+      during:
+        'The same key expires. Now one reader on each server loads it, and the others wait for that answer.',
+      outcome:
+        'One reader on each server loads home, and the others wait. Loads at {db}: {#loads.before without single flight}, {#loads with it}.',
       atSec: 1,
     },
   },
@@ -45,7 +48,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'first loads are lost',
       during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
-      outcome: 'The price: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without single flight}, {#figure with it}.',
+      outcome:
+        'The price: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without single flight}, {#figure with it}.',
     },
   },
 };

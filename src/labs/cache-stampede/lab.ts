@@ -17,7 +17,15 @@ export const lab: Lab = {
     try: 'Crash the cache and see what db has to do now.',
   },
   firstBreak: 'crash cache',
-  opening: { cards: ['clients', 'apps', 'cache', 'db'], columns: [1, 1, 2], opened: [{ id: 'apps', wide: 0.62 }, { id: 'cache', high: 1.3 }, { id: 'db', shows: ['seats'], high: 2.3 }] },
+  opening: {
+    cards: ['clients', 'apps', 'cache', 'db'],
+    columns: [1, 1, 2],
+    opened: [
+      { id: 'apps', wide: 0.62 },
+      { id: 'cache', high: 1.3 },
+      { id: 'db', shows: ['seats'], high: 2.3 },
+    ],
+  },
   names: { keys: PAGES },
   scenario: {
     version: 1,

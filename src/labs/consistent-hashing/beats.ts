@@ -13,7 +13,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'node-5 joins',
       during: 'A sixth cache joins, so {router} now divides each hash by six.',
-      outcome: 'One more cache, and {#total of 200 keys} have a new owner. Each of them misses there and must be loaded again.',
+      outcome:
+        'One more cache, and {#total of 200 keys} have a new owner. Each of them misses there and must be loaded again.',
       atSec: 3,
     },
   },
@@ -26,7 +27,8 @@ export const beats: CureBeats = {
       before: 'with modulo',
       now: 'with a ring',
       during: 'The same cache joins. On a ring, a key belongs to the next point of a cache.',
-      outcome: 'On a ring the new cache takes only the keys before its points. Keys moved: {#total.before with modulo}, {#total with a ring}.',
+      outcome:
+        'On a ring the new cache takes only the keys before its points. Keys moved: {#total.before with modulo}, {#total with a ring}.',
       atSec: 3,
     },
   },
@@ -41,7 +43,8 @@ export const beats: CureBeats = {
       before: 'with 20 points',
       now: 'with one',
       during: 'The same ring, but each cache has only one point on it.',
-      outcome: 'The price: a ring needs many points a node. The fullest has this multiple of the mean: {#figure.before with 20 points}, {#figure with one}.',
+      outcome:
+        'The price: a ring needs many points a node. The fullest has this multiple of the mean: {#figure.before with 20 points}, {#figure with one}.',
       atSec: 3,
     },
   },

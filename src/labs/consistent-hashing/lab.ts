@@ -17,7 +17,13 @@ export const lab: Lab = {
     try: 'Crash node-2 and see which keys are out of reach.',
   },
   firstBreak: 'crash node-2',
-  opening: { cards: ['router', 'nodes'], columns: [1, 1], folded: ['nodes'], opened: [{ id: 'router' }], view: { id: 'hash-ring', share: 0.37 } },
+  opening: {
+    cards: ['router', 'nodes'],
+    columns: [1, 1],
+    folded: ['nodes'],
+    opened: [{ id: 'router' }],
+    view: { id: 'hash-ring', share: 0.37 },
+  },
   scenario: {
     version: 1,
     title: 'Consistent hashing',

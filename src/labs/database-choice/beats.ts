@@ -12,7 +12,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'shard2 crashes',
       during: 'A shard has crashed. Transfers to its accounts can take the coins, but cannot give them.',
-      outcome: 'Without a transaction the first write stays, and its coins are gone. {key-value} and {wide-column} left {#total transfers} half done.',
+      outcome:
+        'Without a transaction the first write stays, and its coins are gone. {key-value} and {wide-column} left {#total transfers} half done.',
     },
   },
   harm: { says: 'transfers half done', metric: 'app.halfTransfers', stat: 'count' },
@@ -22,7 +23,8 @@ export const beats: CureBeats = {
     knobs: { 'key-value.transactions': true, 'wide-column.transactions': true },
     words: {
       during: 'The same crash, but all four databases make both writes or neither.',
-      outcome: 'A transfer that cannot end is undone. Transfers half done: {#total.before without transactions}, {#total with them}.',
+      outcome:
+        'A transfer that cannot end is undone. Transfers half done: {#total.before without transactions}, {#total with them}.',
     },
   },
   price: {
@@ -36,7 +38,8 @@ export const beats: CureBeats = {
     chart: { says: 'calls to shards' },
     words: {
       during: 'No crash this time. A transaction first asks each shard to prepare, and then to commit.',
-      outcome: 'The price: each shard must prepare, then commit. Calls of the last two databases: {#total.before without transactions}, {#total with them}.',
+      outcome:
+        'The price: each shard must prepare, then commit. Calls of the last two databases: {#total.before without transactions}, {#total with them}.',
     },
   },
 };

@@ -101,7 +101,12 @@ export const lab: Lab = {
   ],
   figure: 'half-done',
   views: ['matrix', 'adviser'],
-  opening: { cards: ['databases', 'shards'], columns: [1, 1], opened: [{ id: 'databases' }], folded: ['shards'] },
+  opening: {
+    cards: ['databases', 'shards'],
+    columns: [1, 1],
+    opened: [{ id: 'databases' }],
+    folded: ['shards'],
+  },
   invariants: ['money-conserved'],
   experiments,
   code: [

@@ -13,18 +13,24 @@ export const beats: CureBeats = {
     is: 'A read passes six caches on its way to the disk. All six are switched off, so the disk answers every read.',
     try: 'Send five times as many readers.',
   },
-  break: { button: 'Send a crowd', inputs: ['0s spike clients 5x'], words: {
-    trouble: 'five times the readers',
-    during: 'Five times as many reads fall through all levels to {disk}.',
-    outcome: 'No level answers a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
-  } },
+  break: {
+    button: 'Send a crowd',
+    inputs: ['0s spike clients 5x'],
+    words: {
+      trouble: 'five times the readers',
+      during: 'Five times as many reads fall through all levels to {disk}.',
+      outcome:
+        'No level answers a read, so the whole crowd reaches {disk}. It cannot keep up: {#total reads} failed.',
+    },
+  },
   harm: { says: 'reads failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Switch the levels on',
     setting: 'the caches',
     words: {
       during: 'The same crowd. Each level answers the keys that it holds, and passes only the rest on.',
-      outcome: 'Each level answers a part, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
+      outcome:
+        'Each level answers a part, and little is left for {disk}. Reads failed: {#total.before without the caches}, {#total with them}.',
     },
     knobs: {
       'browser.on': true,
@@ -42,7 +48,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'one request in ten writes',
       during: 'Now one request in ten changes a value. Copies that the write does not pass stay old.',
-      outcome: 'The price: copies that a write does not pass stay old. Stale reads: {#total.before without the caches}, {#total with them}.',
+      outcome:
+        'The price: copies that a write does not pass stay old. Stale reads: {#total.before without the caches}, {#total with them}.',
     },
   },
 };

@@ -14,7 +14,9 @@ function level(
   return { id, kind: 'cache-level', at, params: { next, capacity, ttlMs, lookupTimeMs: 1, ...params } };
 }
 
-const MORE_GOODS = 'cups jars mats pans toys vases kites oars nets pots bells caps fans keys mugs ties'.split(' ');
+const MORE_GOODS = 'cups jars mats pans toys vases kites oars nets pots bells caps fans keys mugs ties'.split(
+  ' ',
+);
 
 const LEVELS = [
   { id: 'browser', name: 'Browser' },
@@ -35,7 +37,11 @@ export const lab: Lab = {
     cards: ['clients', ...LEVELS.map(({ id }) => id), 'disk'],
     columns: [1, LEVELS.length + 1],
     opened: [
-      ...LEVELS.map(({ id }) => ({ id, shows: ['funnel'], ...((id === 'apps' || id === 'shared') && { asOne: true as const }) })),
+      ...LEVELS.map(({ id }) => ({
+        id,
+        shows: ['funnel'],
+        ...((id === 'apps' || id === 'shared') && { asOne: true as const }),
+      })),
       { id: 'disk', shows: ['funnel'] },
     ],
   },

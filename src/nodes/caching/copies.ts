@@ -26,14 +26,17 @@ export function databaseOf(seen: Watched): SeenNode | undefined {
   for (const node of passed) {
     if (node.kind === DATABASE) return node;
     const next = seen.named(String('next' in node.params ? node.params.next : node.params.database));
-    if (next.length === 1 || next.every(({ kind }) => kind !== DATABASE)) for (const one of next) passed.add(one);
+    if (next.length === 1 || next.every(({ kind }) => kind !== DATABASE))
+      for (const one of next) passed.add(one);
   }
   return undefined;
 }
 
 /** Values are worth showing where the lab names them, or where somebody has written. */
 export function hasValues({ names }: Watched, database?: SeenNode): boolean {
-  return names.values !== undefined || (database !== undefined && diskOf(database, DATABASE)?.table.size !== 0);
+  return (
+    names.values !== undefined || (database !== undefined && diskOf(database, DATABASE)?.table.size !== 0)
+  );
 }
 
 /** What the database has instead of a value. */
@@ -44,7 +47,12 @@ export function truthWords(seen: Watched, database: SeenNode, key: number, value
 }
 
 /** The first version after this one that was confirmed to its writer. A read that begins after that is stale. */
-export function newerVersion({ world }: Watched, database: SeenNode, key: number, version: number): number | undefined {
+export function newerVersion(
+  { world }: Watched,
+  database: SeenNode,
+  key: number,
+  version: number,
+): number | undefined {
   return versionsAt(world, database.id, key).find((one) => one > version);
 }
 
@@ -56,7 +64,10 @@ export function copySlot(
   { value, version, expiresAtUs }: Versioned & Pick<CacheEntry, 'expiresAtUs'>,
   ttlUs: number,
 ): Slot {
-  const isStale = database !== undefined && rowOf(database, key).version > version && newerVersion(seen, database, key, version) !== undefined;
+  const isStale =
+    database !== undefined &&
+    rowOf(database, key).version > version &&
+    newerVersion(seen, database, key, version) !== undefined;
   return {
     id: key,
     title: keyWord(seen, key),

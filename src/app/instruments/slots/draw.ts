@@ -19,11 +19,16 @@ function draw(data: Slots, place: Place<Slots>): Mark[] {
   if (funnel) return funnelMarks(data, funnel, place);
   if (!caption || height < CAPTION.needs) return gridMarks(slots, more, { x: 0, y: 0, width, height });
   const { words, stress = 'calm', frame } = caption;
-  const type = { size: 15, isBold: true, ink: frame === 'off' && stress === 'calm' ? 'you' : STRESS[stress] } as const;
+  const type = {
+    size: 15,
+    isBold: true,
+    ink: frame === 'off' && stress === 'calm' ? 'you' : STRESS[stress],
+  } as const;
   const whole = { x: 0, y: CAPTION.height, width, height: height - CAPTION.height };
   const pad = frame ? CAPTION.pad : 0;
   const room = { x: pad, y: whole.y + pad, width: width - 2 * pad, height: whole.height - 2 * pad };
-  const paint = frame === 'on' ? ({ stroke: 'ink', thick: 2 } as const) : ({ stroke: 'you', dash: [5, 4] } as const);
+  const paint =
+    frame === 'on' ? ({ stroke: 'ink', thick: 2 } as const) : ({ stroke: 'you', dash: [5, 4] } as const);
   return [
     ...fitted(words, { x: 0, y: 9 }, width, type),
     ...(frame ? [box(whole, 12, paint)] : []),

@@ -13,10 +13,20 @@ const WIDTHS = { wide: { number: 118, funnel: 290 }, narrow: { number: 54, funne
 const NUMBER: Type = { size: 15, ink: 'ink', isBold: true, align: 'end' };
 const SLOT = 112;
 
-export function funnelMarks({ slots, more }: Slots, { reach, passed, said }: Funnel, place: Place<Slots>): Mark[] {
+export function funnelMarks(
+  { slots, more }: Slots,
+  { reach, passed, said }: Funnel,
+  place: Place<Slots>,
+): Mark[] {
   const { width, height, alike } = place;
   const { number: numberRoom, funnel: room } = width >= 640 ? WIDTHS.wide : WIDTHS.narrow;
-  const most = Math.max(1, ...alike.flatMap(({ funnel }) => [funnel?.reach ?? 0, Math.min(funnel?.limit ?? 0, 3 * (alike[0].funnel?.reach ?? 0))]));
+  const most = Math.max(
+    1,
+    ...alike.flatMap(({ funnel }) => [
+      funnel?.reach ?? 0,
+      Math.min(funnel?.limit ?? 0, 3 * (alike[0].funnel?.reach ?? 0)),
+    ]),
+  );
   const [middle, widest] = [(room + numberRoom) / 2, (room - numberRoom) / 2 - 4];
   const [top, bottom] = [reach, passed].map((rate) => Math.max(0.5, (widest * rate) / most));
   // It reaches into the margins of the card.
@@ -32,7 +42,12 @@ export function funnelMarks({ slots, more }: Slots, { reach, passed, said }: Fun
     { fill: said?.stress === 'hurts' ? 'bad' : 'acc', tint: 0.55 },
   );
   const rate = formatNumber(Math.round(reach));
-  const number = fitted([`${rate} arrive/s`, `${rate}/s`], { x: numberRoom - 4, y: half }, numberRoom, NUMBER);
+  const number = fitted(
+    [`${rate} requests/s`, `${rate}/s`],
+    { x: numberRoom - 4, y: half },
+    numberRoom,
+    NUMBER,
+  );
   const left = room + 8;
   const hasSaid = said !== undefined && saidWidth(said, 20) <= width - left - 1.2 * SLOT;
   const end = hasSaid ? width - Math.max(WIDTHS.said, saidWidth(said, 20) + 8) : width;

@@ -21,7 +21,8 @@ function rowsOf(slots: readonly Slot[], { width, height }: Box): Slot[][] | null
     const rows = Array.from({ length: count }, (_, i) => slots.slice(i * across, (i + 1) * across));
     const [wide, high] = [(width + GAP) / spansOf(rows), (height + GAP) / count];
     const size = Math.min(wide / 1.2, high);
-    if (wide >= least && (count === 1 || high >= CELL.lowest + GAP) && size > (best?.size ?? 0)) best = { rows, size };
+    if (wide >= least && (count === 1 || high >= CELL.lowest + GAP) && size > (best?.size ?? 0))
+      best = { rows, size };
   }
   return best?.rows ?? null;
 }
@@ -33,7 +34,10 @@ function spansOf(rows: readonly Slot[][]): number {
 /** @param more the keys that are held and have no slot @param widest of a slot */
 export function gridMarks(slots: readonly Slot[], more: number, room: Box, widest = CELL.width): Mark[] {
   for (let count = slots.length; count > 0; count--) {
-    const hidden = more + slots.slice(count).filter(({ state }) => !['absent', 'missed', 'off', 'loading'].includes(state)).length;
+    const hidden =
+      more +
+      slots.slice(count).filter(({ state }) => !['absent', 'missed', 'off', 'loading'].includes(state))
+        .length;
     const width = room.width - (hidden > 0 ? MORE : 0);
     const rows = rowsOf(slots.slice(0, count), { ...room, width });
     if (!rows) continue;

@@ -12,7 +12,7 @@ const LABEL: Type = { size: 15, ink: 'ink', isBold: true };
 const ROWS = { ends: 26, out: 62, reads: 74 };
 const GAP = 6;
 /** Below this width of a place, the shelf has two boards. */
-const NARROW = 56;
+const NARROW = 60;
 
 function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[] {
   const [from, to] = [widthOf(first, LABEL) + 16, width - widthOf(last, LABEL) - 16];
@@ -20,8 +20,21 @@ function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[
   const paint = { stroke: 'link' } as const;
   return [
     text(first, { x: 0, y }, LABEL),
-    line([[from, y], [to, y]], paint),
-    line([[to - 7, y - 5], [to, y], [to - 7, y + 5]], paint),
+    line(
+      [
+        [from, y],
+        [to, y],
+      ],
+      paint,
+    ),
+    line(
+      [
+        [to - 7, y - 5],
+        [to, y],
+        [to - 7, y + 5],
+      ],
+      paint,
+    ),
     text(last, { x: width, y }, { ...LABEL, align: 'end' }),
   ];
 }
@@ -32,10 +45,15 @@ function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
   const shown = out.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
   const marks = shown.map((slot, i): Mark => {
     const at = { x: width - (shown.length - i - 0.5) * pitch, y };
-    return { ...group(`slot ${String(slot.id)}`, at, slotMarks(slot, size)), turn: i === shown.length - 1 ? 12 : 0 };
+    return {
+      ...group(`slot ${String(slot.id)}`, at, slotMarks(slot, size)),
+      turn: i === shown.length - 1 ? 12 : 0,
+    };
   });
   const x = width - shown.length * pitch - 6;
-  return shown.length === 0 ? [] : [...fitted(['evicted'], { x, y }, x, { ...LABEL, align: 'end' }), ...marks];
+  return shown.length === 0
+    ? []
+    : [...fitted(['evicted'], { x, y }, x, { ...LABEL, align: 'end' }), ...marks];
 }
 
 function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
@@ -44,28 +62,52 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
   const marks = shown.map((read, i) => {
     const ink = read.isHit ? 'acc' : read.look === 'dim' ? 'ink2' : 'bad';
     const end = text(read.isHit ? 'hit' : 'miss', { x: 0, y: 23 }, { ink, isBold: true, align: 'middle' });
-    const at = { x: (i + 0.5) * (width / Math.max(shown.length, Math.min(12, Math.floor(width / pitch)))), y: top + 42 };
+    const at = {
+      x: (i + 0.5) * (width / Math.max(shown.length, Math.min(12, Math.floor(width / pitch)))),
+      y: top + 42,
+    };
     return group(`read ${String(read.id)}`, at, [...pieceMarks(read), end]);
   });
-  return [...fitted(['The last reads, newest at the right', 'The last reads'], { x: 0, y: top + 14 }, width), ...marks];
+  return [
+    ...fitted(['The last reads, newest at the right', 'The last reads'], { x: 0, y: top + 14 }, width),
+    ...marks,
+  ];
 }
 
 export function shelfMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
   const boards = width / shelf.places < NARROW && height >= 110 ? 2 : 1;
   const across = Math.ceil(shelf.places / boards);
-  const [ends, out, reads] = [height >= 90 ? ROWS.ends : 0, height >= 150 ? ROWS.out : 0, height >= 240 ? ROWS.reads : 0];
+  const [ends, out, reads] = [
+    height >= 90 ? ROWS.ends : 0,
+    height >= 150 ? ROWS.out : 0,
+    height >= 240 ? ROWS.reads : 0,
+  ];
   const high = Math.min(140, (height - ends - out - reads) / boards);
   const spare = (height - ends - out - reads - high * boards) / 3;
   const [wide, top] = [width / across, ends + spare];
-  const free = Array.from({ length: Math.max(0, shelf.places - slots.length) }, (_, i): Slot => ({ id: `free ${String(i)}`, title: 'free', state: 'absent' }));
+  const free = Array.from({ length: Math.max(0, shelf.places - slots.length) }, (_, i): Slot => ({
+    id: `free ${String(i)}`,
+    title: 'free',
+    state: 'absent',
+  }));
   const places = [...free, ...slots].map((slot, i) => {
     const at = { x: ((i % across) + 0.5) * wide, y: top + (Math.floor(i / across) + 0.5) * high - 3 };
-    return group(`slot ${String(slot.id)}`, at, slotMarks(slot, { width: wide - GAP / 2, height: high - GAP }));
+    return group(
+      `slot ${String(slot.id)}`,
+      at,
+      slotMarks(slot, { width: wide - GAP / 2, height: high - GAP }),
+    );
   });
   const floor = top + high * boards;
   return [
     ...(ends > 0 ? endMarks(shelf.ends, width, top - 14) : []),
-    line([[0, floor - 2], [width, floor - 2]], { stroke: 'ink3', thick: 3 }),
+    line(
+      [
+        [0, floor - 2],
+        [width, floor - 2],
+      ],
+      { stroke: 'ink3', thick: 3 },
+    ),
     ...places,
     ...(out > 0 ? outMarks(shelf.out, width, floor + (out + spare) / 2) : []),
     ...(reads > 0 ? readMarks(shelf.reads, width, height - reads) : []),

@@ -38,19 +38,30 @@ function lineOf(wordings: readonly string[], room: number, most: number, type: T
   return [];
 }
 
-const heightOf = (lines: readonly Line[]): number => lines.reduce((sum, { size }) => sum + size + LEAD, -LEAD);
+const heightOf = (lines: readonly Line[]): number =>
+  lines.reduce((sum, { size }) => sum + size + LEAD, -LEAD);
 
 /** The fullest words that fit. */
-function linesOf({ title, state, value, note = [], isWide }: Slot, room: number, height: number): Line[] {
+function linesOf(
+  { title, short = title, state, value, note = [], isWide }: Slot,
+  room: number,
+  height: number,
+): Line[] {
   const { ink, note: noteInk = ink } = LOOKS[state];
   const bold: Type = { ink, isBold: true };
   const remark = lineOf(note, room, state === 'held' ? 13 : 15, { ink: noteInk });
   const small = lineOf(note, room, 13, { ink: noteInk });
-  const name = (most: number): Line[] => lineOf([title], room, most, bold);
-  const wrapped = broken(title, room, { ...bold, size: 15 }).flatMap((part) => lineOf([part], room, 15, bold));
+  const name = (most: number): Line[] => lineOf([title, short], room, most, bold);
+  const wrapped = broken(title, room, { ...bold, size: 15 }).flatMap((part) =>
+    lineOf([part], room, 15, bold),
+  );
   const whole = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
-  const first = wrapped.length > 1 || state === 'off' ? whole : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
-  const both = lineOf([value === undefined ? title : `${title}: ${value}`, title], room, 15, bold);
+  const first =
+    wrapped.length > 1 || state === 'off'
+      ? whole
+      : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
+  const told = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
+  const both = lineOf([...told, title, short], room, 15, bold);
   const choices =
     value === undefined
       ? [[...first, ...remark], [...whole, ...small], [...both, ...small], both]
@@ -89,7 +100,9 @@ export function slotMarks(slot: Slot, { width, height }: Size): Mark[] {
   const lines = words(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
   const under = dots && height >= 64 ? Math.min(64, free - heightOf(lines) - 10) : 0;
   let y = -(heightOf(lines) + under + (hasBar ? 10 : 0)) / 2;
-  const marks: Mark[] = [box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), LOOKS[slot.state].paint)];
+  const marks: Mark[] = [
+    box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), LOOKS[slot.state].paint),
+  ];
   for (const { words: one, ...type } of lines) {
     marks.push(text(one, { x: 0, y: y + type.size / 2 }, { ...type, align: 'middle' }));
     y += type.size + LEAD;
@@ -102,9 +115,11 @@ export function slotMarks(slot: Slot, { width, height }: Size): Mark[] {
 }
 
 /** The width below which a slot would lose its name. */
-export function leastWidth({ title, value = '' }: Slot, height: number): number {
-  const longest = Math.max(...[...title.split(height < TWO_LINES || value !== '' ? '\n' : ' '), value].map((one) => widthOf(one, { size: 13, isBold: true })));
-  return Math.max(value === '' ? 54 : 62, longest + 12);
+export function leastWidth({ title, short, value = '' }: Slot, height: number): number {
+  const parts = height < TWO_LINES || value !== '' ? [title] : title.split(' ');
+  const lines = short === undefined ? [...parts, value] : [`${short}: ${value}`];
+  const longest = Math.max(...lines.map((one) => widthOf(one, { size: short ? 12 : 13, isBold: true })));
+  return Math.max(value === '' ? 54 : 62, longest + 10);
 }
 
 export function slotWords({ title, state, value, note = [] }: Slot): string {

@@ -31,7 +31,9 @@ it('the servers show every load of the expired key', async () => {
 
 it('scans evict popular keys under LRU, and only each other under LFU', async () => {
   const victims = async (index: number) =>
-    (await seenIn('cache-eviction', index)).of('cache').shelf?.out.map(({ title }) => title.startsWith('scan'));
+    (await seenIn('cache-eviction', index))
+      .of('cache')
+      .shelf?.out.map(({ title }) => title.startsWith('scan'));
   expect(await victims(0)).toContain(false);
   expect(new Set(await victims(1))).toEqual(new Set([true]));
 });
@@ -63,6 +65,14 @@ it('the databases show one transfer, and count those that are half done', async 
   const { cards, of, value } = await seenIn('database-choice', 0);
   const ids = ['relational', 'document', 'key-value', 'wide-column'];
   expect(sum(ids.map((id) => Number(cards[id]?.said?.value)))).toBe(value);
-  expect(new Set(ids.map((id) => of(id).slots.map(({ title }) => title).join())).size).toBe(1);
+  expect(
+    new Set(
+      ids.map((id) =>
+        of(id)
+          .slots.map(({ title }) => title)
+          .join(),
+      ),
+    ).size,
+  ).toBe(1);
   expect(ids.map((id) => of(id).slots[0].value)).toEqual(['undone', 'undone', 'done', 'done']);
 });

@@ -55,7 +55,10 @@ export async function lookAt(lab: Lab, session: Session) {
     const picture = placeWished(lab, pictureNodes(lab, nodes, wish), links, room, opening);
     const scene = sceneOf(links, picture);
     const inCards = picture.cards.flatMap((card) => {
-      const face = cardFace(card.id, faces.filter(({ id }) => card.nodes.includes(id) && card.level === 'opened'));
+      const face = cardFace(
+        card.id,
+        faces.filter(({ id }) => card.nodes.includes(id) && card.level === 'opened'),
+      );
       return face
         ? flawsOfMarks(drawInside({ ...card, face, fault: '', insides }), card).map(
             (flaw) => `${card.id}: ${flaw}`,

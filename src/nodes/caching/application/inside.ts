@@ -15,14 +15,16 @@ function lostLoads({ node, recent }: Application): number {
   return recent().filter(({ kind, subject }) => {
     if (kind !== 'drop') return false;
     const { from, to, type, role, call, callSlot } = (subject as LostMessage).message;
-    return type === 'read' && (role === 'reply' ? to : from) === node.id && node.calls.at(callSlot)?.id === call;
+    return (
+      type === 'read' && (role === 'reply' ? to : from) === node.id && node.calls.at(callSlot)?.id === call
+    );
   }).length;
 }
 
 function loadsOf(seen: Application): Slot {
   const { loads } = seen.state;
   const all = [...loads.values()].reduce((sum, count) => sum + count, 0);
-  if (all === 0) return { id: 'loads', title: 'no load', state: 'absent' };
+  if (all === 0) return { id: 'loads', title: 'nobody loads', state: 'absent' };
   const [title, lost] = [counted(all, 'load'), lostLoads(seen)];
   const of = loads.size === 1 ? keyWord(seen, [...loads.keys()][0]) : counted(loads.size, 'key');
   if (lost >= all) return { id: 'loads', title, state: 'missed', note: ['lost on the way', 'lost'] };
@@ -35,7 +37,9 @@ function loadsOf(seen: Application): Slot {
 
 function waitersOf({ state, params }: Application, { state: load }: Slot): Slot {
   const id = 'waiters';
-  const held = [...state.tasks.values()].filter((task) => task.heldUpSinceUs >= 0 && task.step === 'askCache');
+  const held = [...state.tasks.values()].filter(
+    (task) => task.heldUpSinceUs >= 0 && task.step === 'askCache',
+  );
   const count = state.sharing + held.length;
   if (count === 0 && params.loading === 'everyone')
     return { id, title: 'no single flight', state: 'off', note: ['each miss loads'] };
@@ -43,7 +47,13 @@ function waitersOf({ state, params }: Application, { state: load }: Slot): Slot 
   if (count === 0) return { id, title: 'nobody waits', state: 'absent' };
   const isStuck = load === 'missed';
   const title = `${String(count)} ${count === 1 ? 'waits' : 'wait'}`;
-  return { id, title, state: isStuck ? 'stale' : 'held', note, dots: [{ look: isStuck ? 'wrong' : 'asks', count }] };
+  return {
+    id,
+    title,
+    state: isStuck ? 'stale' : 'held',
+    note,
+    dots: [{ look: isStuck ? 'wrong' : 'asks', count }],
+  };
 }
 
 function readers(seen: Application): Slots | null {
@@ -55,7 +65,10 @@ function readers(seen: Application): Slots | null {
 export const inside = defineInside<ApplicationState, ApplicationContext['params']>({
   kind: APPLICATION,
   head: ({ params: { strategy, loading }, state }) => ({
-    setting: strategy === 'cacheAside' && loading !== 'everyone' ? LOADING[loading].title : STRATEGIES[strategy].title,
+    setting:
+      strategy === 'cacheAside' && loading !== 'everyone'
+        ? LOADING[loading].title
+        : STRATEGIES[strategy].title,
     said: { value: state.tasks.size + state.sharing, says: 'in progress' },
   }),
   parts: { readers },

@@ -40,7 +40,10 @@ function head(seen: Level): Pick<Inside, 'setting' | 'said'> {
   if (shows.includes('funnel')) return { setting, said: { value: Math.round(rate('hits')), says: 'hits/s' } };
   const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
   const says = value === 1 ? 'stale copy' : 'stale copies';
-  return { setting: params.tells === '' ? setting : 'its own cache', said: { value, says, stress: value > 0 ? 'hurts' : 'calm' } };
+  return {
+    setting: params.tells === '' ? setting : 'its own cache',
+    said: { value, says, stress: value > 0 ? 'hurts' : 'calm' },
+  };
 }
 
 function isNews({ type, role }: Message): boolean {
@@ -58,7 +61,8 @@ function newsOf(seen: Level): Slot[] {
     return (kind === 'deliver' || kind === 'drop') && message.to === node.id && isNews(message);
   });
   if (!last) return [{ id, title: 'no news', state: 'absent' }];
-  if (last.kind === 'drop') return [{ id, title: 'hears nothing', state: 'missed', note: ['the news is lost', 'lost'] }];
+  if (last.kind === 'drop')
+    return [{ id, title: 'hears nothing', state: 'missed', note: ['the news is lost', 'lost'] }];
   const note = [`${lasting(nowUs - last.atUs)} ago`];
   return [{ id, title: newsWords(last.subject as Message, seen), state: 'loading', note }];
 }
@@ -74,9 +78,14 @@ function copies(seen: Level): Slots {
   const [held, news] = [copiesOf(seen), newsOf(seen)];
   const keys = firstKeys([...held.keys(), ...keysAsked(seen)], news.length > 0 ? 3 : KEYS_SHOWN);
   const slots = keys.map(
-    (key): Slot => held.get(key) ?? { id: key, title: keyWord(seen, key), state: 'absent', note: ['no copy'] },
+    (key): Slot =>
+      held.get(key) ?? { id: key, title: keyWord(seen, key), state: 'absent', note: ['no copy'] },
   );
-  return { is: 'slots', slots: [...slots, ...news], more: held.size - keys.filter((key) => held.has(key)).length };
+  return {
+    is: 'slots',
+    slots: [...slots, ...news],
+    more: held.size - keys.filter((key) => held.has(key)).length,
+  };
 }
 
 function funnel(seen: Level): Slots | null {
@@ -85,7 +94,11 @@ function funnel(seen: Level): Slots | null {
   const [held, reach, hits] = [copiesOf(seen), rate('requests.arrived'), rate('hits')];
   const slots = firstKeys([...held.keys()], KEYS_SHOWN)
     .flatMap((key) => held.get(key) ?? [])
-    .map(({ id, title, state }): Slot => ({ id, title: state === 'stale' ? `stale ${title}` : title, state }));
+    .map(({ id, title, state }): Slot => ({
+      id,
+      title: state === 'stale' ? `stale ${title}` : title,
+      state,
+    }));
   const said = params.on ? { value: Math.round(hits), says: 'hits/s' } : undefined;
   const flow = { reach, passed: Math.max(0, reach - hits), said };
   return { is: 'slots', slots: params.on ? slots : [OFF], more: held.size - slots.length, funnel: flow };
@@ -97,7 +110,11 @@ function isConfirmedBefore(version: number, { request }: Message, { recent, worl
   for (const { kind, subject, node } of recent()) {
     const message = subject as Message;
     hasBegun ||= kind === 'send' && message.request === request;
-    const isConfirmation = kind === 'deliver' && message.type === 'write' && message.role === 'reply' && world.nodes[node].kind === TRAFFIC_SOURCE;
+    const isConfirmation =
+      kind === 'deliver' &&
+      message.type === 'write' &&
+      message.role === 'reply' &&
+      world.nodes[node].kind === TRAFFIC_SOURCE;
     if (isConfirmation && (message.body as LevelAnswer | null)?.version === version) return !hasBegun;
   }
   return true;
@@ -106,7 +123,9 @@ function isConfirmedBefore(version: number, { request }: Message, { recent, worl
 /** News, and answers to reads. The answer to a stale read is wrong. */
 const piece: KindInside<CacheLevelState, Params>['piece'] = (message, seen) => {
   if (isNews(message))
-    return message.to === seen.node.id && seen.params.onNews !== 'ignore' ? { text: newsWords(message, seen), look: 'note' } : null;
+    return message.to === seen.node.id && seen.params.onNews !== 'ignore'
+      ? { text: newsWords(message, seen), look: 'note' }
+      : null;
   if (message.from !== seen.node.id || message.type !== 'read' || message.status !== 'completed') return null;
   const [key, database] = [keyAnswered(message, seen), databaseOf(seen)];
   if (key === undefined) return null;
@@ -117,4 +136,9 @@ const piece: KindInside<CacheLevelState, Params>['piece'] = (message, seen) => {
   return { text: `${keyWord(seen, key)}${shown}`, look };
 };
 
-export const inside = defineInside<CacheLevelState, Params>({ kind: CACHE_LEVEL, head, parts: { copies, funnel }, piece });
+export const inside = defineInside<CacheLevelState, Params>({
+  kind: CACHE_LEVEL,
+  head,
+  parts: { copies, funnel },
+  piece,
+});

@@ -30,7 +30,17 @@ import { cacheParams } from './params';
 import { expire } from './refreshing';
 import { endRequest, serve } from './requests';
 import { tellShadows } from './telling';
-import { chanceOf, DATABASE, LOSSES, REMEMBERED, showFill, ttlUsOf, type CacheContext, type CacheNodeState, type Losses } from './state';
+import {
+  chanceOf,
+  DATABASE,
+  LOSSES,
+  REMEMBERED,
+  showFill,
+  ttlUsOf,
+  type CacheContext,
+  type CacheNodeState,
+  type Losses,
+} from './state';
 
 export type { CacheNodeState } from './state';
 

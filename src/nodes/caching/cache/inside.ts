@@ -5,7 +5,12 @@ import type { ParamsOf } from '../../../kernel/params';
 import { US_PER_MS } from '../../../kernel/time';
 import { peek, sizeOf } from '../../../patterns/cache/index';
 import { factsOf } from '../../../patterns/cache-refresh/index';
-import { dirtyCount, STRATEGIES, unflushed, type CachingStrategy } from '../../../patterns/caching-strategies/index';
+import {
+  dirtyCount,
+  STRATEGIES,
+  unflushed,
+  type CachingStrategy,
+} from '../../../patterns/caching-strategies/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
@@ -40,7 +45,7 @@ function head(seen: Cache): Pick<Inside, 'setting' | 'said'> {
   const lookups = seen.count('lookups', overUs);
   if (lookups === 0) return { setting };
   const value = Math.round((100 * seen.count('hits', overUs)) / lookups);
-  const hurts = isSmall ? value < 60 && seen.count('missedAgain', overUs) > 0 : value < 50;
+  const hurts = isSmall ? value < 50 && seen.count('missedAgain', overUs) > 0 : value < 50;
   return { setting, said: { value, says: '% hits', stress: hurts ? 'hurts' : 'calm' } };
 }
 
@@ -59,7 +64,13 @@ function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot 
   const [entry, unsaved] = [peek(state.cache, key), unflushed(state.buffer, key)];
   if (unsaved && !(database && rowOf(database, key).version >= unsaved.version)) {
     const note = [`not in ${database?.id ?? 'the database'} yet`, 'not saved'];
-    return { id: key, title: keyWord(seen, key), state: 'warns', value: valueWord(seen, key, unsaved.value), note };
+    return {
+      id: key,
+      title: keyWord(seen, key),
+      state: 'warns',
+      value: valueWord(seen, key, unsaved.value),
+      note,
+    };
   }
   if (!entry || entry.expiresAtUs <= nowUs) return emptySlot(seen, key);
   const expiresAtUs = factsOf(state.refresh, entry)?.freshUntilUs ?? entry.expiresAtUs;
@@ -90,7 +101,15 @@ function copies(seen: Cache): Slots {
     const slot = slotOf(seen, database, key);
     if (key !== 0 || !hasHotKey) return slot;
     const wants = reads.filter((one) => one.key === key && one.atUs > nowUs - secondUs && one.isHit).length;
-    return { note: [`the hot key: ${counted(wants, 'hit')} just now`, `${counted(wants, 'hit')} just now`, 'the hot key'], ...slot, isWide: true };
+    return {
+      note: [
+        `the hot key: ${counted(wants, 'hit')} just now`,
+        `${counted(wants, 'hit')} just now`,
+        'the hot key',
+      ],
+      ...slot,
+      isWide: true,
+    };
   });
   const more = sizeOf(state.cache) - keys.filter((key) => state.cache.slotOf.has(key)).length;
   return { is: 'slots', slots, more, caption: captionOf(seen, database) };
@@ -99,16 +118,22 @@ function copies(seen: Cache): Slots {
 /** What a cache that is down has taken with it. */
 function losses(seen: Watched<Params>): Slots {
   const database = databaseOf(seen);
-  const { count = 0, writes = [] } = (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(seen.node.id) ?? {};
-  const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map((key): Slot => {
-    const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
-    const note = database && hasValues(seen, database) ? truthWords(seen, database, key, lost?.value ?? null) : [];
-    if (!lost) return { id: key, title, state: 'absent', note: [...note, 'no copy'] };
-    return { id: key, title, state: 'stale', value: `${valueWord(seen, key, lost.value)} lost`, note };
-  });
+  const { count = 0, writes = [] } =
+    (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(seen.node.id) ?? {};
+  const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map(
+    (key): Slot => {
+      const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
+      const note =
+        database && hasValues(seen, database) ? truthWords(seen, database, key, lost?.value ?? null) : [];
+      if (!lost) return { id: key, title, state: 'absent', note: [...note, 'no copy'] };
+      return { id: key, title, state: 'stale', value: `${valueWord(seen, key, lost.value)} lost`, note };
+    },
+  );
   const lost = `${counted(count, 'confirmed write is', 'confirmed writes are')} lost`;
   const caption: Slots['caption'] =
-    count > 0 ? { words: [lost], stress: 'hurts' } : { words: ['Only copies are gone: no write waited here', 'Only copies are gone'] };
+    count > 0
+      ? { words: [lost], stress: 'hurts' }
+      : { words: ['Only copies are gone: no write waited here', 'Only copies are gone'] };
   return { is: 'slots', slots, more: 0, caption };
 }
 

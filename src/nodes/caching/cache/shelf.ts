@@ -36,7 +36,8 @@ export function readsOf({ node, recent }: Pick<Cache, 'node' | 'recent'>): Read[
     if (kind === 'work' && index === node.index) {
       const message = (subject as { data: Message }).data;
       const { key = 0 } = clientFields(message);
-      if (['get', 'read', 'readThrough'].includes(message.type)) reads.push({ id: event, key, atUs, isHit: false });
+      if (['get', 'read', 'readThrough'].includes(message.type))
+        reads.push({ id: event, key, atUs, isHit: false });
     }
     const last = reads.at(-1);
     if (kind === 'send' && last?.id === event)
@@ -53,21 +54,33 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
     .toReversed()
     .map(({ key: held }): Slot => {
       const key = Number(held);
-      const [slot, last, uses] = [slotOf(key), all.findLast((one) => one.key === key), usesOf(state.cache, key)];
+      const [slot, last, uses] = [
+        slotOf(key),
+        all.findLast((one) => one.key === key),
+        usesOf(state.cache, key),
+      ];
       if (slot.state !== 'held') return slot;
       const idleUs = nowUs - (last?.atUs ?? seen.recent().at(0)?.atUs ?? nowUs);
       const counts = uses === null ? {} : { value: counted(uses, 'use') };
-      if (last?.isHit && idleUs < HIT_SEC * secondUs) return { ...slot, ...counts, state: 'hit', note: ['hit'] };
-      if (scanNumber(seen, key) > 0) return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
+      if (last?.isHit && idleUs < HIT_SEC * secondUs)
+        return { ...slot, ...counts, state: 'hit', note: ['hit'] };
+      if (scanNumber(seen, key) > 0)
+        return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
       const note = last ? [`unused for ${lasting(idleUs)}`, 'unused'] : ['unused'];
-      return idleUs < UNUSED_SEC * secondUs ? { ...slot, ...counts } : { ...slot, ...counts, state: 'warns', note };
+      return idleUs < UNUSED_SEC * secondUs
+        ? { ...slot, ...counts }
+        : { ...slot, ...counts, state: 'warns', note };
     });
   const gone = [...new Set(state.evicted.toReversed())].filter((key) => !state.cache.slotOf.has(key));
   const out = gone
     .slice(0, SHOWN.out)
     .toReversed()
     .map(Number)
-    .map((key): Slot => ({ id: key, title: keyWord(seen, key), state: scanNumber(seen, key) > 0 ? 'absent' : 'missed' }));
+    .map((key): Slot => ({
+      id: key,
+      title: keyWord(seen, key),
+      state: scanNumber(seen, key) > 0 ? 'absent' : 'missed',
+    }));
   const reads = all.slice(-SHOWN.reads).map(({ id, key, isHit }): Shelf['reads'][number] => {
     const miss = scanNumber(seen, key) > 0 ? 'dim' : 'wrong';
     return { id, text: keyWord(seen, key), look: isHit ? 'asks' : miss, isHit };

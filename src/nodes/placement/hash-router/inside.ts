@@ -20,7 +20,10 @@ function head({ state: { layout, last }, params }: Router): Pick<Inside, 'settin
   };
   const [setting, keys] = [rules[params.scheme] ?? `owner by ${params.scheme}`, layout.owners.length];
   if (!last) return { setting, said: { value: keys, says: 'keys' } };
-  return { setting, said: { value: last.moved, says: 'keys moved', stress: last.moved > keys / 2 ? 'hurts' : 'calm' } };
+  return {
+    setting,
+    said: { value: last.moved, says: 'keys moved', stress: last.moved > keys / 2 ? 'hurts' : 'calm' },
+  };
 }
 
 function owners({ state: { layout, last } }: Router): Slots {
@@ -39,7 +42,9 @@ function owners({ state: { layout, last } }: Router): Slots {
       title: isNew ? `${id}, new` : id,
       state: isNew ? 'loading' : moved > kept ? 'stale' : kept + moved > OVERFULL * mean ? 'warns' : 'held',
       value: counted(kept + moved, 'key'),
-      note: last ? [moved > 0 ? `${String(moved)} moved here` : 'none moved here', `${String(moved)} moved`] : [],
+      note: last
+        ? [moved > 0 ? `${String(moved)} moved here` : 'none moved here', `${String(moved)} moved`]
+        : [],
       dots: [
         { look: 'asks', count: Math.ceil(kept / unit) },
         { look: 'wrong', count: Math.ceil(moved / unit) },
@@ -48,7 +53,16 @@ function owners({ state: { layout, last } }: Router): Slots {
   });
   const shares = counts.map(({ kept, moved }) => kept + moved);
   const range = `${String(Math.min(...shares))} to ${String(Math.max(...shares))} keys`;
-  return { is: 'slots', slots, more: 0, caption: shares.length > 1 ? { words: [`A node owns ${range}`, range] } : undefined };
+  return {
+    is: 'slots',
+    slots,
+    more: 0,
+    caption: shares.length > 1 ? { words: [`A node owns ${range}`, range] } : undefined,
+  };
 }
 
-export const inside = defineInside<HashRouterState, RouterContext['params']>({ kind: HASH_ROUTER, head, parts: { owners } });
+export const inside = defineInside<HashRouterState, RouterContext['params']>({
+  kind: HASH_ROUTER,
+  head,
+  parts: { owners },
+});

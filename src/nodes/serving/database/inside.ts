@@ -47,7 +47,9 @@ function head(seen: Database): Pick<Inside, 'setting' | 'said'> {
 function textOf(message: Message, seen: Watched): string {
   const { key, value = 0 } = clientFields(message);
   if (typeof key !== 'number') return message.type === 'write' ? 'writes' : message.type;
-  return message.type === 'write' ? `${keyWord(seen, key)} ← ${valueWord(seen, key, value)}` : keyWord(seen, key);
+  return message.type === 'write'
+    ? `${keyWord(seen, key)} ← ${valueWord(seen, key, value)}`
+    : keyWord(seen, key);
 }
 
 /** A read of a key that an older one is reading too is a repeat. */
@@ -83,10 +85,23 @@ function values(seen: Watched<Params>): Slots {
 function funnel({ rate, shows, state, params }: Database): Slots | null {
   if (shows.length === 0) return null;
   const [refused, waiting] = [Math.round(rate('requests.rejected')), waitingCount(state.station)];
-  const said: Said = refused > 0 ? { value: refused, says: 'refused/s', stress: 'hurts' } : { value: Math.round(rate('reads')), says: 'reads/s' };
-  const [reach, limit] = [rate('requests.arrived'), (params.workers * 1000) / Math.max(1, params.serviceTimeMs)];
-  const slots: Slot[] = [{ id: 'limit', title: `${grouped(Math.round(limit))}/s at most`, state: reach > limit ? 'stale' : 'dim', isWide: true }];
-  if (waiting > 0) slots.push({ id: 'queue', title: `${grouped(waiting)} queued`, state: 'warns' });
+  const said: Said =
+    refused > 0
+      ? { value: refused, says: 'refused/s', stress: 'hurts' }
+      : { value: Math.round(rate('reads')), says: 'reads/s' };
+  const [reach, limit] = [
+    rate('requests.arrived'),
+    (params.workers * 1000) / Math.max(1, params.serviceTimeMs),
+  ];
+  const slots: Slot[] = [
+    {
+      id: 'limit',
+      title: `${grouped(Math.round(limit))}/s at most`,
+      state: reach > limit ? 'stale' : 'dim',
+      isWide: true,
+      ...(waiting > 0 && { value: `${grouped(waiting)} queued` }),
+    },
+  ];
   return { is: 'slots', slots, more: 0, funnel: { reach, passed: Math.min(reach, limit), limit, said } };
 }
 

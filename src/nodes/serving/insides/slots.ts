@@ -10,6 +10,8 @@ export type Slot = {
   id: number | string;
   /** Mostly its key. */
   title: string;
+  /** The same where there is little room. */
+  short?: string;
   /**
    * `hit`: it was just used. `dim`: it matters little. `warns`: it is old, needless or not saved. `stale`: it is wrong.
    * `missed`: it is wanted and not there. `off`: the place of a defence that is switched off.
@@ -52,7 +54,9 @@ export type Slots = {
 
 /** The number of a key within the scans of a source; 0 for a key of no scan. */
 export function scanNumber({ world }: Watched, key: number): number {
-  const source = world.nodes.find(({ kind, params }) => kind === TRAFFIC_SOURCE && params.keyOrder === 'scans');
+  const source = world.nodes.find(
+    ({ kind, params }) => kind === TRAFFIC_SOURCE && params.keyOrder === 'scans',
+  );
   return source ? Math.max(0, key + 1 - Number(source.params.firstKey) - Number(source.params.keys)) : 0;
 }
 
@@ -71,7 +75,8 @@ export function keysAsked({ recent, members }: Watched): number[] {
   const keys = new Set<number>();
   for (const { kind, subject } of recent()) {
     const message = subject as Message;
-    if (kind !== 'send' || message.role !== 'request' || !members.some(({ id }) => id === message.to)) continue;
+    if (kind !== 'send' || message.role !== 'request' || !members.some(({ id }) => id === message.to))
+      continue;
     const { key } = clientFields(message);
     if (typeof key === 'number') keys.add(key);
   }

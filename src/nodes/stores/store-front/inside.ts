@@ -42,8 +42,11 @@ function followed(seen: Watched<Params>): Transfer | undefined {
     .flatMap((mine) => {
       const alike = lists.flatMap((last) => last.find((one) => one.startedAtUs === mine.startedAtUs) ?? []);
       const [first, second] = shardsOf(seen, mine);
-      const isSplit = alike.some(({ status, trips }) => status !== 'completed' && (trips > 0 || (first?.up && !second?.up)));
-      const isWhole = alike.length === lists.length && (first !== second || seen.named(seen.params.shards).length < 2);
+      const isSplit = alike.some(
+        ({ status, trips }) => status !== 'completed' && (trips > 0 || (first?.up && !second?.up)),
+      );
+      const isWhole =
+        alike.length === lists.length && (first !== second || seen.named(seen.params.shards).length < 2);
       return isWhole ? [{ mine, isSplit, endedAtUs: Math.max(...alike.map((one) => one.endedAtUs)) }] : [];
     });
   const settled = cases.filter(({ endedAtUs }) => endedAtUs <= Math.floor(nowUs / secondUs) * secondUs);
@@ -55,13 +58,16 @@ function writesOf(seen: Watched<Params>, transfer: Transfer): Slot[] {
   const { accounts, status, trips, isTransaction } = transfer;
   const shards = shardsOf(seen, transfer);
   return accounts.map((account, id): Slot => {
-    const title = `${id === 0 ? 'take' : 'give'} ${String(AMOUNT)} coins ${id === 0 ? 'from' : 'to'} no. ${String(account)}`;
-    if (status === 'completed' || id < trips) return { id, title, value: 'done', state: status === 'completed' ? 'held' : 'hit' };
+    const title = `${id === 0 ? 'take' : 'give'} ${String(AMOUNT)} coins ${id === 0 ? 'from' : 'to'} account ${String(account)}`;
+    const short = `${id === 0 ? '−' : '+'}${String(AMOUNT)}`;
+    if (status === 'completed' || id < trips)
+      return { id, title, short, value: 'done', state: status === 'completed' ? 'held' : 'hit' };
     const shard = shards[id];
     const why = shard?.up === false ? `${shard.id} is down` : undefined;
-    if (trips > 0) return { id, title, value: why ?? 'no answer', state: 'stale' };
-    const other = status === 'timedOut' ? 'no answer' : isTransaction ? 'undone' : id === 0 ? 'failed' : 'not tried';
-    return { id, title, value: why && (isTransaction || id === 0) ? why : other, state: 'absent' };
+    if (trips > 0) return { id, title, short, value: why ?? 'no answer', state: 'stale' };
+    const other =
+      status === 'timedOut' ? 'no answer' : isTransaction ? 'undone' : id === 0 ? 'failed' : 'not tried';
+    return { id, title, short, value: why && (isTransaction || id === 0) ? why : other, state: 'absent' };
   });
 }
 
@@ -69,7 +75,9 @@ function writesOf(seen: Watched<Params>, transfer: Transfer): Slot[] {
 function costOf({ node, recent }: Watched, { request, startedAtUs, endedAtUs }: Transfer): string {
   const calls = recent().filter(({ kind, subject }) => {
     const message = subject as Message;
-    return kind === 'send' && message.request === request && message.from === node.id && message.role === 'request';
+    return (
+      kind === 'send' && message.request === request && message.from === node.id && message.role === 'request'
+    );
   });
   const isKnown = (recent().at(0)?.atUs ?? Infinity) <= startedAtUs;
   return `${isKnown ? `${counted(calls.length, 'call')} to shards, ` : ''}${lasting(endedAtUs - startedAtUs)}`;
@@ -78,12 +86,18 @@ function costOf({ node, recent }: Watched, { request, startedAtUs, endedAtUs }: 
 function transfer(seen: Watched<Params>): Slots {
   const one = followed(seen);
   const isTransaction = one?.isTransaction ?? seen.params.transactions;
-  const [name, frame] = isTransaction ? (['One transaction', 'on'] as const) : (['No transaction', 'off'] as const);
+  const [name, frame] = isTransaction
+    ? (['One transaction', 'on'] as const)
+    : (['No transaction', 'off'] as const);
   if (!one) {
     const slots: Slot[] = [{ id: 0, title: 'no transfer yet', state: 'absent' }];
     return { is: 'slots', slots, more: 0, caption: { words: [name], frame } };
   }
-  const failed = isTransaction ? 'both writes or neither' : one.trips > 0 ? 'the first write stays, and the second has failed' : 'it has failed';
+  const failed = isTransaction
+    ? 'both writes or neither'
+    : one.trips > 0
+      ? 'the first write stays'
+      : 'it has failed';
   const words = [`${name}: ${one.status === 'completed' ? costOf(seen, one) : failed}`, name];
   const stress = one.status !== 'completed' && one.trips > 0 ? 'hurts' : 'calm';
   return { is: 'slots', slots: writesOf(seen, one), more: 0, caption: { words, stress, frame } };
@@ -91,7 +105,10 @@ function transfer(seen: Watched<Params>): Slots {
 
 function head(seen: Seen<FrontState, Params>): Pick<Inside, 'setting' | 'said'> {
   const value = transfersOf(seen).get(seen.node.id)?.halfDone ?? 0;
-  return { setting: SHAPES[seen.params.family], said: { value, says: 'half done', stress: value > 0 ? 'hurts' : 'calm' } };
+  return {
+    setting: SHAPES[seen.params.family],
+    said: { value, says: 'half done', stress: value > 0 ? 'hurts' : 'calm' },
+  };
 }
 
 export const inside = defineInside<FrontState, Params>({ kind: STORE_FRONT, head, lasting: { transfer } });

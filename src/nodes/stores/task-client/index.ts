@@ -85,7 +85,16 @@ function onTimer(ctx: ClientContext, state: TaskClientState, timer: Timer): void
     }
     const path = beginPath(rules, task, person, other);
     const cost = { trips: 0, rows: 0, shards: new Set<string>(), spreadTrips: 0 };
-    const job: Job = { user, task, database, rules, path, people: [person, other], startedAtUs: ctx.nowUs, ...cost };
+    const job: Job = {
+      user,
+      task,
+      database,
+      rules,
+      path,
+      people: [person, other],
+      startedAtUs: ctx.nowUs,
+      ...cost,
+    };
     const request = beginAsking(ctx, state);
     state.jobs.set(request, job);
     state.awaited.set(user, (state.awaited.get(user) ?? 0) + 1);
