@@ -38,7 +38,7 @@ export const beats: CureBeats = {
       trouble: 'bus cannot reach app2',
       during: 'The prices change again, but the messages of {bus} no longer reach {app2}.',
       outcome:
-        'The price: copies are only as fresh as the messages. {app2} hears nothing, and {#total read|reads} got an old price.',
+        'The limit: copies are only as fresh as the messages. {app2} hears nothing, and {#total read|reads} got an old price.',
     },
   },
 };

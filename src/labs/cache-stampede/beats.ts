@@ -5,6 +5,7 @@ export const beats: CureBeats = {
   opening: {
     'apps.loading': 'everyone',
     'cache.ttlMs': 3_600_000,
+    'apps.askAgainMs': 250,
     'apps.warmKeys': 8,
     'apps.databaseTimeoutMs': 2500,
     'clients.keys': 8,
@@ -24,32 +25,31 @@ export const beats: CureBeats = {
       trouble: 'home expires',
       during: 'The copy of home has expired. Every reader who misses it asks {db}.',
       outcome:
-        'The hot key home expired, and every reader went to load it. {db} got {#loads loads} of one page, where one would do.',
+        'The page home expired, and every reader went to load it. They sent {db} {#loads loads} of one page, where one would do.',
       atSec: 1,
     },
   },
   harm: { says: 'needless loads', metric: 'app*.needlessLoads', stat: 'count' },
   cure: {
-    button: 'Use single flight',
-    setting: 'single flight',
-    knobs: { 'apps.loading': 'singleFlight' },
+    button: 'Let only one reader load it',
+    setting: 'a lock',
+    knobs: { 'apps.loading': 'lock' },
     words: {
-      during:
-        'The same key expires. Now one reader on each server loads it, and the others wait for that answer.',
+      during: 'The same key expires. Now only the reader who gets its lock loads it, and the others wait.',
       outcome:
-        'One reader on each server loads home, and the others wait. Loads at {db}: {#loads.before without single flight}, {#loads with it}.',
+        'One reader locks home and loads it, and the others wait. Loads at {db}: {#loads.before without a lock}, {#loads with it}.',
       atSec: 1,
     },
   },
   price: {
-    button: 'Lose the first loads',
+    button: 'Lose that one load',
     inputs: ['0s do cache expire', '0s..0.3s cut app1->db', '0s..0.3s cut app2->db', '0s..0.3s cut app3->db'],
     figure: { says: 'readers wait', metric: 'app*.inProgress', stat: 'last', toSec: 2.4 },
     words: {
-      trouble: 'first loads are lost',
+      trouble: 'loads are lost',
       during: 'The key expires again, and for 0.3 s all loads are lost on their way to {db}.',
       outcome:
-        'The price: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without single flight}, {#figure with it}.',
+        'The price: when the one load is lost, all wait in vain. Readers waiting: {#figure.before without a lock}, {#figure with it}.',
     },
   },
 };

@@ -44,7 +44,7 @@ export const beats: CureBeats = {
       now: 'with one',
       during: 'The same ring, but each cache has only one point on it.',
       outcome:
-        'The price: a ring needs many points a node. The fullest has this multiple of the mean: {#figure.before with 20 points}, {#figure with one}.',
+        'With few points the shares are uneven. Keys of the fullest cache, in times the mean: {#figure.before with 20 points}, {#figure with one}.',
       atSec: 3,
     },
   },

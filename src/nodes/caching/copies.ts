@@ -8,7 +8,6 @@ import { clientFields } from '../serving/client-fields';
 import type { Watched } from '../serving/insides/contract';
 import { keyWord, rowOf, valueWord, type Slot } from '../serving/insides/slots';
 import { DATABASE } from '../serving/kinds';
-import { lasting } from '../serving/phrases';
 import { APPLICATION } from './kinds';
 
 /** Of a larger cache, only so many keys are looked at. */
@@ -76,10 +75,6 @@ export function copySlot(
     ...(isStale && { note: [...truthWords(seen, database, key, value), 'stale'] }),
     ...(expiresAtUs < Infinity && { life: Math.min(1, (expiresAtUs - seen.nowUs) / ttlUs) }),
   };
-}
-
-export function agoWords(what: string, us: number): string[] {
-  return [`${what} ${lasting(us)} ago`, what];
 }
 
 /** The key of the request that a reply answers; undefined when that is too long ago. */

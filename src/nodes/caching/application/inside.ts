@@ -1,4 +1,5 @@
 /** The inside of an application: the readers that load a key, and those that wait for them. */
+import type { SeenNode } from '../../../kernel/kinds';
 import type { LostMessage } from '../../../kernel/message';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import { keyWord, type Slot, type Slots } from '../../serving/insides/slots';
@@ -11,7 +12,7 @@ import type { ApplicationContext, ApplicationState } from './state';
 type Application = Seen<ApplicationState, ApplicationContext['params']>;
 
 /** The loads that it still waits for, although a link has lost their question or their answer. */
-function lostLoads({ node, recent }: Application): number {
+function lostLoads(node: SeenNode, { recent }: Application): number {
   return recent().filter(({ kind, subject }) => {
     if (kind !== 'drop') return false;
     const { from, to, type, role, call, callSlot } = (subject as LostMessage).message;
@@ -24,8 +25,8 @@ function lostLoads({ node, recent }: Application): number {
 function loadsOf(seen: Application): Slot {
   const { loads } = seen.state;
   const all = [...loads.values()].reduce((sum, count) => sum + count, 0);
-  if (all === 0) return { id: 'loads', title: 'nobody loads', state: 'absent' };
-  const [title, lost] = [counted(all, 'load'), lostLoads(seen)];
+  if (all === 0) return { id: 'loads', title: 'no load', state: 'absent' };
+  const [title, lost] = [counted(all, 'load'), lostLoads(seen.node, seen)];
   const of = loads.size === 1 ? keyWord(seen, [...loads.keys()][0]) : counted(loads.size, 'key');
   if (lost >= all) return { id: 'loads', title, state: 'missed', note: ['lost on the way', 'lost'] };
   const dots = [
@@ -35,31 +36,31 @@ function loadsOf(seen: Application): Slot {
   return { id: 'loads', title, state: all > loads.size ? 'warns' : 'loading', note: [`of ${of}`], dots };
 }
 
-function waitersOf({ state, params }: Application, { state: load }: Slot): Slot {
+function waitersOf(seen: Application): Slot {
+  const { state, params, node, world } = seen;
   const id = 'waiters';
   const held = [...state.tasks.values()].filter(
     (task) => task.heldUpSinceUs >= 0 && task.step === 'askCache',
   );
   const count = state.sharing + held.length;
   if (count === 0 && params.loading === 'everyone')
-    return { id, title: 'no single flight', state: 'off', note: ['each miss loads'] };
-  const note = [count === 1 ? 'shares one load' : 'share one load'];
+    return { id, title: 'no lock', state: 'off', note: ['each miss loads'] };
   if (count === 0) return { id, title: 'nobody waits', state: 'absent' };
-  const isStuck = load === 'missed';
-  const title = `${String(count)} ${count === 1 ? 'waits' : 'wait'}`;
+  // The holder of a lock may be on any server.
+  const loaders = held.length > 0 ? world.nodes.filter(({ kind }) => kind === APPLICATION) : [node];
+  const isStuck = loaders.some((loader) => lostLoads(loader, seen) > 0);
   return {
     id,
-    title,
+    title: `${String(count)} ${count === 1 ? 'waits' : 'wait'}`,
     state: isStuck ? 'stale' : 'held',
-    note,
+    note: held.length > 0 ? ['at the lock'] : ['for this load'],
     dots: [{ look: isStuck ? 'wrong' : 'asks', count }],
   };
 }
 
 function readers(seen: Application): Slots | null {
   if (seen.params.strategy !== 'cacheAside') return null;
-  const loads = loadsOf(seen);
-  return { is: 'slots', slots: [loads, waitersOf(seen, loads)], more: 0 };
+  return { is: 'slots', slots: [loadsOf(seen), waitersOf(seen)], more: 0 };
 }
 
 export const inside = defineInside<ApplicationState, ApplicationContext['params']>({
@@ -69,7 +70,7 @@ export const inside = defineInside<ApplicationState, ApplicationContext['params'
       strategy === 'cacheAside' && loading !== 'everyone'
         ? LOADING[loading].title
         : STRATEGIES[strategy].title,
-    said: { value: state.tasks.size + state.sharing, says: 'in progress' },
+    said: { value: state.tasks.size + state.sharing, says: 'requests open' },
   }),
   parts: { readers },
 });

@@ -5,9 +5,17 @@ import { peek } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
-import { firstKeys, keysAsked, keyWord, valueWord, type Slot, type Slots } from '../../serving/insides/slots';
+import {
+  ago,
+  firstKeys,
+  keysAsked,
+  keyWord,
+  valueWord,
+  type Slot,
+  type Slots,
+} from '../../serving/insides/slots';
 import { TRAFFIC_SOURCE } from '../../serving/kinds';
-import { counted, lasting } from '../../serving/phrases';
+import { counted } from '../../serving/phrases';
 import { copySlot, databaseOf, keyAnswered, KEYS_SHOWN, MOST_KEYS, newerVersion } from '../copies';
 import { CACHE_LEVEL } from '../kinds';
 import type { LevelAnswer } from '../messages';
@@ -63,7 +71,7 @@ function newsOf(seen: Level): Slot[] {
   if (!last) return [{ id, title: 'no news', state: 'absent' }];
   if (last.kind === 'drop')
     return [{ id, title: 'hears nothing', state: 'missed', note: ['the news is lost', 'lost'] }];
-  const note = [`${lasting(nowUs - last.atUs)} ago`];
+  const note = [ago(nowUs - last.atUs)];
   return [{ id, title: newsWords(last.subject as Message, seen), state: 'loading', note }];
 }
 

@@ -14,10 +14,18 @@ import {
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
-import { firstKeys, keysAsked, keyWord, rowOf, scanNumber, valueWord } from '../../serving/insides/slots';
+import {
+  ago,
+  firstKeys,
+  keysAsked,
+  keyWord,
+  rowOf,
+  scanNumber,
+  valueWord,
+} from '../../serving/insides/slots';
 import type { Slot, Slots } from '../../serving/insides/slots';
 import { counted, lasting } from '../../serving/phrases';
-import { agoWords, copySlot, databaseOf, hasValues, KEYS_SHOWN, MOST_KEYS } from '../copies';
+import { copySlot, databaseOf, hasValues, KEYS_SHOWN, MOST_KEYS } from '../copies';
 import { truthWords, usersOf } from '../copies';
 import { APPLICATION, CACHE } from '../kinds';
 import type { GetAnswer } from '../messages';
@@ -55,7 +63,7 @@ function emptySlot(seen: Cache, key: number): Slot {
   const isWanted =
     state.cache.leases.has(key) || usersOf(seen).some((user) => stateOf(user, APPLICATION)?.loads.has(key));
   const expiredUs = peek(state.cache, key)?.expiresAtUs ?? state.expiredAtUs.get(key);
-  const note = expiredUs === undefined ? ['no copy'] : agoWords('expired', nowUs - expiredUs);
+  const note = expiredUs === undefined ? ['no copy'] : [`expired ${ago(nowUs - expiredUs)}`, 'expired'];
   return { id: key, title: keyWord(seen, key), state: isWanted ? 'missed' : 'absent', note };
 }
 
@@ -79,13 +87,19 @@ function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot 
   return { ...slot, state: 'warns', life: 0, note: ['expired, still served', 'in grace'] };
 }
 
+function strategyOf(seen: Watched): (typeof STRATEGIES)[CachingStrategy] | undefined {
+  const user = usersOf(seen).at(0);
+  return user && STRATEGIES[user.params.strategy as CachingStrategy];
+}
+
 /** How the applications write, and what only the cache has. */
 function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
-  const strategy = usersOf(seen).at(0)?.params.strategy as CachingStrategy | undefined;
+  const strategy = strategyOf(seen);
   if (!strategy || !database || !hasValues(seen, database)) return undefined;
-  const [{ title }, dirty] = [STRATEGIES[strategy], dirtyCount(seen.state.buffer)];
+  const [{ title }, dirty] = [strategy, dirtyCount(seen.state.buffer)];
   const only = `${counted(dirty, 'confirmed write is', 'confirmed writes are')} only here`;
-  if (dirty > 0 || strategy === 'writeBehind') return { words: [`${title}: ${only}`, only], stress: 'warns' };
+  if (dirty > 0 || strategy === STRATEGIES.writeBehind)
+    return { words: [`${title}: ${only}`, only], stress: 'warns' };
   return { words: [`${title}: a write is confirmed when ${database.id} has it`, title] };
 }
 
@@ -133,7 +147,12 @@ function losses(seen: Watched<Params>): Slots {
   const caption: Slots['caption'] =
     count > 0
       ? { words: [lost], stress: 'hurts' }
-      : { words: ['Only copies are gone: no write waited here', 'Only copies are gone'] };
+      : {
+          words: [
+            `${strategyOf(seen)?.title ?? 'no write waited here'}: only copies are gone`,
+            'only copies are gone',
+          ],
+        };
   return { is: 'slots', slots, more: 0, caption };
 }
 
@@ -144,15 +163,24 @@ function slots(seen: Watched<Params>): Slots {
 
 const piece: KindInside<CacheNodeState, Params>['piece'] = (message: Message, seen) => {
   if (message.type === 'get' && message.role === 'reply' && message.status === 'completed') {
-    return (message.body as GetAnswer).hit ? null : { text: 'miss', look: 'wrong' };
+    const { hit, locked } = message.body as GetAnswer;
+    return hit ? null : locked ? { text: 'locked', look: 'note' } : { text: 'miss', look: 'wrong' };
   }
   const { key, value = 0 } = clientFields(message);
-  if (message.role !== 'request' || typeof key !== 'number') return null;
+  if (message.role !== 'request' || typeof key !== 'number' || usersOf(seen).length > 0) return null;
   if (message.type.startsWith('write'))
     return { text: `${keyWord(seen, key)} ← ${valueWord(seen, key, value)}`, look: 'asks' };
-  if (!message.type.startsWith('read') || usersOf(seen).length > 0) return null;
+  if (!message.type.startsWith('read')) return null;
   const look = message.from === seen.node.id ? 'wrong' : 'asks';
   return { text: keyWord(seen, key), look: scanNumber(seen, key) > 0 ? 'dim' : look };
 };
 
-export const inside = defineInside<CacheNodeState, Params>({ kind: CACHE, head, lasting: { slots }, piece });
+export const inside = defineInside<CacheNodeState, Params>({
+  kind: CACHE,
+  head,
+  lasting: { slots },
+  piece,
+  // Many applications have many wires, and one answer on each says enough.
+  wires: (sampled, seen) =>
+    usersOf(seen).length > 1 ? sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })) : sampled,
+});

@@ -1,18 +1,19 @@
 /** A small cache with all its places, in the order of eviction. */
 import type { ParamsOf } from '../../../kernel/params';
 import type { Message } from '../../../kernel/message';
+import { US_PER_S } from '../../../kernel/time';
 import { entriesOf, usesOf, type EvictionPolicy } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Seen } from '../../serving/insides/contract';
 import { keyWord, scanNumber, type Shelf, type Slot, type Slots } from '../../serving/insides/slots';
-import { counted, lasting } from '../../serving/phrases';
+import { counted } from '../../serving/phrases';
 import type { cacheParams } from './params';
 import type { CacheNodeState } from './state';
 
 type Cache = Seen<CacheNodeState, ParamsOf<typeof cacheParams>>;
 
 export const SHELF_PLACES = 12;
-const SHOWN = { out: 6, reads: 12 };
+const SHOWN = { out: 6, scansOut: 3, reads: 12 };
 /** In real seconds: how long a hit is lit, and from when an entry counts as unused. */
 const HIT_SEC = 0.3;
 const UNUSED_SEC = 5;
@@ -66,13 +67,19 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
         return { ...slot, ...counts, state: 'hit', note: ['hit'] };
       if (scanNumber(seen, key) > 0)
         return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
-      const note = last ? [`unused for ${lasting(idleUs)}`, 'unused'] : ['unused'];
+      const note = [
+        `idle for ${String(Math.floor(idleUs / US_PER_S))} s`,
+        `idle ${String(Math.floor(idleUs / US_PER_S))} s`,
+        'idle',
+      ];
       return idleUs < UNUSED_SEC * secondUs
         ? { ...slot, ...counts }
         : { ...slot, ...counts, state: 'warns', note };
     });
   const gone = [...new Set(state.evicted.toReversed())].filter((key) => !state.cache.slotOf.has(key));
+  // Popular keys stay in sight longer than those of scans.
   const out = gone
+    .filter((key, i) => i < SHOWN.scansOut || scanNumber(seen, Number(key)) === 0)
     .slice(0, SHOWN.out)
     .toReversed()
     .map(Number)

@@ -5,9 +5,17 @@ import { US_PER_MS } from '../../../kernel/time';
 import { clientFields } from '../client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../insides/contract';
 import type { Inside, Said } from '../insides/instruments';
-import { lookOf } from '../insides/pieces';
 import { seatsOf, type Seats } from '../insides/seats';
-import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../insides/slots';
+import {
+  ago,
+  firstKeys,
+  keysAsked,
+  keyWord,
+  rowOf,
+  valueWord,
+  type Slot,
+  type Slots,
+} from '../insides/slots';
 import { DATABASE } from '../kinds';
 import { grouped, lasting } from '../phrases';
 import { waitingCount } from '../station';
@@ -41,7 +49,7 @@ function head(seen: Database): Pick<Inside, 'setting' | 'said'> {
   const [key, { length }] = [...readsOf(seen)].reduce((a, b) => (b[1].length > a[1].length ? b : a), [0, []]);
   if (length < 2) return { setting, said };
   const stress = length > params.workers ? 'hurts' : 'calm';
-  return { setting, said: { value: length, says: `loads of ${keyWord(seen, key)}`, stress } };
+  return { setting, said: { value: length, says: `loads of ${keyWord(seen, key)} at once`, stress } };
 }
 
 function textOf(message: Message, seen: Watched): string {
@@ -69,13 +77,13 @@ function values(seen: Watched<Params>): Slots {
   const keys = firstKeys([...written, ...keysAsked(seen)], ROWS_SHOWN);
   const slots = keys.map((key): Slot => {
     const { value, version } = rowOf(node, key);
-    const ago = `${lasting(nowUs - version)} ago`;
+    const when = ago(nowUs - version);
     return {
       id: key,
       title: keyWord(seen, key),
       state: version > 0 && nowUs - version < 0.3 * secondUs ? 'hit' : 'held',
       value: valueWord(seen, key, value),
-      note: version > 0 ? [`changed ${ago}`, ago] : [],
+      note: version > 0 ? [`changed ${when}`, when] : [],
     };
   });
   return { is: 'slots', slots, more: table.size - keys.filter((key) => table.has(key)).length };
@@ -120,7 +128,6 @@ function isNeedless(read: Message, { recent }: Watched): boolean {
 }
 
 const piece: KindInside<DatabaseState, Params>['piece'] = (message, seen) => {
-  if (message.status === 'rejected') return { text: '', look: lookOf(message) };
   if (message.role !== 'request') return null;
   if (message.type === 'write') return { text: textOf(message, seen), look: 'asks' };
   if (message.type !== 'read' || !seen.shows.includes('seats')) return null;

@@ -5,7 +5,7 @@ import { AMOUNT, shardOf, type Family } from '../../../patterns/access-paths/ind
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
 import type { Slot, Slots } from '../../serving/insides/slots';
-import { counted, lasting } from '../../serving/phrases';
+import { counted } from '../../serving/phrases';
 import { STORE_FRONT } from '../kinds';
 import { TRANSFERS, type Transfer, type Transfers } from '../transfers';
 import type { FrontContext, FrontState } from './state';
@@ -72,15 +72,17 @@ function writesOf(seen: Watched<Params>, transfer: Transfer): Slot[] {
 }
 
 /** What a transfer has cost, as far as the trace reaches back. */
-function costOf({ node, recent }: Watched, { request, startedAtUs, endedAtUs }: Transfer): string {
+function costOf({ node, recent }: Watched, { request, startedAtUs, isTransaction }: Transfer): string[] {
+  const how = isTransaction ? 'prepare, then commit' : 'one write, then the other';
+  if ((recent().at(0)?.atUs ?? Infinity) > startedAtUs) return [how];
   const calls = recent().filter(({ kind, subject }) => {
     const message = subject as Message;
     return (
       kind === 'send' && message.request === request && message.from === node.id && message.role === 'request'
     );
   });
-  const isKnown = (recent().at(0)?.atUs ?? Infinity) <= startedAtUs;
-  return `${isKnown ? `${counted(calls.length, 'call')} to shards, ` : ''}${lasting(endedAtUs - startedAtUs)}`;
+  const cost = `${counted(calls.length, 'call')} to shards`;
+  return [`${cost} (${how})`, cost];
 }
 
 function transfer(seen: Watched<Params>): Slots {
@@ -98,7 +100,10 @@ function transfer(seen: Watched<Params>): Slots {
     : one.trips > 0
       ? 'the first write stays'
       : 'it has failed';
-  const words = [`${name}: ${one.status === 'completed' ? costOf(seen, one) : failed}`, name];
+  const words = [
+    ...(one.status === 'completed' ? costOf(seen, one) : [failed]).map((how) => `${name}: ${how}`),
+    name,
+  ];
   const stress = one.status !== 'completed' && one.trips > 0 ? 'hurts' : 'calm';
   return { is: 'slots', slots: writesOf(seen, one), more: 0, caption: { words, stress, frame } };
 }
