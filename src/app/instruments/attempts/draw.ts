@@ -83,7 +83,7 @@ function draw({ rows, spanUs }: Attempts, { width, height, nowUs }: Place<Attemp
     ...fitted([`${formatSpan(spanUs)} ago`], { x: left, y: height - 8 }, right - left - 24, { size: 12 }),
     text('now', { x: right, y: height - 8 }, { size: 12, align: 'middle' }),
   ];
-  const step = Math.max(pitch, Math.min(PITCH.most, (bottom * every) / 10));
+  const step = Math.max(pitch, Math.min(PITCH.most, (bottom * every) / 10, bottom / shown.length));
   const drawn = shown.flatMap((row, i): Mark[] => {
     const [x, y] = [xOf(row.bars[0]?.fromUs ?? nowUs), bottom - (shown.length - i - 0.5) * step];
     const scale = {

@@ -20,15 +20,16 @@ export function funnelMarks(
 ): Mark[] {
   const { width, height, alike } = place;
   const { number: numberRoom, funnel: room } = width >= 640 ? WIDTHS.wide : WIDTHS.narrow;
+  // The scale has room for what the last level can serve, so that a crowd is seen to swell the funnel.
   const most = Math.max(
     1,
     ...alike.flatMap(({ funnel }) => [
       funnel?.reach ?? 0,
-      Math.min(funnel?.limit ?? 0, 3 * (alike[0].funnel?.reach ?? 0)),
+      Math.min(funnel?.limit ?? 0, 3 * (alike[0]?.funnel?.reach ?? 0)),
     ]),
   );
   const [middle, widest] = [(room + numberRoom) / 2, (room - numberRoom) / 2 - 4];
-  const [top, bottom] = [reach, passed].map((rate) => Math.max(0.5, (widest * rate) / most));
+  const [top = 0, bottom = 0] = [reach, passed].map((rate) => Math.max(0.5, (widest * rate) / most));
   // It reaches into the margins of the card.
   const [from, to, half] = [-4, height + 7, height / 2];
   const shape = outline(
