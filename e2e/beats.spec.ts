@@ -30,14 +30,14 @@ test(
     await setSpeed(page, '5×');
     await button(page, 'Stall the API for 2 s').click();
     await expect(line(page)).toContainText('the retries keep it down');
-    await clock(page).toBe(17.5);
+    await clock(page).toBe(18.5);
     await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
     const harm = page.getByRole('group', { name: 'Harm' });
     const failed = Number(await harm.locator('b').innerText());
     await expect(line(page)).toContainText(`${String(failed)} requests failed`);
 
     await button(page, 'Same moment, with a budget').click();
-    await expect(line(page)).toContainText(/\d+ tries without a budget, \d+ with it.*has caught up/);
+    await expect(line(page)).toContainText(/has caught up.*\d+ and rising without a budget, \d+ with it/);
     await expect(step(page)).toHaveText('2Cure');
     await expect.poll(async () => Number(await harm.locator('b').innerText())).toBeLessThan(failed);
     expect(await barriers(page)).toEqual([]);

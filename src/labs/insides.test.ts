@@ -9,11 +9,12 @@ import { loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';
 import { openLab } from './testing/open-lab';
 
-/** The run of a beat at its end, and the instruments of one node in it. */
-async function after(id: string, beat: number, node: string) {
+/** The run of a beat at its end or some seconds after the press, and the instruments of one node in it. */
+async function after(id: string, beat: number, node: string, sec?: number) {
   const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
   if (!beats) throw new Error(`${id} has no beats.`);
   const { session } = play(lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 12.7 });
+  if (sec !== undefined) session.seek(Math.round((12.7 + sec) * 1e6));
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
   const all = showInsides(session, { cards: [{ id: node }], names: {} }).cards[node]?.instruments ?? [];
   const of = <N extends Instrument['is']>(name: N) =>
@@ -32,7 +33,7 @@ it('the queue of seats is that of the gauge, and only callers who have waited to
 
 it('a request fails after three tries without a budget, and sooner only for want of a token', async () => {
   const failedIn = async (beat: number) =>
-    (await after('retries', beat, 'clients')).of('attempts')[0].rows.filter(({ end }) => end === 'failed');
+    (await after('retries', beat, 'clients', 5)).of('attempts')[0].rows.filter(({ end }) => end === 'failed');
   const [without, within] = [await failedIn(0), await failedIn(1)];
   expect(new Set(without.map(({ bars, why }) => `${String(bars.length)} ${String(why)}`))).toEqual(
     new Set(['3 undefined']),

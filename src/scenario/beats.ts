@@ -39,6 +39,8 @@ export interface BeatWords {
   outcome?: string;
   /** The time from the press at which the outcome is told, and the run pauses. By default the end of the window. */
   atSec?: number;
+  /** Ids of the nodes and groups that the beat is about, where several systems are drawn. They are outlined. */
+  about?: readonly string[];
   /** The names of the two runs, as they stand behind a number: `with LRU`. */
   before?: string;
   now?: string;

@@ -139,11 +139,6 @@ function Topology({ caption, corner = null, cards = null, opens, onHeight }: Omi
       {...(own && menus)}
     >
       {caption !== undefined && <div className={styles.caption}>{caption}</div>}
-      {paused && caption === undefined && (
-        <div className={styles.pauseMark} aria-hidden="true">
-          ❚❚
-        </div>
-      )}
       <div ref={room} className={styles.room} />
       <MessageLayer picture={picture} scene={scene} boxes={boxes} />
       <div className={styles.flow}>

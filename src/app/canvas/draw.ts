@@ -161,8 +161,9 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     placeOnTrack(track, share, at);
     const look = frame.messages[base + 4] ?? 0;
     const count = frame.messages[base + 5] ?? 1;
-    drawMark(context, at, look, count, view.palette);
-    if (view.paused && count === 1 && look !== LOOK.control) {
+    const isSmall = scene.labelled?.has(link) === true;
+    drawMark(context, at, look, count, view.palette, isSmall);
+    if (view.paused && !isSmall && count === 1 && look !== LOOK.control) {
       arrowhead(context, at, headingOnTrack(track, share), view.palette);
     }
     const { chosen } = view;
@@ -173,9 +174,16 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
 }
 
 /** Draws a message. Requests are filled and replies are hollow. Errors also have another shape. */
-function drawMark(context: Pen, at: Point, look: number, count: number, palette: Palette): void {
-  const radius = count > 1 ? 6 + Math.min(8, Math.log2(count) * 1.4) : 4.6;
-  context.lineWidth = 2;
+function drawMark(
+  context: Pen,
+  at: Point,
+  look: number,
+  count: number,
+  palette: Palette,
+  isSmall: boolean,
+): void {
+  const radius = count > 1 ? 6 + Math.min(8, Math.log2(count) * 1.4) : isSmall ? 3.2 : 4.6;
+  context.lineWidth = isSmall ? 1.5 : 2;
   if (look === LOOK.control) {
     disc(context, at, 2.2, palette.ink3, null);
     return;

@@ -6,6 +6,7 @@ import { classes } from '../../ui/classes';
 import { GlyphMark } from '../../ui/glyph';
 import { Slots } from '../../ui/meter';
 import { Tip } from '../../ui/tip';
+import { useBeatAbout } from '../beats/about';
 import { formatNumber } from '../format';
 import { CanOpen, toggleCard } from '../inside/open-cards';
 import { useIsPointed } from '../line/pointed';
@@ -181,12 +182,14 @@ function looksOf(face: ShownFace): string {
 function useMarks(id: string, members: readonly string[], own: boolean): string {
   const next = useLab((state) => own && members.includes(state.step?.next?.node ?? ''));
   const lit = useWhy((state) => state.lit && members.some((one) => state.lit?.nodes.has(one)));
+  const group = useLab(({ opened }) => opened?.nodes.find((node) => node.id === id)?.group);
+  const isAbout = useBeatAbout().some((one) => one === id || one === group);
   const isPointed = useIsPointed(id);
   const isAimed = useAimed(({ target }) => own && members.includes(target ?? ''));
   return classes(
     lit === null ? isAimed && styles.aimed : lit ? styles.lit : styles.unlit,
     next && styles.next,
-    isPointed && styles.glow,
+    (isPointed || isAbout) && styles.glow,
   );
 }
 

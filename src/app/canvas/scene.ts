@@ -25,6 +25,8 @@ export interface Scene {
   bundles: Bundle[];
   /** The places where cards lie over the canvas. */
   covered?: readonly Box[];
+  /** The links of opened cards. Pieces stand beside them, so their dots are small. */
+  labelled?: ReadonlySet<number>;
   /** The track of the messages of each link, by index, starting at the sender. */
   tracks: (Track | null)[];
 }
@@ -75,7 +77,11 @@ export function sceneOf(links: Opened['links'], { ways, cards, frames }: Picture
   const grids = frames.filter(({ shape }) => shape !== 'ring');
   const covered = [...cards, ...grids.map((frame) => ({ ...frame, id: frame.group }))];
   const groups = covered.flatMap(({ id, nodes }) => nodes.map((node) => [node, id] as const));
-  return { ...makeScene(links, ways, new Map(groups)), covered };
+  const opened = cards.filter(({ level }) => level === 'opened').map(({ id }) => id);
+  const labelled = links.flatMap(({ from, to }, i) =>
+    opened.includes(from) || opened.includes(to) ? [i] : [],
+  );
+  return { ...makeScene(links, ways, new Map(groups)), covered, labelled: new Set(labelled) };
 }
 
 /** The curve on which the marks of a link stand: the middle one. */

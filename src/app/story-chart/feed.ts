@@ -27,7 +27,7 @@ export function feedStory(subject: Subject): () => void {
     asking = true;
     askedAtMs = performance.now();
     asked = situation(subject);
-    const { opened, log } = useLab.getState();
+    const { opened, log, position } = useLab.getState();
     const axis = wantedAxis(subject);
     const { columnUs } = axis;
     const clients = shownClients();
@@ -36,7 +36,9 @@ export function feedStory(subject: Subject): () => void {
     asking = false;
     if (ended) return;
     if (story && opened === useLab.getState().opened)
-      useStoryChart.setState(({ shot }) => ({ shot: nextShot({ axis, subject, story, ghost }, log, shot) }));
+      useStoryChart.setState(({ shot }) => ({
+        shot: nextShot({ axis, subject, story, ghost, atUs: position.us }, log, shot),
+      }));
     plan();
   };
 

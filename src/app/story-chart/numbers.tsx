@@ -74,7 +74,9 @@ function Key({ picture: { stack, heights, isOwn, subject, now } }: Pick<NumbersP
   const unit = /^m?s /.exec(subject.counted?.says ?? '')?.[0] ?? '';
   return (
     <div className={styles.key} style={{ top: heights.times - 13 }}>
-      <i aria-label="One square" role="img" /> = {written(stack.up)}
+      {isOwn && <span>A square counts </span>}
+      <i aria-label="One square" role="img" /> {!isOwn && '= '}
+      {written(stack.up)}
       {!isOwn && (
         <span>
           {stack.up === 1 ? ' request, at the time it was sent' : ' requests, at the time they were sent'}
@@ -82,8 +84,7 @@ function Key({ picture: { stack, heights, isOwn, subject, now } }: Pick<NumbersP
       )}
       {isOwn && (
         <>
-          {!subject.counted?.opposite && <span>{stack.up === 1 ? ' answer' : ' answers'}</span>}
-          <i data-is="harm" aria-label="One square of harm" role="img" /> = {written(stack.down)} {unit}
+          <i data-is="harm" aria-label="One square of harm" role="img" /> {written(stack.down)} {unit}
           {now.some(({ failed }) => failed > 0) && (
             <span>
               <i data-is="failed" /> failed

@@ -1,5 +1,5 @@
 /** Draws the columns of the chart, and the ghost of the other run around them. */
-import { written } from '../beats/line';
+import { numberAt, written } from '../beats/line';
 import type { Palette } from '../canvas/palette';
 import { pixelOf } from './axis';
 import { squares } from './layout';
@@ -62,7 +62,7 @@ export function paintColumns(
 /** The outline of the other run: of its harm, or of its answers where it has no figure of harm. */
 export function ghostPath({ ghost, subject, stack, pitch, axis: range, width, heights }: Picture): Path2D {
   const path = new Path2D();
-  const isUp = subject.ghost?.total === null;
+  const isUp = subject.ghost?.counted === null;
   const highest = heights.axis - heights.top;
   for (const [i, { atUs, up, down }] of ghost.entries()) {
     const x = Math.round(pixelOf(range, width, atUs)) - 0.5;
@@ -82,10 +82,15 @@ export function ghostPath({ ghost, subject, stack, pitch, axis: range, width, he
 
 /** The total and the setting of the other run, right of its end. */
 export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
-  const { ghost, subject, axis, width, heights, pitch, endUs } = picture;
+  const { ghost, subject, axis, width, heights, pitch, endUs, playheadUs } = picture;
   const last = ghost.at(-1);
-  if (!last || !subject.ghost) return;
-  const { total, name } = subject.ghost;
+  const { staged } = subject;
+  if (!last || !subject.ghost || !staged) return;
+  const { counted, name } = subject.ghost;
+  // The same moment as in the line.
+  const total =
+    counted &&
+    numberAt(staged, staged.before, 'total', Math.max(staged.now.atUs, Math.min(playheadUs, staged.endUs)));
   // A run that plays on pushes the name before it.
   const end = Math.max(last.atUs + axis.columnUs, endUs > last.atUs + 2 * axis.columnUs ? endUs : 0);
   const x = pixelOf(axis, width, end) + Math.min(14, pitch + 2);
@@ -103,7 +108,7 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   }
   to.fillStyle = ink.ink2;
   to.font = `650 15px ${ink.sans}`;
-  if (total !== null) {
+  if (total !== null && !Number.isNaN(total)) {
     to.fillText(written(total), x + inset, y);
     y += 14;
   }

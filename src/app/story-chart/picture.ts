@@ -37,6 +37,7 @@ export interface Picture {
   lanes: readonly { now: Lane; ahead: Lane | null; ghost: Lane | null }[];
   clips: readonly Clip[];
   headUs: number;
+  playheadUs: number;
   /** The end of the column in which the playhead stands. */
   endUs: number;
   /** The newest deed and the first answer of the system, in words. */
@@ -88,6 +89,7 @@ export function pictureOf({ shot, ...around }: Around): Picture {
     now,
     ahead,
     ghost,
+    playheadUs: shot.atUs,
     endUs,
     lanes: lanesOf(story).map((lane, i) => ({
       now: lane,

@@ -18,7 +18,7 @@ const storyOf = (seconds: number) => ({
   lanes: [],
 });
 const subject = subjectOf(null, null, null);
-const shotOf = (seconds: number) => ({ axis, subject, story: storyOf(seconds), ghost: null });
+const shotOf = (seconds: number) => ({ axis, subject, story: storyOf(seconds), ghost: null, atUs: 0 });
 const log = { branches: [], current: 'b0' } as never;
 const around = {
   width: 960,

@@ -8,6 +8,8 @@ export interface StoryShot {
   axis: Axis;
   subject: Subject;
   story: Story;
+  /** The playhead when the story was asked for. */
+  atUs: number;
   /** The other run of the beat on screen, whole. */
   ghost: Story | null;
   /**

@@ -14,9 +14,8 @@ export interface Subject {
   trouble: string;
   ghost: {
     ask: BeatAsk;
+    /** Null where the chart does not count what the beat compares. */
     counted: Counted | null;
-    /** Its total at its end; null where the chart does not count what the beat compares. */
-    total: number | null;
     name: string;
   } | null;
 }
@@ -30,7 +29,6 @@ export function subjectOf(lab: Lab | null, beats: Beats | null, staged: StagedBe
   const ghost = {
     ask: { beats, index: staged.index, press: staged.press },
     counted: other,
-    total: other && (staged.before.numbers.total?.at(-1) ?? null),
     name: other && other.says !== counted?.says ? other.says : namesOf(beats, beat).before,
   };
   return {

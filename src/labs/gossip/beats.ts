@@ -10,6 +10,7 @@ export const beats: CureBeats = {
     button: 'Pause m7 for 5 s',
     inputs: ['0s..5s pause m7'],
     words: {
+      atSec: 5,
       trouble: 'm7 pauses',
       during:
         'm7 pauses for 5 s, and misses its probes. So far {#total member has|members have} declared it dead.',
@@ -23,6 +24,7 @@ export const beats: CureBeats = {
     knobs: { 'members.suspectsFirst': true },
     setting: 'suspicion',
     words: {
+      atSec: 5,
       during:
         'Same pause, but m7 is first only suspected. Declared it dead: {#total.before without suspicion}, {#total with it}.',
       outcome:

@@ -33,18 +33,18 @@ export const beats: CureBeats = {
       during:
         'Same loss, but {west} is live and {dns} switches fast. Failed: {#total.before with a standby}, {#total with both live}.',
       outcome:
-        '{west} was live already, and {dns} switched fast. Requests failed: {#total.before with a standby}, {#total with both live}.',
+        '{dns} checked more often, and {west} had all servers running. Requests failed: {#total.before with a standby}, {#total with both live}.',
     },
   },
   price: {
     button: 'What does it cost?',
     inputs: [],
-    figure: { says: 'servers running', metric: '*.runningServers', stat: 'mean' },
+    figure: { says: 'servers in a region', metric: '*.runningServers', stat: 'mean' },
     words: {
       during:
-        'Nothing is broken now. Servers that run: {#figure.before with a standby}, {#figure with both live}.',
+        'Nothing is broken now. Servers in a region: {#figure.before with a standby}, {#figure with both live}.',
       outcome:
-        'The price: each region must be ready for all users, every day. Servers: {#figure.before with a standby}, {#figure with both live}.',
+        'The price: both regions run in full every day. Servers in a region: {#figure.before with a standby}, {#figure with both live}.',
     },
   },
 };

@@ -66,7 +66,12 @@ export const lab: Lab = {
     ],
     links,
   },
-  opening: { view: { id: 'recovery', share: 0.25 } },
+  opening: {
+    cards: ['users', 'dns', 'regions'],
+    columns: [1, 1, 1],
+    opened: [{ id: 'users' }, { id: 'regions' }],
+    view: { id: 'recovery', share: 0.25 },
+  },
   knobs: [
     { target: 'regions.readiness', section: 'Regions' },
     { target: 'regions.servers', range: [1, 32], section: 'Regions' },

@@ -11,6 +11,7 @@ export const beats: CureBeats = {
     inputs: ['0s crash c2'],
     when: { gauge: 'c2.inHand', above: 3 },
     words: {
+      atSec: 5.5,
       trouble: 'c2 crashes',
       during:
         '{c2} crashed with records that it has committed, but not worked on. The others take over its partitions, from the commit on.',
@@ -23,6 +24,7 @@ export const beats: CureBeats = {
     button: 'Commit after the work',
     knobs: { 'consumers.commits': 'after' },
     words: {
+      atSec: 5.5,
       before: 'with commit first',
       now: 'with work first',
       during:
@@ -36,6 +38,7 @@ export const beats: CureBeats = {
     inputs: ['0s..1.5s cut c2->group', '1.5s crash c2'],
     figure: { says: 'records read twice', metric: 'results.repeats', stat: 'count' },
     words: {
+      atSec: 5.5,
       trouble: 'c2 cannot commit, and crashes',
       during:
         '{c2} works, but crashes before it can commit. Records read twice: {#total.before with commit first}, {#total with work first}.',

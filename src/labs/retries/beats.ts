@@ -30,8 +30,8 @@ export const beats: CureBeats = {
     says: 'requests failed in the last second',
     metric: FAILED,
     stat: 'count',
-    fromSec: 5.5,
-    toSec: 6.5,
+    fromSec: 6.5,
+    toSec: 7.5,
   },
   cure: {
     button: 'Give retries a budget',
@@ -39,9 +39,9 @@ export const beats: CureBeats = {
     knobs: { 'clients.retryBudget': true },
     words: {
       during:
-        'Same stall, but each retry costs a token. Tries that reach {api}: {#tries.before without a budget}, {#tries with it}.',
+        'Same stall, but each retry costs a token. Requests failed: {#total.before without a budget}, {#total with it}.',
       outcome:
-        'Same stall: {#tries.before tries without a budget}, {#tries with it}. The tokens ran out, the retries stopped, and {api} has caught up.',
+        'The tokens ran out, retries stopped, and {api} has caught up. Failed: {#total.before and rising without a budget}, {#total with it}.',
     },
   },
   price: {

@@ -8,7 +8,7 @@ export const beats: ProtocolBeats = {
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
-    figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count' },
+    figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count', toSec: 3 },
     words: {
       trouble: 'leader crashes',
       during:
@@ -20,7 +20,7 @@ export const beats: ProtocolBeats = {
   limit: {
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
-    figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count' },
+    figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count', toSec: 3 },
     words: {
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',
@@ -39,7 +39,7 @@ export const beats: ProtocolBeats = {
       during:
         'Messages from {$leader} to {$1} change their order, and {$1} no longer checks its log for gaps.',
       outcome:
-        '{$1} took entries past a gap, so it applied writes in another order than {$leader}. With the check for gaps, the order holds.',
+        'Without the check for gaps, {$1} stored entries as they came. Its log is no longer in the order of that of {$leader}.',
     },
   },
 };

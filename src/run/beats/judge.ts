@@ -1,6 +1,9 @@
 /** Plays the beats of a lab, and checks what each of them claims. */
+import { US_PER_S } from '../../kernel/time';
 import { beatsOf, type Beat, type Beats, type Play } from '../../scenario/beats';
 import type { Lab } from '../../scenario/types';
+import type { Session } from '../session';
+import { beginFigure } from './figure';
 import { play, type Played, type Press } from './play';
 
 export interface BeatVerdict extends Pick<Beat, 'id' | 'button'> {
@@ -42,10 +45,24 @@ export function bearsOut(beats: Beats, { claim }: Beat, now: Result, before: Res
   return CLAIMS[claim][0](now, before, ('harm' in beats ? beats.harm.atLeast : undefined) ?? CLEARLY);
 }
 
+type Watched = Played & { at: (sec: number) => Played };
+
+/** A run, and its figure at each time from the press. */
+function watched(lab: Lab, one: Play, press: Press, like?: Played): Watched {
+  const values = new Map<number, number>();
+  let read = (): number => NaN;
+  const watch = (session: Session, us: number | null): void => {
+    if (us === Math.round((one.figure.fromSec ?? 0) * US_PER_S)) read = beginFigure(session, one.figure);
+    if (us !== null) values.set(us, read());
+  };
+  const run = play(lab, one, press, { like, watch });
+  return { ...run, at: (sec) => ({ ...run, value: values.get(Math.round(sec * US_PER_S)) ?? run.value }) };
+}
+
 export function judgeBeats(lab: Lab, beats: Beats, press: Press): BeatVerdict[] {
-  const known = new Map<Play, Played>();
-  const played = (one: Play): Played => {
-    const run = known.get(one) ?? play(lab, one, press, { like: one.like && played(one.like) });
+  const known = new Map<Play, Watched>();
+  const played = (one: Play): Watched => {
+    const run = known.get(one) ?? watched(lab, one, press, one.like && played(one.like));
     known.set(one, run);
     return run;
   };
@@ -58,6 +75,9 @@ export function judgeBeats(lab: Lab, beats: Beats, press: Press): BeatVerdict[] 
         (id) => `The promise ${id} breaks before the press.`,
       ),
     ];
+    const atSec = beat.words?.atSec;
+    if (atSec !== undefined && !bearsOut(beats, beat, now.at(atSec), before.at(atSec)))
+      flaws.push(`The claim does not hold after ${String(atSec)} s, when it is told.`);
     const held = bearsOut(beats, beat, now, before) && flaws.length === 0;
     return {
       id: beat.id,

@@ -126,7 +126,11 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
   const { places, pitch } = placesOf(form, Math.ceil(size / unit), field);
   const numbers = places.flatMap(({ x, y }) => [x, y]);
   const drawn = parts.flatMap(({ state, count }) =>
-    dots(state, numbers.splice(0, 2 * (count > 0 ? Math.max(1, Math.round(count / unit)) : 0)), pitch * 0.36),
+    dots(
+      state,
+      numbers.splice(0, 2 * (count > 0 ? Math.max(1, Math.round(count / unit)) : 0)),
+      Math.min(11, pitch * 0.36),
+    ),
   );
   const free: Mark[] = door ? [] : [{ is: 'dots', places: numbers, radius: 1, fill: 'line2' }];
   const says = `a dot is ${exact(unit)} ${unit === 1 ? noun.replace(/s$/, '') : noun}`;

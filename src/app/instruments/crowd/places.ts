@@ -3,7 +3,7 @@ import type { Box, Point } from '../../canvas/geometry';
 import type { Named } from '../drawers';
 
 const MOST_DOTS = 1_000;
-const PITCH = { least: 7, most: 15 };
+const PITCH = { least: 7, most: 34 };
 
 /** The number of things for which a dot stands: 1, 2 or 5 times a power of ten. */
 export function unitOf(size: number, { width, height }: Box): number {

@@ -1,6 +1,7 @@
 import { Check, X } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Scoreboard, StoreScore } from '../../../nodes/quorum/shown';
+import { useBeatAbout } from '../../beats/about';
 import { NONE, useLab } from '../../run/store';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, Loading } from '../frame';
@@ -42,9 +43,16 @@ function sayNetwork(stores: readonly StoreScore[]): string {
 
 function Table({ stores }: { stores: readonly StoreScore[] }) {
   const sides = [...new Set(stores.flatMap((one) => one.sides.map(({ side }) => side)))];
+  const about = useBeatAbout();
   const isMarking = stores.some(({ marked }) => marked > 0);
   return (
     <table className={styles.table}>
+      <colgroup>
+        <col />
+        {stores.map(({ store }) => (
+          <col key={store} className={about.includes(store) ? styles.about : undefined} />
+        ))}
+      </colgroup>
       <thead>
         <tr>
           <td>{sayNetwork(stores)}</td>

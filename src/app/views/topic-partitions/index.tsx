@@ -101,6 +101,7 @@ function Nothing({ children }: { children: string }) {
 
 const FATES = [
   ['committed', 'read and committed'],
+  ['early', 'committed, not read yet'],
   ['done', 'read, not committed yet'],
   ['waiting', 'waits to be read'],
 ] as const;
@@ -120,6 +121,9 @@ function Key({ isDetailed }: { isDetailed: boolean }) {
           {text}
         </li>
       ))}
+      <li>
+        <span aria-hidden="true">▲</span> the commit: a new reader begins here
+      </li>
       {isDetailed && (
         <li>
           <span className={styles.copyKey} aria-hidden="true">

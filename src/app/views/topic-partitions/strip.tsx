@@ -85,9 +85,9 @@ export function Strip({
             {marked.fate === 'again' ? 'read twice' : 'skipped'}
           </span>
         )}
+        <Mark kind="committed" at={placeOf(committed, strip, span)} />
         {isDetailed && (
           <>
-            <Mark kind="committed" at={placeOf(committed, strip, span)} />
             <Mark kind="water" at={placeOf(mark, strip, span)} />
             <Copies strip={strip} span={span} down={down} />
             <span className={styles.first}>

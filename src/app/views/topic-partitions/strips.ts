@@ -137,7 +137,8 @@ export function spanOf(strips: readonly Strip[]): number {
   return fits ?? 1000 * Math.ceil((1.25 * needed) / 1000);
 }
 
-export type Fate = 'again' | 'skipped' | 'committed' | 'done' | 'fetched' | 'waiting' | 'tentative';
+/** `early`: committed before its reader has processed it. */
+export type Fate = 'again' | 'skipped' | 'committed' | 'early' | 'done' | 'fetched' | 'waiting' | 'tentative';
 
 /** A part of a strip. Its ends are shares of the strip's width, from 0 to 1. */
 export interface Stretch {
@@ -156,7 +157,8 @@ export function stretchesOf(strip: Strip, span: number): Stretch[] {
   const reader = readers[0];
   const done = Math.max(committed, reader?.position ?? 0);
   const borders: [Fate, number][] = [
-    ['committed', committed],
+    ['committed', Math.min(committed, reader?.position ?? committed)],
+    ['early', committed],
     ['done', done],
     ['fetched', Math.max(done, reader?.next ?? 0)],
     ['waiting', mark],

@@ -42,7 +42,7 @@ function screen({ state, names }: Seen<DevicesState, DevicesContext['params']>):
   return {
     is: 'screen',
     title: `Room ${String(room + 1)}`,
-    who: `the phone of ${name}`,
+    who: `${name}, one of ${String(devices.length)}`,
     items: [...bubbles, ...lacks].slice(-ITEMS),
     ...(!isOnline && { status: 'offline', verdict: { text: 'Cannot connect.', stress: 'hurts' } }),
   };

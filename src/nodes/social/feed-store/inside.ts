@@ -31,7 +31,7 @@ function partsOf({ world, params }: Feeds): CrowdPart[] | null {
     { state: 'reached', count: written, says: ['feeds have a copy of nova’s photo', 'have a copy'] },
     { state: 'lacks', count: photo.pushed - written, says: ['still wait for their copy', 'wait for it'] },
     {
-      state: 'reached',
+      state: 'waits',
       count: photo.audience.count - photo.pushed,
       says: ['see it without a copy: each read fetches it', 'fetch it on reading'],
     },
