@@ -82,7 +82,7 @@ test('cards explain themselves, and show what the button will hit and who broke 
   await openReleased(page, 'cache-stampede');
   const marked = (mark: string) => page.locator(`.react-flow__node > [class*="${mark}"]`);
   await expect(marked('aimed')).toHaveText(/^cache/);
-  await node(page, 'db').hover();
+  await node(page, 'clients').hover();
   await expect(page.getByRole('tooltip')).toContainText('Its number:');
   await expect(marked('blamed')).toHaveCount(0);
   await line(page).getByRole('button', { name: 'Crash cache' }).click();

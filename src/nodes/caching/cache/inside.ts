@@ -37,23 +37,25 @@ import { LOSSES, type CacheNodeState, type Losses } from './state';
 type Params = ParamsOf<typeof cacheParams>;
 type Cache = Seen<CacheNodeState, Params>;
 
+function settingOf({ capacity, policy, ttlMs }: Params): string {
+  const title = evictionOptions.find(({ value }) => value === policy)?.title ?? '';
+  if (capacity <= SHELF_PLACES || ttlMs === 0) return `${counted(capacity, 'place')}, evicts by ${title}`;
+  const minutes = Math.round(ttlMs / 60_000);
+  return `keeps a copy for ${minutes >= 2 ? `${String(minutes)} min` : lasting(ttlMs * US_PER_MS)}`;
+}
+
+/** The time of a write where the cache takes the writes, and else the hit ratio. */
 function head(seen: Cache): Pick<Inside, 'setting' | 'said'> {
-  const { params, mean } = seen;
-  const policy = evictionOptions.find(({ value }) => value === params.policy)?.title ?? '';
-  const setting =
-    params.capacity <= SHELF_PLACES || params.ttlMs === 0
-      ? `${counted(params.capacity, 'place')}, evicts by ${policy}`
-      : `keeps a copy for ${params.ttlMs >= 120_000 ? `${String(Math.round(params.ttlMs / 60_000))} min` : lasting(params.ttlMs * US_PER_MS)}`;
-  const writeMs = usersOf(seen).map(({ id }) => mean(`${id}.writeTimeMs`));
-  if (writeMs.length === 1 && writeMs[0] > 0)
-    return { setting, said: { value: Math.round(writeMs[0]), says: 'ms to confirm a write' } };
-  // A small cache is read in phases, such as scans.
-  const isSmall = params.capacity <= SHELF_PLACES;
-  const overUs = (isSmall ? 4 : 1) * seen.secondUs;
-  const lookups = seen.count('lookups', overUs);
-  if (lookups === 0) return { setting };
-  const value = Math.round((100 * seen.count('hits', overUs)) / lookups);
-  const hurts = isSmall ? value < 50 && seen.count('missedAgain', overUs) > 0 : value < 50;
+  const { params, mean, count, secondUs } = seen;
+  const [setting, users, strategy] = [settingOf(params), usersOf(seen), strategyOf(seen)];
+  const takesWrites = strategy === STRATEGIES.writeBehind || strategy === STRATEGIES.writeThrough;
+  const writeMs = takesWrites && users.length === 1 ? mean(`${users[0].id}.writeTimeMs`) : 0;
+  if (writeMs > 0) return { setting, said: { value: Math.round(writeMs), says: 'ms to confirm a write' } };
+  // A small cache is read in phases, such as scans, so its ratio is read over a longer time.
+  const overUs = 4 * secondUs;
+  if (params.capacity > SHELF_PLACES || count('lookups', overUs) === 0) return { setting };
+  const value = Math.round((100 * count('hits', overUs)) / count('lookups', overUs));
+  const hurts = value < 50 && count('missedAgain', overUs) > 0;
   return { setting, said: { value, says: '% hits', stress: hurts ? 'hurts' : 'calm' } };
 }
 

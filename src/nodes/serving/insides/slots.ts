@@ -62,6 +62,8 @@ export function scanNumber({ world }: Watched, key: number): number {
 }
 
 export function keyWord(seen: Watched, key: number): string {
+  // Not every sender gives its requests a key.
+  if (!Number.isFinite(key)) return 'no key';
   const scan = scanNumber(seen, key);
   return scan > 0 ? `scan ${String(scan)}` : (seen.names.keys?.at(key) ?? `key ${String(key)}`);
 }
@@ -92,7 +94,7 @@ export function keysAsked({ recent, members }: Watched): number[] {
 
 /** The lowest of some keys, which are the most popular. They keep their places. */
 export function firstKeys(keys: readonly number[], most: number): number[] {
-  return [...new Set(keys)].sort((a, b) => a - b).slice(0, most);
+  return [...new Set(keys.filter(Number.isFinite))].sort((a, b) => a - b).slice(0, most);
 }
 
 /** The row of a key, as a database has it on its disk. */
