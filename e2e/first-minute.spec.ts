@@ -79,11 +79,12 @@ test('every lab invites to break something, and says what followed', async ({ pa
 test('cards explain themselves, and show what the button will hit and who broke a promise', async ({
   page,
 }) => {
+  await openReleased(page, 'cache-eviction');
+  await node(page, 'db').hover();
+  await expect(page.getByRole('tooltip')).toContainText('Its number:');
   await openReleased(page, 'cache-stampede');
   const marked = (mark: string) => page.locator(`.react-flow__node > [class*="${mark}"]`);
   await expect(marked('aimed')).toHaveText(/^cache/);
-  await node(page, 'clients').hover();
-  await expect(page.getByRole('tooltip')).toContainText('Its number:');
   await expect(marked('blamed')).toHaveCount(0);
   await line(page).getByRole('button', { name: 'Crash cache' }).click();
   await page.getByRole('button', { name: /^Promise broken/ }).hover();
