@@ -199,6 +199,8 @@ export interface OpenedCard {
   high?: number;
   /** The group is one card, which shows its members together. */
   asOne?: true;
+  /** It is closed on a phone, and where the picture has no room for it. */
+  isSpare?: boolean;
 }
 
 /** One of several systems that a lab compares. Each is drawn as a column under its title. */

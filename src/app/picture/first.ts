@@ -40,7 +40,7 @@ export function pictureNodes(lab: Lab | null, nodes: Opened['nodes'], wish: Wish
       isSource,
       at,
       present,
-      ...(card && { opened: { wide: card.wide ?? 1, high: card.high ?? 1 } }),
+      ...(card && { opened: { wide: card.wide ?? 1, high: card.high ?? 1, isSpare: card.isSpare } }),
     };
   });
 }

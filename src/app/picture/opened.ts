@@ -17,7 +17,7 @@ export type Small = Extract<Level, 'tile' | 'name'>;
 
 const INSET = 12;
 const PASSING = 8;
-const HEIGHTS = { tile: 76, name: 40, line: 48 };
+const HEIGHTS = { tile: 76, name: 40, line: 46 };
 const LEAST = { width: 220, height: 38 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
 const LINKS = { opened: [56, 148], other: [32, 64] } as const;
@@ -27,6 +27,11 @@ const MANY = { cards: 4, height: 68, gap: 14 };
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const openedIn = ({ members }: Slot): PictureNode['opened'] => members[0]?.opened;
+
+/** Many closed cards in a column are lines, and not tiles. */
+const LIST = { from: 6, width: 176 };
+const isList = (slots: readonly Slot[], small: Small): boolean =>
+  small === 'tile' && slots.filter(({ members }) => members.length > 0).length >= LIST.from;
 
 function smallWidth({ id, isSource }: PictureNode, small: Small): number {
   return Math.max(small === 'name' ? 84 : isSource ? 128 : 108, nameWidth(id) + (small === 'name' ? 40 : 16));
@@ -54,7 +59,10 @@ function across({ lanes }: Slots, room: Room, small: Small): { widths: number[];
   const least = lanes.map((lane, i) =>
     shares[i]
       ? 0
-      : Math.max(0, ...lane.flatMap(({ members }) => members.map((one) => smallWidth(one, small)))),
+      : Math.max(
+          isList(lane, small) ? LIST.width : 0,
+          ...lane.flatMap(({ members }) => members.map((one) => smallWidth(one, small))),
+        ),
   );
   const ranges = lanes.slice(1).map((_, i) => (shares[i] || shares[i + 1] ? LINKS.opened : LINKS.other));
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
@@ -77,7 +85,7 @@ function columnOf(
   small: Small,
 ): Lane {
   const shares = sum(slots.map((slot) => openedIn(slot)?.high ?? 0));
-  const level = shares > 0 ? 'line' : small;
+  const level = shares > 0 || isList(slots, small) ? 'line' : small;
   const fixed = slots.map((slot) =>
     openedIn(slot) ? 0 : slot.members.length > 0 ? HEIGHTS[level] : PASSING,
   );

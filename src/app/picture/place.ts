@@ -59,6 +59,7 @@ function placeOpened(
   room: Room,
   folded: readonly string[],
 ): Picture {
+  if (nodes.some(({ opened }) => opened?.isSpare)) return placeSpare(nodes, links, room, folded);
   const isClosed = (group: string): boolean => !nodes.some((node) => node.group === group && node.opened);
   const groups = [...new Set(nodes.flatMap(({ group }) => group ?? []))].filter(isClosed);
   const place = (one: readonly string[], small: Small): Picture =>
@@ -69,6 +70,25 @@ function placeOpened(
   if (!first.pans && !room.isPhone) return first;
   const second = place(groups, 'tile');
   return second.pans ? place(groups, 'name') : second;
+}
+
+/** Spare cards are closed before anything pans. They stay cards of their own where they can. */
+function placeSpare(
+  nodes: readonly PictureNode[],
+  links: readonly PictureLink[],
+  room: Room,
+  folded: readonly string[],
+): Picture {
+  if (!room.isPhone) {
+    const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
+    const whole = placeOpened(all, links, room, folded);
+    if (!whole.pans) return whole;
+  }
+  const fewer = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
+  const isAnyOpen = fewer.some(({ opened, present }) => opened && present);
+  const single =
+    isAnyOpen && placeFolded(fewer, links, folded, (left, ends) => fitOpened(left, ends, room, 'tile'));
+  return single && !single.pans ? single : placePicture(fewer, links, room, { folded });
 }
 
 const NO_GROUPS: Groups = { rings: new Set(), sidedRings: new Set(), teams: new Set(), open: new Set() };

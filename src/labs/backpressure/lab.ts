@@ -9,6 +9,7 @@ export const lab: Lab = {
     try: 'Make writer slow and see where the items wait.',
   },
   firstBreak: 'slow writer 5',
+  opening: { opened: [{ id: 'reader' }, { id: 'inner' }] },
   scenario: {
     version: 1,
     title: 'Backpressure',

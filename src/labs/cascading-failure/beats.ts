@@ -1,13 +1,38 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  break: { button: 'Make reviews slow', inputs: ['0s slow reviews 200'] },
+  invitation: {
+    is: 'Buyers need stock, and readers need reviews. Both share the 16 threads of shop.',
+    try: 'Make reviews slow. Buyers never use it: are they safe?',
+  },
+  break: {
+    button: 'Make reviews slow',
+    inputs: ['0s slow reviews 200'],
+    words: {
+      trouble: 'reviews is 200 times slower',
+      during:
+        '{reviews} is slow, and each reader holds a thread of {shop} while it waits. Failed so far: {#total buyer|buyers}.',
+      outcome:
+        'Readers wait for {reviews} and hold the threads of {shop}. {#total buyers} failed, who need only {stock}.',
+    },
+  },
   harm: {
     says: 'buyers failed',
     metric: 'buyers.requests.{failed,rejected,timedOut,dropped}',
     stat: 'count',
   },
-  cure: { button: 'Add bulkheads', knobs: { 'shop.bulkhead': true } },
+  cure: {
+    button: 'Add bulkheads',
+    knobs: { 'shop.bulkhead': true },
+    setting: 'bulkheads',
+    words: {
+      during:
+        'Now at most ten threads may wait for {reviews}. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
+      outcome:
+        'Readers fill their ten threads, and six stay for buyers. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
+      now: 'with them',
+    },
+  },
   price: {
     button: 'Send a rush of readers',
     inputs: ['0s spike readers 3x'],
@@ -15,6 +40,13 @@ export const beats: CureBeats = {
       says: 'readers failed',
       metric: 'readers.requests.{failed,rejected,timedOut,dropped}',
       stat: 'count',
+    },
+    words: {
+      trouble: 'three times the readers',
+      during:
+        'Now {reviews} is well, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
+      outcome:
+        'The price: the wall refuses readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
     },
   },
 };

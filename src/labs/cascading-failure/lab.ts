@@ -8,6 +8,11 @@ export const lab: Lab = {
     is: 'Readers need reviews and buyers need stock, but both share the threads of shop.',
     try: 'Make reviews slow and see what buyers get.',
   },
+  opening: {
+    cards: ['buyers', 'readers', 'gateway', 'shop', 'stock', 'reviews'],
+    columns: [2, 1, 1, 2],
+    opened: [{ id: 'shop' }],
+  },
   scenario: {
     version: 1,
     title: 'Cascading failure',

@@ -6,6 +6,12 @@ export const lab: Lab = {
     try: 'Crash the dependency and see the breaker open.',
   },
   firstBreak: 'crash dependency',
+  opening: {
+    cards: ['clients', 'caller', 'dependency'],
+    columns: [1, 1, 1],
+    opened: [{ id: 'caller', shows: ['seats', 'breaker'] }],
+    view: { id: 'breaker', share: 0.22 },
+  },
   scenario: {
     version: 1,
     title: 'Circuit breaker',
@@ -214,7 +220,6 @@ export const lab: Lab = {
     },
   ],
   figure: 'refused',
-  opening: { view: { id: 'breaker', share: 0.27 } },
   hasProtocol: true,
   views: ['breaker', 'statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],

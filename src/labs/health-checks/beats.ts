@@ -2,7 +2,21 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'ops.keepsUnready': true, 'ops.restarts': false },
-  break: { button: 'Deadlock s2', inputs: ['0s do s2 deadlock'] },
+  invitation: {
+    is: 'ops probes four servers, but nobody acts on the answers. lb sends requests to all four.',
+    try: 'Let one server get stuck. Who notices?',
+  },
+  break: {
+    button: 'Deadlock s2',
+    inputs: ['0s do s2 deadlock'],
+    words: {
+      trouble: 's2 is stuck',
+      during:
+        '{s2} is stuck and answers nothing, but {lb} still sends it requests. Failed so far: {#total request|requests}.',
+      outcome:
+        '{s2} fails every probe, and nobody acts. It still gets every fourth request: {#total requests} failed.',
+    },
+  },
   harm: {
     says: 'requests failed in the last 4 s',
     metric: 'errorsPerSec',
@@ -10,10 +24,28 @@ export const beats: CureBeats = {
     fromSec: 4,
     toSec: 8,
   },
-  cure: { button: 'Act on the probes', knobs: { 'ops.keepsUnready': false, 'ops.restarts': true } },
+  cure: {
+    button: 'Act on the probes',
+    knobs: { 'ops.keepsUnready': false, 'ops.restarts': true },
+    words: {
+      before: 'when nobody acts',
+      now: 'when ops acts',
+      during:
+        'Now {ops} takes out a server that fails its probes, and restarts it. Failed: {#total.before when nobody acts}, {#total now}.',
+      outcome:
+        '{ops} took {s2} out and restarted it, and the errors ended. Failed: {#total.before when nobody acts}, {#total now}.',
+    },
+  },
   price: {
     button: 'Cut off the probes',
     inputs: ['0s partition ops | s1,s2,s3,s4'],
     figure: { says: 'requests failed, with healthy servers', metric: 'errorsPerSec', stat: 'count' },
+    words: {
+      trouble: 'probes are cut off',
+      during:
+        'Now all servers are well, but no probe reaches them. Failed: {#total.before when nobody acts}, {#total when ops acts}.',
+      outcome:
+        'The price: {ops} believes its lost probes, and takes out healthy servers. Failed: {#total.before when nobody acts}, {#total now}.',
+    },
   },
 };

@@ -20,6 +20,11 @@ export const lab: Lab = {
     is: 'ops probes four servers and restarts dead ones. They need db, and can do without recs.',
     try: 'Crash a server and see how long the restart takes.',
   },
+  opening: {
+    cards: ['clients', 'lb', 'ops', 'servers', 'db', 'recs'],
+    columns: [1, 2, 1, 2],
+    opened: [{ id: 'ops' }],
+  },
   scenario: {
     version: 1,
     title: 'Health checks',

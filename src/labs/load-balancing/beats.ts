@@ -2,12 +2,46 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'clients.timeoutMs': 0, 'lb.serverTimeoutMs': 0, 'servers.queueCapacity': 1000 },
-  break: { button: 'Make s3 slow', inputs: ['0s slow s3 10'] },
+  invitation: {
+    is: 'lb hands forty requests a second to four servers, each in turn: round robin.',
+    try: 'Make one server slow. Does lb notice?',
+  },
+  chart: { says: 'queued at s3' },
+  break: {
+    button: 'Make s3 slow',
+    inputs: ['0s slow s3 10'],
+    words: {
+      trouble: 's3 is ten times slower',
+      during:
+        '{s3} is ten times slower, but {lb} still gives it every fourth request. In its queue: {#total request|requests}.',
+      outcome:
+        'Round robin does not look at load. {s3} still gets its quarter, and its queue has grown to {#total request|requests}.',
+    },
+  },
   harm: { says: 'requests that wait at s3', metric: 's3.queueLength', stat: 'last' },
-  cure: { button: 'Send to the least busy', knobs: { 'lb.strategy': 'leastConnections' } },
+  cure: {
+    button: 'Send to the least busy',
+    knobs: { 'lb.strategy': 'leastConnections' },
+    setting: 'least connections',
+    words: {
+      before: 'with round robin',
+      now: 'with least connections',
+      during:
+        'Now {lb} picks the server with the fewest unanswered requests. Queue of {s3}: {#total.before with round robin}, {#total now}.',
+      outcome:
+        '{lb} avoids {s3} while it has more unanswered requests. Its queue: {#total.before with round robin}, {#total now}.',
+    },
+  },
   price: {
     button: 'Let s2 fail at once in a rush',
     inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1', '0s spike clients 2x'],
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
+    words: {
+      trouble: 's2 fails at once, in a rush',
+      during:
+        'Traffic doubles, and {s2} fails every request at once. Failed: {#total.before with round robin}, {#total with least connections}.',
+      outcome:
+        'The price: {s2} fails so fast that it looks idle, and gets more. Failed: {#total.before with round robin}, {#total with least connections}.',
+    },
   },
 };

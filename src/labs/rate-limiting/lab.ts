@@ -24,6 +24,12 @@ export const lab: Lab = {
     try: 'Let the bot send thirty times as many and see who notices.',
   },
   firstBreak: 'spike bot 30x',
+  opening: {
+    cards: ['clients', 'bot', 'lb', 'gateways', 'store', 'api'],
+    columns: [2, 1, 1, 2],
+    folded: ['gateways'],
+    opened: [{ id: 'store', high: 1.3 }, { id: 'api' }],
+  },
   scenario: {
     version: 1,
     title: 'Rate limiting',

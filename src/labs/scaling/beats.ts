@@ -7,9 +7,33 @@ export const beats: CureBeats = {
     'lb.strategy': 'ipHash',
     'autoscaler.on': false,
   },
-  break: { button: 'Add a fifth server', inputs: ['0s join s5'] },
+  invitation: {
+    is: 'lb sends each user to one of four small servers. That server keeps the user’s login in its memory.',
+    try: 'Add a fifth server. What can go wrong?',
+  },
+  break: {
+    button: 'Add a fifth server',
+    inputs: ['0s join s5'],
+    words: {
+      trouble: 's5 joins',
+      during:
+        '{lb} moves some users to the new {s5}, which does not know them. Logged out so far: {#total user|users}.',
+      outcome:
+        'Nothing crashed, but {#total users} were logged out. {lb} moved them to {s5}, and their logins stayed behind.',
+    },
+  },
   harm: { says: 'users logged out', metric: 'clients.sessionsLost', stat: 'count' },
-  cure: { button: 'Keep sessions in a store', knobs: { 'servers.inMemory': false, 'big.inMemory': false } },
+  cure: {
+    button: 'Keep sessions in a store',
+    knobs: { 'servers.inMemory': false, 'big.inMemory': false },
+    setting: 'a session store',
+    words: {
+      during:
+        'Now all servers ask {sessions} for the login. Logged out: {#total.before without a store}, {#total with it}.',
+      outcome:
+        'Any server can serve any user, also the new {s5}. Logged out: {#total.before without a store}, {#total with it}.',
+    },
+  },
   price: {
     button: 'Crash the session store',
     inputs: ['0s crash sessions'],
@@ -17,6 +41,13 @@ export const beats: CureBeats = {
       says: 'requests failed',
       metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
       stat: 'count',
+    },
+    words: {
+      trouble: 'sessions is down',
+      during:
+        'Now {sessions} crashes, and every request needs it. Failed: {#total.before without a store}, {#total with it}.',
+      outcome:
+        'The price: all servers depend on {sessions}. Requests failed: {#total.before without a store}, {#total with it}.',
     },
   },
 };

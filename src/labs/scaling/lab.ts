@@ -19,7 +19,11 @@ export const lab: Lab = {
     is: 'Each request is sent twice, to compare: to one big server, and to four small ones behind lb.',
     try: 'Crash the big one, later a small one, and compare the losses.',
   },
-  opening: { cards: ['clients', 'big', 'lb', 'servers'] },
+  opening: {
+    cards: ['clients', 'big', 'lb', 'servers', 'sessions'],
+    columns: [1, 2, 1, 1],
+    opened: [{ id: 'servers', isSpare: true }],
+  },
   scenario: {
     version: 1,
     title: 'Scaling',

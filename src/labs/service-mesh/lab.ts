@@ -30,6 +30,12 @@ export const lab: Lab = {
     try: 'Crash control and see how long calls go on.',
   },
   firstBreak: 'crash control',
+  opening: {
+    cards: ['users', 'control', 'web', 'orders', 'pay', 'bank'],
+    columns: [1, 2, 1, 1, 1],
+    folded: ['pay'],
+    opened: [{ id: 'web', shows: ['hops'] }],
+  },
   scenario: {
     version: 1,
     title: 'Service mesh',
@@ -148,7 +154,6 @@ export const lab: Lab = {
     },
   ],
   figure: { chart: 'certificates', series: 'web', title: 'Certificate of web' },
-  opening: { cards: ['users', 'legacy', 'control', 'web', 'orders'], view: { id: 'beliefs', share: 0.3 } },
   views: ['beliefs', 'statechart', 'space-time'],
   invariants: ['last-good-kept', 'only-known-peers'],
   experiments: [

@@ -24,6 +24,11 @@ export const lab: Lab = {
     try: 'Both need the service stock. Crash it and see whose orders fail.',
   },
   firstBreak: 'crash stock',
+  opening: {
+    cards: ['sync', 'async', 'desk', 'chain', 'queue', 'worker', 'stock'],
+    columns: [2, 1, 2, 1, 1],
+    opened: [{ id: 'chain' }, { id: 'queue', shows: ['waiting'], high: 1.2 }],
+  },
   scenario: {
     version: 1,
     title: 'Sync or async',
@@ -150,7 +155,6 @@ export const lab: Lab = {
     },
   ],
   figure: { chart: 'backlog', title: 'Accepted, not done' },
-  opening: { cards: ['sync', 'async', 'chain', 'desk', 'queue', 'worker', 'stock'] },
   views: ['waterfall', 'space-time'],
   invariants: ['accepted-ends', 'done-means-done'],
   experiments,

@@ -17,6 +17,14 @@ export const lab: Lab = {
     try: 'Crash ledger and see where the messages go.',
   },
   firstBreak: 'crash ledger',
+  opening: {
+    cards: ['producers', 'queue', 'consumers', 'ledger'],
+    columns: [1, 1, 1, 1],
+    opened: [
+      { id: 'queue', wide: 1.5 },
+      { id: 'consumers', isSpare: true },
+    ],
+  },
   scenario: {
     version: 1,
     title: 'Work queue',

@@ -1,7 +1,9 @@
 /** The verdicts of gateways and counter stores, for the page and for promises. */
 import type { Face, Tone } from '../../kernel/contract';
+import type { SeenNode } from '../../kernel/kinds';
 import type { Plain, Shared } from '../../kernel/plain';
 import type { Decision, LimiterSettings } from '../../patterns/rate-limiting/index';
+import { senderOf } from '../serving/senders';
 
 /** The decision about one request. */
 export type Verdict = Shared & {
@@ -55,14 +57,14 @@ export function verdictOf(
 }
 
 /** The largest number of requests that can be accepted at once. */
-function roomOf({ algorithm, limit, burst }: LimiterSettings): number {
+export function roomOf({ algorithm, limit, burst }: LimiterSettings): number {
   return algorithm === 'tokenBucket' || algorithm === 'leakyBucket' || algorithm === 'gcra' ? burst : limit;
 }
 
 const SLOTS_DRAWN = 20;
 
-/** The remaining requests of the client that has the fewest, as places on the card. */
-export function limitSlots({ tightest }: Deciding): Face['slots'] {
+/** The remaining requests of the client that has the fewest, as places on the card. Used places are empty. */
+export function limitSlots({ tightest }: Deciding, nodes: readonly SeenNode[]): Face['slots'] {
   if (tightest === null) return undefined;
   const { key, remaining, settings } = tightest;
   const room = roomOf(settings);
@@ -70,8 +72,8 @@ export function limitSlots({ tightest }: Deciding): Face['slots'] {
   const left = Math.ceil((remaining / room) * drawn);
   const tones = Array.from({ length: drawn }, (_, i): Tone => (i < left ? 'calm' : 'muted'));
   return {
-    label: `${keyTitle(key)}: ${String(remaining)} of ${String(room)} left`,
-    tones: remaining === 0 ? tones.map((): Tone => 'warn') : tones,
+    label: `${keyTitle(key, nodes)}: ${String(remaining)} of ${String(room)} left`,
+    tones,
     hidden: room - drawn,
   };
 }
@@ -79,7 +81,10 @@ export function limitSlots({ tightest }: Deciding): Face['slots'] {
 /** The key for a limit that all clients share. */
 export const EVERYONE = -1;
 
-function keyTitle(key: number): string {
+/** A client that is a source of its own has the name of that source. */
+export function keyTitle(key: number, nodes: readonly SeenNode[] = []): string {
+  const sender = senderOf({ client: key }, nodes);
+  if (sender?.isAlone) return sender.name;
   return key === EVERYONE ? 'everyone' : `client ${String(key)}`;
 }
 

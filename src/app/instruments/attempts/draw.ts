@@ -1,11 +1,14 @@
 /** Attempts: a row for each request, with its tries over time. *Now* is at the right, so retries form stairs. */
-import type { Drawer, Named, Place } from '../drawers';
+import type { Size } from '../../charts/use-size';
+import type { Drawer, Named } from '../drawers';
 import { box, group, line, text, type Mark } from '../marks';
 import { cross, diamond, tick } from '../signs';
 import { fitted } from '../type';
 import { formatSpan } from '../../format';
+import { drawLanes, sayLanes, type Lanes } from './lanes';
+import { drawParts, sayParts, type Parts } from './parts';
 
-type Attempts = Named<'attempts'>;
+type Attempts = Exclude<Named<'attempts'>, Lanes | Parts>;
 type Row = Attempts['rows'][number];
 
 const AXIS = 20;
@@ -58,7 +61,7 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
   return [...marks, ...endMarks(row, end + 1, room - end - 1)];
 }
 
-function draw({ rows, spanUs }: Attempts, { width, height, nowUs }: Place<Attempts>): Mark[] {
+function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number): Mark[] {
   const left = width >= ROOMY ? 52 : 0;
   const right = width - (width >= ROOMY ? 62 : 40);
   const xOf = (us: number): number => right - ((right - left) * (nowUs - us)) / spanUs;
@@ -101,14 +104,24 @@ function draw({ rows, spanUs }: Attempts, { width, height, nowUs }: Place<Attemp
   return [...grid, ...axis, ...drawn];
 }
 
-export const drawer: Drawer<Attempts> = {
-  wants: () => ({ least: 190, grows: 1 }),
-  draw,
-  say: ({ rows }) => [
+function say({ rows }: Attempts): string[] {
+  return [
     'A sample of the last requests, with their tries.',
     ...rows.map(({ request, bars, end = 'waits', why }) => {
       const tries = `${String(bars.length)} ${bars.length === 1 ? 'try' : 'tries'}`;
       return `Request ${String(request)}: ${tries}, ${end}${why === undefined ? '' : `, ${why}`}.`;
     }),
-  ],
+  ];
+}
+
+export const drawer: Drawer<Named<'attempts'>> = {
+  wants: () => ({ least: 190, grows: 1 }),
+  draw: (data, place) => {
+    if (data.form === 'lanes') return drawLanes(data, place, place.nowUs);
+    return data.form === 'parts' ? drawParts(data, place, place.nowUs) : draw(data, place, place.nowUs);
+  },
+  say: (data, nowUs) => {
+    if (data.form === 'lanes') return sayLanes(data);
+    return data.form === 'parts' ? sayParts(data, nowUs) : say(data);
+  },
 };

@@ -1,88 +1,95 @@
 /** Seats: the workers at the right, each with the request that it has, and their queue at the left. */
-import type { Box } from '../../canvas/geometry';
 import { formatNumber, formatSince } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
-import { around, box, group, ORIGIN, type Mark } from '../marks';
-import { inkOf, pieceMarks } from '../signs';
-import { fitted, NO_BREAK, paragraph } from '../type';
+import type { Mark } from '../marks';
+import { fitted, NO_BREAK, paragraph, saidMarks, saidWidth } from '../type';
+import { gridOf } from './grid';
 import { queueMarks, queueWords } from './queue';
 
 type Seats = Named<'seats'>;
-type Seat = Seats['seats'][number];
 
-const SEAT = { alone: 104, most: 72, gap: 6, withWords: 54 };
+/** In a lower place the queue is one row. */
+const LOW = 100;
+const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
-/** The number of seats in a row at which they are largest, and the distance between their middles. */
-function gridOf(
-  count: number,
-  { width, height }: Pick<Box, 'width' | 'height'>,
-): { across: number; pitch: number } {
-  const most = (count === 1 ? SEAT.alone : SEAT.most) + SEAT.gap;
-  const pitchOf = (across: number): number =>
-    Math.min(most, width / across, height / Math.ceil(count / across));
-  const across = Array.from({ length: count }, (_, i) => i + 1).reduce(
-    (best, one) => (pitchOf(one) > pitchOf(best) ? one : best),
-    1,
-  );
-  return { across, pitch: pitchOf(across) };
+function titlesOf({ word, count, taken, seats }: Seats): string[] {
+  if (count === 1) return [`1 ${word}`];
+  const busy = `${formatNumber(taken)} of ${formatNumber(count)}`;
+  const usual = [`${busy} ${word}s busy`, `${busy} busy`, busy];
+  const callees = seats.flatMap((seat) => seat?.waitsFor ?? []);
+  const waiting = (id: string): number => callees.filter((one) => one === id).length;
+  const most = callees.find((id) => waiting(id) > taken / 2);
+  if (most === undefined || taken > seats.length) return usual;
+  const some = `${formatNumber(waiting(most))} of ${formatNumber(count)}`;
+  const does = waiting(most) === 1 ? 'waits' : 'wait';
+  return [`${some} ${word}s ${does} for ${most}`, `${some} ${does} for ${most}`, ...usual];
 }
 
-function seatMarks(seat: Seat, size: number, nowUs: number): Mark[] {
-  const [place, radius] = [around(ORIGIN, size), size / 6];
-  if (!seat) return [box(place, radius, { stroke: 'link', thick: 1 })];
-  const ink = inkOf(seat);
-  const frame = box(place, radius, { fill: ink, tint: 0.16, stroke: ink, thick: 2 });
-  if (seat.waitsFor === undefined || size < SEAT.withWords)
-    return [frame, ...pieceMarks(seat, Math.max(Math.min(size - 6, 20), size * 0.52), size - 6)];
-  const type = { ink: 'ink', isBold: true, align: 'middle' } as const;
+const hasQueue = ({ queue }: Seats): boolean => queue.limit !== 0 || queue.length > 0;
+
+function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
+  const { queue } = data;
+  const top = height >= 54 ? 22 : 0;
+  const grid = gridOf(
+    data,
+    { width: hasQueue(data) ? width * 0.5 : width, height: Math.min(50, height - top) },
+    nowUs,
+  );
+  const [x, y] = [hasQueue(data) ? width - grid.width : 0, top + (height - top - grid.height) / 2];
+  const isLong = queue.oldest.some(({ look }) => look === 'wrong' || look === 'gone');
+  const isFull = queue.length > 0 && queue.length === queue.limit;
+  const stress = isLong ? 'hurts' : isFull ? 'warns' : 'calm';
+  const said = {
+    value: queue.length,
+    says: top > 0 ? `in the queue${isFull ? ': full' : ''}` : 'queued',
+    stress,
+  } as const;
+  const words = hasQueue(data) ? saidWidth({ ...said, value: '000' }, 17) : 0;
+  const title =
+    top > 0
+      ? fitted(titlesOf(data), { x: hasQueue(data) ? width : 0, y: 10 }, width - words - 8, {
+          align: hasQueue(data) ? 'end' : 'start',
+        })
+      : [];
+  const left = top > 0 ? 0 : words;
+  if (!hasQueue(data) || x - left < 44) return [...title, ...grid.at(x, y)];
   return [
-    frame,
-    ...fitted([seat.waitsFor], { x: 0, y: -9 }, size - 4, { ...type, ink }),
-    ...fitted([formatSince(nowUs - seat.sinceUs)], { x: 0, y: 10 }, size - 4, type),
+    ...saidMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
+    ...queueMarks(queue, { x: left + 4, y, width: x - left - 14, height: grid.height }, x - 20),
+    ...title,
+    ...grid.at(x, y),
   ];
 }
 
-function titlesOf({ word, count, taken }: Seats): string[] {
-  const busy = `${formatNumber(taken)} of ${formatNumber(count)}`;
-  return count === 1 ? [`1 ${word}`] : [`${busy} ${word}s busy`, `${busy} busy`, busy];
-}
-
-function draw(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
+function draw(data: Seats, place: Place<Seats>): Mark[] {
+  const { width, height, nowUs } = place;
+  if (height < LOW) return drawRow(data, place);
   const { seats, queue } = data;
-  const hasQueue = queue.limit !== 0 || queue.length > 0;
-  const lines = height >= 200 ? 2 : height >= 70 ? 1 : 0;
-  const top = lines * 24 + (lines > 0 ? 6 : 0);
-  const { across, pitch } = gridOf(seats.length, {
-    width: hasQueue ? width * (seats.length > 1 ? 0.5 : 0.3) : width,
-    height: height - top,
-  });
-  const grid = { width: across * pitch, height: Math.ceil(seats.length / across) * pitch };
-  const block = hasQueue ? Math.max(grid.width, Math.min(width * 0.3, 96)) : width;
+  const lines = height >= 200 ? 2 : 1;
+  const top = lines * 24 + 6;
+  const share = !hasQueue(data) ? 1 : seats.length > 8 ? 0.56 : 0.3;
+  const grid = gridOf(data, { width: width * share - 2, height: height - top }, nowUs);
+  const block = hasQueue(data)
+    ? Math.max(grid.width + 2, seats.length > 8 ? width * share : Math.min(width * 0.3, 96))
+    : width;
   const middleX = width - block / 2;
   const y = top + (height - top - grid.height) / (seats.length === 1 && lines > 1 ? 1.25 : 2);
-  const drawn = seats.map((seat, i) => {
-    const at = {
-      x: middleX - grid.width / 2 + ((i % across) + 0.5) * pitch,
-      y: y + (Math.floor(i / across) + 0.5) * pitch,
-    };
-    return group(`seat ${String(i)}`, at, seatMarks(seat, pitch - Math.min(SEAT.gap, pitch / 5), nowUs));
-  });
+  const drawn = grid.at(middleX - grid.width / 2, y);
   const goneAtUs = seats.length === 1 && lines > 1 ? seats[0]?.goneAtUs : undefined;
   const left = `its caller left ${formatSince(nowUs - (goneAtUs ?? 0)).replace(' ', NO_BREAK)} ago`;
   const note =
     goneAtUs === undefined
       ? []
       : paragraph(left, { x: middleX, y: y - 26 }, block, 2, { ink: 'bad', align: 'middle' });
-  const titleAt = { x: middleX, y: y - 12 - (note.length > 0 ? 34 : 0) };
-  const title =
-    lines > 0
-      ? fitted(titlesOf(data), titleAt, block, { size: 15, ink: 'ink', isBold: true, align: 'middle' })
-      : [];
-  if (!hasQueue) return [...title, ...note, ...drawn];
+  const titleAt = { x: middleX, y: y - 14 - (note.length > 0 ? 32 : 0) };
+  const isOut = data.count > 1 && data.taken >= data.count && seats.some((seat) => seat?.waitsFor);
+  const title = fitted(titlesOf(data), titleAt, block, { ...TITLE, ink: isOut ? 'bad' : 'ink' });
+  if (!hasQueue(data)) return [...title, ...note, ...drawn];
   const room = { x: 0, y: top, width: width - block - 8, height: height - top };
+  const isWalled = data.wall !== undefined;
   return [
-    ...queueMarks(queue, room, middleX - grid.width / 2 - 14),
-    ...(lines > 0 ? queueWords(queue, { ...room, y: 0 }, lines) : []),
+    ...queueMarks(queue, room, middleX - grid.width / 2 - (isWalled ? 24 : 14)),
+    ...queueWords(queue, { ...room, y: 0 }, lines),
     ...title,
     ...note,
     ...drawn,

@@ -33,10 +33,16 @@ export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box,
 
 /** @param exitX where the band leaves for the seats */
 export function queueMarks({ length, limit, oldest, newest }: Queue, room: Box, exitX: number): Mark[] {
-  const size = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
+  const isRow = room.height < 56;
+  const hasWords = oldest.some((piece) => piece.text.length > 2);
+  const roomy = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
+  const size = isRow ? Math.min(24, room.height - 6) : hasWords ? 22 : roomy;
   const widest = Math.max(size, ...[...oldest, ...newest].map((piece) => pieceWidth(piece, size)));
-  const pitch = { x: Math.min(room.width, widest + 14), y: size + (size > 28 ? 14 : 10) };
-  const down = Math.max(1, Math.min(6, Math.floor(room.height / pitch.y), limit ?? Infinity));
+  const pitch = {
+    x: Math.min(room.width, widest + (isRow ? 3 : hasWords ? 8 : 14)),
+    y: isRow ? room.height : size + (size > 28 ? 14 : 10),
+  };
+  const down = Math.max(1, Math.min(hasWords ? 10 : 6, Math.floor(room.height / pitch.y), limit ?? Infinity));
   const wanted = Math.ceil(Math.min(MOST_PLACES, Math.max(length, limit ?? Infinity)) / down);
   const across = Math.max(1, Math.min(wanted, Math.floor(room.width / pitch.x)));
   const places = Math.min(across * down, Math.max(length, limit ?? Infinity));
@@ -64,7 +70,7 @@ export function queueMarks({ length, limit, oldest, newest }: Queue, room: Box, 
   ];
   const free = open.slice(shown.length).flatMap(({ x, y }) => [x, y]);
   const pieces = shown.map((piece, i) =>
-    group(piece.id, open[i] ?? middle, pieceMarks(piece, size, pitch.x - 4)),
+    group(piece.id, open[i] ?? middle, pieceMarks(piece, size, pitch.x - 2)),
   );
   const more =
     length > places && sign.width <= room.width + 16

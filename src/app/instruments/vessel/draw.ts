@@ -1,29 +1,20 @@
 /** Vessel: pieces lie from the floor up, and free places are dots, so that empty looks empty. */
 import type { Box, Point } from '../../canvas/geometry';
+import type { Size } from '../../charts/use-size';
 import { formatNumber } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
-import { box, disc, group, line, ORIGIN, type Leg, type Mark, type Paint } from '../marks';
-import { pieceMarks } from '../signs';
-import { fitted, paragraph, saidMarks, saidWidth } from '../type';
+import { box, disc, group, line, ORIGIN, type Leg, type Mark } from '../marks';
+import { fitted, paragraph, saidMarks, saidWidth, saidWords } from '../type';
+import { drawPile } from './pile';
+import { lacking, wall } from './wall';
+import { drawWindow } from './window';
 
 type Vessel = Named<'vessel'>;
 
 /** More pieces are drawn as a level. */
 const MOST_PIECES = 40;
+const EMPTY = { align: 'middle', ink: 'warn', isBold: true, size: 17 } as const;
 const CELL = { least: 13, most: 34 };
-
-function wall({ x, y, width, height }: Box, paint: Paint): Mark {
-  const [right, bottom, r] = [x + width, y + height, Math.min(12, height / 2)];
-  const legs: Leg[] = [
-    [x, y],
-    [x, bottom - r],
-    [x, bottom - r / 2, x + r / 2, bottom, x + r, bottom],
-    [right - r, bottom],
-    [right - r / 2, bottom, right, bottom - r / 2, right, bottom - r],
-    [right, y],
-  ];
-  return line(legs, paint);
-}
 
 /** The middles of so many places, from the floor up, and their size; null when they would be too small. */
 function placesIn({ x, y, width, height }: Box, count: number): { middles: Point[]; cell: number } | null {
@@ -48,7 +39,7 @@ function token(radius: number, share: number): Mark[] {
   ];
 }
 
-function content({ level, limit, holds, items = [] }: Vessel, inner: Box): Mark[] {
+function content({ level, limit }: Vessel, inner: Box): Mark[] {
   const top = limit ?? Math.max(MOST_PIECES, level);
   const places = placesIn(inner, Math.ceil(Math.max(top, level)));
   if (!places) {
@@ -57,11 +48,9 @@ function content({ level, limit, holds, items = [] }: Vessel, inner: Box): Mark[
   }
   const { middles, cell } = places;
   const free = middles.slice(Math.ceil(level)).flatMap(({ x, y }) => [x, y]);
-  const pieces = middles.slice(0, Math.ceil(level)).map((middle, i) => {
-    const item = holds === 'items' ? items[i] : undefined;
-    const marks = item ? pieceMarks(item, cell - 4, cell) : token(cell / 2 - 3, level - i);
-    return group(item?.id ?? i, middle, marks);
-  });
+  const pieces = middles
+    .slice(0, Math.ceil(level))
+    .map((middle, i) => group(i, middle, token(cell / 2 - Math.min(3, cell / 9), level - i)));
   return [{ is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...pieces];
 }
 
@@ -75,11 +64,7 @@ function tap({ x, y }: Point): Mark {
   return line(legs, { stroke: 'ink3', thick: 6 });
 }
 
-function isOutOfReserve({ holds, level, limit }: Vessel): boolean {
-  return holds === 'tokens' ? level < 1 : limit !== null && level >= limit;
-}
-
-function draw(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
+function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   const { name, isOff, level, limit, refill, drain } = data;
   const middle = width / 2;
   const isHigh = height >= 250;
@@ -88,18 +73,8 @@ function draw(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
   const top = above + (height - above - below - size.height) / 2;
   const body = { x: middle - size.width / 2, y: top, ...size };
   const centred = { align: 'middle' } as const;
-  if (isOff) {
-    const type = { ...centred, ink: 'you', size: 15, isBold: true } as const;
-    const words = paragraph(
-      `no ${name}`,
-      { x: middle, y: top + size.height / 2 - 9 },
-      size.width - 8,
-      3,
-      type,
-    );
-    return [wall(body, { stroke: 'you', thick: 2, dash: [6, 6] }), ...words];
-  }
-  const isOut = isOutOfReserve(data);
+  if (isOff) return lacking(name, body);
+  const isOut = level < 1;
   const floor = top + size.height;
   const said = {
     value: Math.floor(level),
@@ -114,6 +89,9 @@ function draw(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
       : []),
     wall(body, { stroke: isOut ? 'warn' : 'ink3', thick: 2.5 }),
     ...content(data, inner),
+    ...(isOut && size.height >= 40
+      ? fitted(['empty'], { x: middle, y: top + size.height / 2 }, size.width, EMPTY)
+      : []),
     ...(saidWidth(said, 20) <= width ? saidMarks(said, { x: middle, y: floor + 16 }, 20, 'middle') : []),
     ...fitted([name], { x: middle, y: floor + 35 }, width, {
       ...centred,
@@ -125,13 +103,81 @@ function draw(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
   ];
 }
 
-export const drawer: Drawer<Vessel> = {
-  wants: (_, height) => ({ least: height >= 250 ? 112 : 86, grows: 0 }),
-  draw,
-  say: ({ name, isOff, level, limit, holds }) => {
-    const of = limit === null ? '' : ` of ${formatNumber(limit)}`;
+const BUCKET = { least: 84, most: 118, small: 26 };
+
+/** Small vessels with their levels, for the clients that have no large one. */
+function smallOnes(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
+  const across = Math.floor(width / BUCKET.small);
+  const shown = some.slice(0, across * Math.floor((height - 24) / BUCKET.small));
+  const top = height - 24 - Math.ceil(shown.length / across) * BUCKET.small;
+  const marks = shown.flatMap(({ level, limit }, i) => {
+    const body = {
+      x: (i % across) * BUCKET.small + 3,
+      y: top + Math.floor(i / across) * BUCKET.small,
+      width: 20,
+      height: 20,
+    };
+    const high = (16 * level) / (limit ?? level);
     return [
-      isOff ? `There is no ${name}.` : `The ${name} has ${formatNumber(Math.floor(level))}${of} ${holds}.`,
+      wall(body, { stroke: level < 1 ? 'warn' : 'ink3' }),
+      box({ x: body.x + 3, y: body.y + 17 - high, width: 14, height: high }, 2, { fill: 'acc' }),
     ];
+  });
+  return [
+    ...marks,
+    ...fitted([`${formatNumber(count)} more`], { x: (across * BUCKET.small) / 2, y: height - 10 }, width, {
+      align: 'middle',
+    }),
+  ];
+}
+
+function drawMany(
+  data: Vessel,
+  { count, first }: NonNullable<Vessel['others']>,
+  { width, height }: Size,
+): Mark[] {
+  const top = data.refill !== undefined && height >= 130 ? 24 : 0;
+  const small = width >= 3 * BUCKET.least ? Math.min(5 * BUCKET.small, width / 4) : 0;
+  const large = [data, ...first].slice(
+    0,
+    Math.max(1, Math.min(4, Math.floor((width - small) / BUCKET.least))),
+  );
+  const pitch = Math.min(BUCKET.most, (width - small) / large.length);
+  const [size, rest] = [{ width: pitch - 8, height: Math.min(249, height - top) }, count + 1 - large.length];
+  const others =
+    small > 0 && rest > 0 ? smallOnes(first.slice(large.length - 1), rest, { ...size, width: small }) : [];
+  return [
+    ...(top > 0 ? fitted([data.refill ?? ''], { x: 0, y: 9 }, width) : []),
+    ...large.map((one, i) => group(one.name, { x: i * pitch, y: top }, drawTokens(one, size))),
+    group('others', { x: large.length * pitch, y: top }, others),
+  ];
+}
+
+function draw(data: Vessel, place: Place<Vessel>): Mark[] {
+  if (data.holds === 'items') return drawPile(data, place);
+  if (data.holds === 'calls') return drawWindow(data, place);
+  if (data.isOff && place.width > 200)
+    return lacking(data.name, { x: 2, y: 4, width: place.width - 4, height: place.height - 8 });
+  return data.others ? drawMany(data, data.others, place) : drawTokens(data, place);
+}
+
+function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers }: Vessel): string {
+  if (isOff) return `No ${name}.`;
+  const count = `${formatNumber(Math.floor(level))}${limit === null ? '' : ` of ${formatNumber(limit)}`}`;
+  const facts = {
+    tokens: `${name}: ${count} tokens`,
+    items: `${count} ${name}`,
+    calls: `${name}: ${formatNumber(level)} of the last ${formatNumber(calls)} calls failed`,
+  };
+  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? saidWords(said) : []))].join('; ')}.`;
+}
+
+export const drawer: Drawer<Vessel> = {
+  wants: ({ holds, others }, height) => {
+    if (holds === 'items') return { least: 56, grows: 1 };
+    if (holds === 'calls') return { least: height >= 250 ? 170 : 150, grows: 0 };
+    return { least: height >= 250 ? 112 : 86, grows: others ? 1 : 0 };
   },
+  draw,
+  say: (data) => [data, ...(data.others?.first.slice(0, 3) ?? [])].map(sayOne),
 };

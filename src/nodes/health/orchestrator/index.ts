@@ -33,7 +33,7 @@ import { ORCHESTRATOR } from '../kinds';
 import type { HealthMessages } from '../messages';
 import { orchestratorParams } from './params';
 
-type OrchestratorContext = Context<typeof orchestratorParams, HealthMessages>;
+export type OrchestratorContext = Context<typeof orchestratorParams, HealthMessages>;
 
 /** The orchestrator's knowledge about a server. */
 export type Watched = {

@@ -4,6 +4,7 @@
  */
 import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
 import type { Ended, Question, Received } from '../../../kernel/exchange';
+import type { SeenNode } from '../../../kernel/kinds';
 import { isAnswered, type Message, type Timer } from '../../../kernel/message';
 import { copyPlain } from '../../../kernel/plain';
 import { US_PER_MS } from '../../../kernel/time';
@@ -214,7 +215,12 @@ function onParams(ctx: GatewayContext, state: GatewayState): void {
   useSettings(state.limiters, settingsOf(ctx));
 }
 
-function face({ deciding, held }: GatewayState, params: GatewayContext['params']): Face {
+function face(
+  { deciding, held }: GatewayState,
+  params: GatewayContext['params'],
+  _policies: unknown,
+  nodes: readonly SeenNode[] = [],
+): Face {
   const { limiter, limiterAlgorithm, readsThenWrites } = params;
   const title = limiterParams.algorithm.options.find(({ value }) => value === limiterAlgorithm)?.title ?? '';
   const queues = limiter && limiterAlgorithm === 'leakyBucket';
@@ -233,7 +239,7 @@ function face({ deciding, held }: GatewayState, params: GatewayContext['params']
         ? [{ label: 'without the store', text: { metric: 'undecided', stat: 'rate' as const }, unit: '/s' }]
         : []),
     ],
-    slots: decides ? limitSlots(deciding) : undefined,
+    slots: decides ? limitSlots(deciding, nodes) : undefined,
   };
 }
 

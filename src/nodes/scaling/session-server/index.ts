@@ -37,7 +37,7 @@ import type {
 } from '../messages';
 import { sessionServerParams } from './params';
 
-type ServerContext = Context<typeof sessionServerParams, SessionServerMessages>;
+export type ServerContext = Context<typeof sessionServerParams, SessionServerMessages>;
 
 /** A request with the state of its client's session; null for a request without a session. */
 type ServerJob = Job<ServedMessage> & {

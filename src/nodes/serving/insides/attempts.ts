@@ -22,6 +22,7 @@ export type AttemptRow = {
 
 export type Attempts = {
   is: 'attempts';
+  form?: never;
   /** The time that the rows cover, up to now. */
   spanUs: number;
   /** The oldest first. */
@@ -31,7 +32,7 @@ export type Attempts = {
 const ROWS = 10;
 const ROWS_A_SECOND = 2;
 
-function endOf({ status }: Message): Bar['end'] {
+export function endOf({ status }: Message): Bar['end'] {
   if (status === 'rejected') return 'refused';
   return isGood(status ?? 'completed') ? 'answer' : 'error';
 }

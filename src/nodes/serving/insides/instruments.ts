@@ -10,7 +10,7 @@ import type { Vessel } from './vessel';
 /** Each is drawn by the folder of its name in `app/instruments`. */
 export type Instrument =
   // One in a line, in the order of the alphabet.
-  Attempts | Crowd | Log | Screen | Seats | Slots | Vessel;
+  Attempts | Crowd | Lanes | Log | Parts | Screen | Seats | Slots | Vessel;
 
 /** A request, message or item with an identity. It looks the same on a wire and in every instrument. */
 export type Piece = {

@@ -1,5 +1,7 @@
 /** Requests and answers as pieces. */
 import { isGood, type Message } from '../../../kernel/message';
+import { clientFields } from '../client-fields';
+import { senderOf } from '../senders';
 import type { Watched } from './contract';
 import type { Piece } from './instruments';
 
@@ -14,6 +16,20 @@ export function lookOf({ role, attempt, status }: Message): Piece['look'] {
   if (role !== 'reply') return 'note';
   if (status === 'rejected') return 'refused';
   return isGood(status ?? 'completed') ? 'answers' : 'failed';
+}
+
+/** A request in a server: with the name of its sender, or else with its try where tries are repeated. */
+export function requestPiece(
+  message: Message,
+  { world, nowUs, secondUs }: Watched,
+  isQueued: boolean,
+): Pick<Piece, 'text' | 'look' | 'who'> {
+  const look = lookOf(message);
+  const sender = senderOf(clientFields(message), world.nodes);
+  if (sender) return { text: sender.name, who: sender.who, look };
+  const { retry } = (world.nodes.find(({ id }) => id === message.from)?.params ?? {}) as { retry?: unknown };
+  if (retry === true || message.attempt > 1) return { text: String(message.attempt), look };
+  return { text: '', look: isQueued && nowUs - message.sentAtUs > secondUs ? 'wrong' : look };
 }
 
 /** Tells whether nobody waits for a reply any more when it is sent. */

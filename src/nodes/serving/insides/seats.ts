@@ -21,6 +21,8 @@ export type Seats = {
   taken: number;
   /** The first of them; null for a free one. */
   seats: readonly (Seat | null)[];
+  /** A bulkhead: at most so many seats wait for this node. `none` is the place of one. */
+  wall?: { around: string; seats: number } | 'none';
   queue: {
     length: number;
     limit: number | null;

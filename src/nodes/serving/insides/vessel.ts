@@ -1,11 +1,12 @@
 /** The instrument *vessel*: something that fills and drains. */
-import type { Piece } from './instruments';
+import type { Piece, Said } from './instruments';
 
 export type Vessel = {
   is: 'vessel';
   /** `retry budget`. */
   name: string;
-  holds: 'tokens' | 'items';
+  /** `calls`: the window of a breaker, whose level is the number of failed calls. */
+  holds: 'tokens' | 'items' | 'calls';
   /** The defence is switched off. The vessel is the place where it will stand. */
   isOff?: boolean;
   /** It may have a part of a token. */
@@ -17,4 +18,19 @@ export type Vessel = {
   drain?: string;
   /** The oldest first. */
   items?: readonly Piece[];
+  /** Each item in it is a harm. */
+  isHarm?: boolean;
+  /** The number of all calls in a window. */
+  calls?: number;
+  /** A line across it: where a breaker opens, or where a limit would be. */
+  mark?: { level: number; says: string };
+  /** What is the matter with it now. */
+  state?: Said;
+  /** Those who take its items. */
+  workers?: { states: readonly ('free' | 'busy' | 'blocked')[]; said: Said };
+  /** More vessels like it, for other clients. */
+  others?: { count: number; first: readonly Vessel[] };
 };
+
+/** More items than this are only counted. */
+export const MOST_ITEMS = 240;

@@ -1,34 +1,90 @@
-/** The inside of a service: its workers, what they wait for, and its queue. */
+/** The inside of a service: its workers, what they wait for, its queue, and what guards its calls. */
+import { policyStateOf } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
-import { defineInside, type Seen } from '../insides/contract';
-import type { Inside } from '../insides/instruments';
-import { lookOf } from '../insides/pieces';
+import { clientFields } from '../client-fields';
+import { defineInside, type Seen, type Watched } from '../insides/contract';
+import type { Inside, Piece, Said } from '../insides/instruments';
+import { lookOf, requestPiece } from '../insides/pieces';
 import { seatsOf, type Seats } from '../insides/seats';
-import { SERVICE } from '../kinds';
+import { BULKHEAD, SERVICE } from '../kinds';
 import { lasting } from '../phrases';
+import { senderOf } from '../senders';
+import { policyKey } from './dependencies';
+import { breaker, hops } from './inside-calls';
 import type { ServiceContext, ServiceState } from './state';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-function head({ params, rate }: Service): Pick<Inside, 'setting' | 'said'> {
-  const setting = `${lasting(params.serviceTimeMs * US_PER_MS)} of work a request`;
-  const [late, all] = [rate('servedLate'), rate('requests.completed')];
-  if (late > all / 2)
-    return { setting, said: { value: Math.round(late), says: 'answers/s for nobody', stress: 'hurts' } };
-  return { setting, said: { value: Math.round(all - late), says: 'answers/s in time' } };
+function settingOf({ params, state }: Service): string {
+  if (params.hangRatio === 1) return 'hangs on every request';
+  if (params.failureRatio === 1) return `fails every request${params.failsFast ? ' at once' : ''}`;
+  if (state.routes.length > 0)
+    return `calls ${state.routes.length > 2 ? params.downstream : state.routes.join(' or ')}`;
+  return `${lasting(params.serviceTimeMs * US_PER_MS)} of work a request`;
 }
 
-function seats({ state, params, nowUs }: Service): Seats {
-  const room = { word: 'worker', limit: params.queueCapacity, nowUs };
-  return seatsOf(state.station, room, (message, worker) => ({
-    text: String(message.attempt),
-    look: lookOf(message),
+/** The way in which most requests end. */
+function saidOf({ rate }: Service): Said {
+  const late = rate('servedLate');
+  const [byBreaker, byBulkhead] = [rate('refusedByBreaker'), rate('refusedByBulkhead')];
+  const ways: (Said & { value: number })[] = [
+    { value: rate('requests.completed') - late, says: 'answers/s in time' },
+    { value: late, says: 'answers/s for nobody', stress: 'hurts' },
+    { value: rate('requests.failed'), says: 'errors/s', stress: 'hurts' },
+    { value: rate('requests.timedOut'), says: 'timeouts/s', stress: 'hurts' },
+    byBreaker + byBulkhead > 0
+      ? { value: byBreaker + byBulkhead, says: 'refusals/s, at once', stress: 'warns' }
+      : { value: rate('requests.rejected'), says: 'refusals/s', stress: 'hurts' },
+  ];
+  const most = ways.reduce((best, one) => (one.value > best.value ? one : best));
+  return { ...most, value: Math.max(0, Math.round(most.value)) };
+}
+
+function head(seen: Service): Pick<Inside, 'setting' | 'said'> {
+  return { setting: settingOf(seen), said: saidOf(seen) };
+}
+
+/** The bulkhead that is full, or else that of the dependency that the service can do without. */
+function wallOf({ node, state: { dependencies, routes }, params }: Service): Seats['wall'] {
+  const pools = dependencies.flatMap((around) => {
+    const pool = policyStateOf(node, policyKey(dependencies, around), BULKHEAD)?.pool;
+    return pool ? [{ around, seats: pool.size, isFull: pool.taken >= pool.size }] : [];
+  });
+  const shown =
+    pools.find(({ isFull }) => isFull) ??
+    pools.find(({ around }) => around === params.optional) ??
+    pools.at(0);
+  if (shown) return { around: shown.around, seats: shown.seats };
+  return routes.length > 1 ? 'none' : undefined;
+}
+
+function seats(seen: Service): Seats {
+  const { state, params, nowUs } = seen;
+  const room = { word: params.connections > 0 ? 'thread' : 'worker', limit: params.queueCapacity, nowUs };
+  const all = seatsOf(state.station, room, (message, worker) => ({
+    ...requestPiece(message, seen, worker === null),
     ...(worker !== null && state.calls[worker] > 0 && { waitsFor: state.errands[worker].to }),
   }));
+  const wall = wallOf(seen);
+  return wall ? { ...all, wall } : all;
+}
+
+/** Requests by their sender, and behind a breaker the answers too. */
+function piece(message: Message, { world, shows }: Watched): Pick<Piece, 'text' | 'look' | 'who'> | null {
+  if (message.request === 0) return null;
+  if (shows.includes('breaker')) return message.role === 'note' ? null : { text: '', look: lookOf(message) };
+  const sender = message.role === 'request' ? senderOf(clientFields(message), world.nodes) : null;
+  return sender && { text: sender.name, who: sender.who, look: lookOf(message) };
 }
 
 export const inside = defineInside<ServiceState, ServiceContext['params']>({
   kind: SERVICE,
   head,
-  parts: { seats },
+  parts: {
+    seats,
+    breaker,
+    hops,
+  },
+  piece,
 });

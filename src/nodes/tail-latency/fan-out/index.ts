@@ -15,7 +15,7 @@ import { FAN_OUT } from '../kinds';
 import type { PartBody, PartRequest, TreeMessages } from '../messages';
 import { fanOutParams } from './params';
 
-type FanOutContext = Context<typeof fanOutParams, TreeMessages>;
+export type FanOutContext = Context<typeof fanOutParams, TreeMessages>;
 
 /** A request whose parts are being collected. */
 type Asked = {

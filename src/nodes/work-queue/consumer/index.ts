@@ -27,9 +27,9 @@ import type { DeliveryBody } from '../../serving/messages';
 import type { DeliveryRequest, Entry, QueueMessages } from '../messages';
 import { consumerParams } from './params';
 
-type ConsumerContext = Context<typeof consumerParams, QueueMessages>;
+export type ConsumerContext = Context<typeof consumerParams, QueueMessages>;
 
-type ConsumerState = {
+export type ConsumerState = {
   station: Station<DeliveryRequest>;
   /** By worker: its work, and its call to the ledger; 0 for none. */
   doing: { work: EventHandle; call: number }[];

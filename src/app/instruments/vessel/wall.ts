@@ -1,0 +1,32 @@
+/** The wall of a vessel, and the dashed one of a defence that is off. */
+import type { Box } from '../../canvas/geometry';
+import { line, type Leg, type Mark, type Paint } from '../marks';
+import { broken, paragraph } from '../type';
+
+export const LACKING: Paint = { stroke: 'you', thick: 2, dash: [6, 6] };
+
+export function wall({ x, y, width, height }: Box, paint: Paint): Mark {
+  const [right, bottom, r] = [x + width, y + height, Math.min(12, height / 2, width / 4)];
+  const legs: Leg[] = [
+    [x, y],
+    [x, bottom - r],
+    [x, bottom - r / 2, x + r / 2, bottom, x + r, bottom],
+    [right - r, bottom],
+    [right - r / 2, bottom, right, bottom - r / 2, right, bottom - r],
+    [right, y],
+  ];
+  return line(legs, paint);
+}
+
+export function lacking(name: string, body: Box): Mark[] {
+  const type = { align: 'middle', ink: 'you', size: 15, isBold: true } as const;
+  const [words, room] = [`no ${name}`, body.width - 8];
+  const at = {
+    x: body.x + body.width / 2,
+    y: body.y + body.height / 2 - 9 * (broken(words, room, type).length - 1),
+  };
+  return [
+    wall(body, LACKING),
+    ...paragraph(words, at, room, Math.min(3, Math.floor(body.height / 18)), type),
+  ];
+}

@@ -1,0 +1,76 @@
+/** The inside of a counter store: what each client may still send, as a bucket of tokens. */
+import { copyPlain } from '../../../kernel/plain';
+import { US_PER_S } from '../../../kernel/time';
+import { localTimeUs } from '../../../kernel/lifecycle';
+import { admit, type Limiters } from '../../../patterns/rate-limiting/index';
+import { defineInside, type Seen } from '../../serving/insides/contract';
+import type { Inside } from '../../serving/insides/instruments';
+import type { Vessel } from '../../serving/insides/vessel';
+import { counted } from '../../serving/phrases';
+import { senderOf } from '../../serving/senders';
+import { COUNTER_STORE, GATEWAY } from '../kinds';
+import { keyTitle, roomOf } from '../limiting';
+import type { StoreContext, StoreState } from './index';
+
+type Store = Seen<StoreState, StoreContext['params']>;
+
+/** So many buckets have their full size, and so many more are small. */
+const SHOWN = { large: 4, small: 24 };
+
+/** The limiters that were used last, when a gateway counts here. */
+function limitersOf({ node, state, world }: Store): Limiters | undefined {
+  const isAsked = world.nodes.some(({ kind, params }) => {
+    const { limiter, scope, store } = params as Readonly<Record<string, unknown>>;
+    return kind === GATEWAY && limiter === true && scope !== 'alone' && store === node.id;
+  });
+  return isAsked ? state.rules.at(-1) : undefined;
+}
+
+/** Those that run low come first, and then the clients that have a name of their own. */
+function bucketsOf({ byKey, settings }: Limiters, { node, nowUs, world }: Store): Vessel[] {
+  const limit = roomOf(settings);
+  const all = [...byKey].map(([key, limiter]) => {
+    const { allowed, remaining } = admit(copyPlain(limiter), settings, localTimeUs(node, nowUs));
+    const level = remaining + Number(allowed);
+    const isNamed = senderOf({ client: key }, world.nodes)?.isAlone === true;
+    return { key, level, rank: level < limit / 2 ? level : limit + Number(!isNamed) };
+  });
+  return all
+    .sort((a, b) => a.rank - b.rank || a.key - b.key)
+    .map(({ key, level }) => ({
+      is: 'vessel',
+      name: keyTitle(key, world.nodes),
+      holds: 'tokens',
+      level,
+      limit,
+    }));
+}
+
+function buckets(seen: Store): Vessel {
+  const limiters = limitersOf(seen);
+  const all = limiters ? bucketsOf(limiters, seen) : [];
+  if (!limiters || all.length === 0)
+    return { is: 'vessel', name: 'buckets', holds: 'tokens', isOff: true, level: 0, limit: null };
+  const { limit, periodUs, algorithm } = limiters.settings;
+  const perSec = Math.round((10 * limit * US_PER_S) / periodUs) / 10;
+  return {
+    ...all[0],
+    ...(algorithm === 'tokenBucket' && { refill: `each gets ${counted(perSec, 'new token')} a second` }),
+    others: { count: all.length - 1, first: all.slice(1, SHOWN.large + SHOWN.small) },
+  };
+}
+
+function head(seen: Store): Pick<Inside, 'setting' | 'said'> {
+  if (!limitersOf(seen)) return { setting: 'no gateway counts here' };
+  const value = Math.round(seen.rate('denied'));
+  return {
+    setting: 'a request costs one token',
+    said: { value, says: 'refusals/s', stress: value > 0 ? 'warns' : 'calm' },
+  };
+}
+
+export const inside = defineInside<StoreState, StoreContext['params']>({
+  kind: COUNTER_STORE,
+  head,
+  parts: { buckets },
+});

@@ -1,0 +1,89 @@
+/** The parts of a service's inside that are about its calls: the window of its breaker, and the tries of each hop. */
+import { policyStateOf } from '../../../kernel/kinds';
+import { viewBreaker, type Breaker, type BreakerMode } from '../../../patterns/circuit-breaker/index';
+import type { Seen } from '../insides/contract';
+import type { Piece, Said } from '../insides/instruments';
+import { endingOf, sampledRequests, type Parts, type Try } from '../insides/tries';
+import type { Vessel } from '../insides/vessel';
+import { CIRCUIT_BREAKER } from '../kinds';
+import { policyKey } from './dependencies';
+import type { ServiceContext, ServiceState } from './state';
+
+type Service = Seen<ServiceState, ServiceContext['params']>;
+
+const MODES: Readonly<Record<BreakerMode, Said>> = {
+  closed: { value: 'closed', says: '' },
+  open: { value: 'open', says: '', stress: 'hurts' },
+  halfOpen: { value: 'half-open', says: '', stress: 'warns' },
+  forcedOpen: { value: 'held open', says: '', stress: 'hurts' },
+  disabled: { value: 'disabled', says: '', stress: 'warns' },
+};
+const MOST_CALLS = 40;
+
+function windowOf(guard: Breaker): Omit<Vessel, 'is' | 'name' | 'holds'> {
+  const { mode, slots, calls, failed, slow, callsNeeded } = viewBreaker(guard);
+  const { tripRule, failureRatio, failuresInARow } = guard.settings;
+  const limit = Math.max(1, guard.window.kind === 'count' ? slots.length : Math.max(calls, callsNeeded));
+  const items = Array.from({ length: Math.min(calls, MOST_CALLS) }, (_, id): Piece => {
+    if (id < failed) return { id, text: '', look: 'failed' };
+    return { id, text: '', look: id < Math.max(failed, slow) ? 'repeat' : 'answers' };
+  });
+  const mark =
+    tripRule === 'consecutive'
+      ? { level: failuresInARow, says: `opens at ${String(failuresInARow)} in a row` }
+      : { level: failureRatio * limit, says: `opens at ${String(Math.round(100 * failureRatio))} % failed` };
+  // The trial calls have a rule of their own.
+  const isJudged = mode !== 'halfOpen' && limit >= callsNeeded;
+  return { level: failed, limit, items, calls, state: MODES[mode], ...(isJudged && { mark }) };
+}
+
+/** Without a breaker it is shown only on request, as the place of one. */
+export function breaker({ node, state: { dependencies }, shows }: Service): Vessel | null {
+  const guards = dependencies.flatMap(
+    (to) => policyStateOf(node, policyKey(dependencies, to), CIRCUIT_BREAKER)?.breaker ?? [],
+  );
+  const guard = guards.find(({ mode }) => mode !== 'closed') ?? guards.at(0);
+  const place = { is: 'vessel', name: 'circuit breaker', holds: 'calls' } as const;
+  if (guard) return { ...place, ...windowOf(guard) };
+  return shows.includes('breaker') ? { ...place, isOff: true, level: 0, limit: null } : null;
+}
+
+const SPAN_SEC = 1.3;
+
+function hopsOf(tries: readonly Try[], seen: Service): Parts['rows'][number] {
+  const { request, sentAtUs: fromUs, hops: first } = tries[0].message;
+  const groupOf = (id: string): string => seen.world.nodes.find((one) => one.id === id)?.group || id;
+  const depths = [...new Set(tries.map(({ message }) => message.hops))].filter((depth) => depth >= first);
+  const lanes = depths.map((depth) => {
+    const bars = tries.filter(({ message }) => message.hops === depth).map(({ bar }) => bar);
+    const stress = bars.length > 3 ? 'hurts' : bars.length > 1 ? 'warns' : 'calm';
+    return { name: groupOf(bars[0].to), bars, said: { value: bars.length, says: 'calls', stress } as const };
+  });
+  const ending = endingOf(seen, request);
+  const deepest = tries.filter(({ message }) => message.hops === depths.at(-1)).map(({ bar }) => bar);
+  const [bad, good] = (['error', 'answer'] as const).map((how) => deepest.filter(({ end }) => end === how));
+  const notes =
+    bad.length === 1
+      ? [`${bad[0].to} failed${good.length > 0 ? `, ${good[0].to} answered the retry` : ''}`]
+      : [];
+  return { request, fromUs, ...ending, lanes, notes };
+}
+
+/** The calls that a request causes, from this service down. It is shown only on request. */
+export function hops(seen: Service): Parts | null {
+  if (!seen.shows.includes('hops')) return null;
+  const sample = sampledRequests(
+    seen,
+    seen.secondUs / 2,
+    ({ to, role }) => role === 'request' && to !== seen.node.id,
+  );
+  const own = sample.map((tries) =>
+    tries.slice(tries.findIndex(({ message }) => message.from === seen.node.id)),
+  );
+  return {
+    is: 'attempts',
+    form: 'parts',
+    spanUs: SPAN_SEC * seen.secondUs,
+    rows: own.filter(([{ message }]) => message.from === seen.node.id).map((tries) => hopsOf(tries, seen)),
+  };
+}
