@@ -18,7 +18,8 @@ export type Small = Extract<Level, 'tile' | 'name'>;
 const INSET = 12;
 const PASSING = 8;
 const HEIGHTS = { tile: 76, name: 40, line: 46 };
-const LEAST = { width: 220, height: 38 };
+/** `inChain`: the least width where three or more opened cards stand side by side. */
+const LEAST = { width: 220, inChain: 156, height: 38 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
 const LINKS = { opened: [56, 148], other: [32, 64] } as const;
 const PHONE = { share: 400, least: 104, most: 220, gap: 30, tiles: 6 };

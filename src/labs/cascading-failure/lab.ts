@@ -9,8 +9,8 @@ export const lab: Lab = {
     try: 'Make reviews slow and see what buyers get.',
   },
   opening: {
-    cards: ['buyers', 'readers', 'gateway', 'shop', 'stock', 'reviews'],
-    columns: [2, 1, 1, 2],
+    cards: ['buyers', 'readers', 'gateway', 'shop', 'backends'],
+    columns: [2, 1, 1, 1],
     opened: [{ id: 'shop' }],
   },
   scenario: {

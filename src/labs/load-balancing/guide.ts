@@ -58,7 +58,7 @@ export const guide: Guide = {
       run: { inputs: ['10s slow s3 5'] },
       atSec: 10.1,
       caption: 'We start again. This time s3 becomes five times slower.',
-      text: 'That has only just begun, so its card still shows the old time. It still passes its health checks.',
+      text: 'That has only just begun. It still passes its health checks.',
       question: {
         asks: 'Where do requests pile up?',
         answers: [

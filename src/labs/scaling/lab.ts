@@ -22,7 +22,7 @@ export const lab: Lab = {
   opening: {
     cards: ['clients', 'big', 'lb', 'servers', 'sessions'],
     columns: [1, 2, 1, 1],
-    opened: [{ id: 'servers', isSpare: true }],
+    opened: [{ id: 'servers', shows: ['logins'], isSpare: true }],
   },
   scenario: {
     version: 1,

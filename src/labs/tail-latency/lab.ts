@@ -43,7 +43,11 @@ export const lab: Lab = {
     is: 'Each answer needs four parts, each from one of two servers. Any server is slow now and then.',
     try: 'Make one slow for good and see how many answers come too late.',
   },
-  opening: { cards: ['clients', 'root', 'leaves'], columns: [1, 1, 1], opened: [{ id: 'root' }] },
+  opening: {
+    cards: ['clients', 'root', 'leaves', ...leaves.map(({ id }) => id)],
+    columns: [1, 1, 1 + leaves.length],
+    opened: [{ id: 'root' }],
+  },
   scenario: {
     version: 1,
     title: 'Tail latency',

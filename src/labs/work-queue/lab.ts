@@ -21,7 +21,7 @@ export const lab: Lab = {
     cards: ['producers', 'queue', 'consumers', 'ledger'],
     columns: [1, 1, 1, 1],
     opened: [
-      { id: 'queue', wide: 1.5 },
+      { id: 'queue', wide: 1.15 },
       { id: 'consumers', isSpare: true },
     ],
   },

@@ -69,6 +69,14 @@ function rowMarks(row: Row, { spanUs, word }: Lanes, width: number, pitch: numbe
   ];
 }
 
+/** The place of a defence that is off, above the rows. */
+export function lackingMarks(words: string, width: number): Mark[] {
+  return [
+    box({ x: 1, y: 1, width: width - 2, height: 28 }, 8, { stroke: 'you', thick: 2, dash: [6, 6] }),
+    ...fitted([words], { x: width / 2, y: 15 }, width - 12, { ...NAME, ink: 'you', align: 'middle' }),
+  ];
+}
+
 export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): Mark[] {
   const { rows, spanUs, word, lacks } = data;
   const top = lacks !== undefined && height >= 130 ? 34 : 0;
@@ -88,12 +96,8 @@ export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): 
     ),
     text('now', { x: width, y }, { ...small, align: 'end' }),
   ];
-  const place = [
-    box({ x: 1, y: 1, width: width - 2, height: 28 }, 8, { stroke: 'you', thick: 2, dash: [6, 6] }),
-    ...fitted([lacks ?? ''], { x: width / 2, y: 15 }, width - 12, { ...NAME, ink: 'you', align: 'middle' }),
-  ];
   return [
-    ...(top > 0 ? place : []),
+    ...(top > 0 ? lackingMarks(lacks ?? '', width) : []),
     ...(hasAxis ? axis : []),
     ...shown.map((row, i) =>
       group(row.name, { x: 0, y: top + i * pitch }, rowMarks(row, data, width, pitch, nowUs)),

@@ -5,12 +5,13 @@ import { formatNumber, formatSpan } from '../../format';
 import type { Named } from '../drawers';
 import { box, group, line, text, type Ink, type Mark, type Type } from '../marks';
 import { fitted, saidMarks, saidWidth, saidWords, widthOf } from '../type';
+import { lackingMarks } from './lanes';
 
 export type Parts = Extract<Named<'attempts'>, { form: 'parts' }>;
 type Row = Parts['rows'][number];
 type Lane = Row['lanes'][number];
 
-const LANE = { least: 13, counted: 20 };
+const LANE = { least: 13, counted: 16 };
 const GAP = 12;
 const AXIS = 18;
 const SMALL: Type = { size: 12 };
@@ -24,6 +25,8 @@ interface Scale {
   width: number;
   lane: number;
   spanUs: number;
+  /** Words begin behind the line of the moment. */
+  momentUs: number;
   nowUs: number;
 }
 
@@ -74,11 +77,13 @@ function rowMarks(row: Row, scale: Scale): Mark[] {
     ),
   );
   const last = width - (row.lanes.some(({ said }) => said) ? 62 : 0);
-  const timeEnd = end + 8 + saidWidth(time, 17);
-  if (timeEnd <= last) marks.push(...saidMarks(time, { x: end + 8, y: height / 2 }, 17));
+  const clear = along(scale, scale.momentUs);
+  const timeX = Math.max(end, clear) + 8;
+  const timeEnd = timeX + saidWidth(time, 17);
+  if (timeEnd <= last) marks.push(...saidMarks(time, { x: timeX, y: height / 2 }, 17));
   const type: Type = { ink: 'ink', size: 15 };
   const ready = Math.max(
-    left,
+    clear,
     ...row.lanes.flatMap(({ bars, isLate }) =>
       isLate ? [] : bars.map(({ untilUs = endUs }) => xOf(untilUs)),
     ),
@@ -93,7 +98,6 @@ function rowMarks(row: Row, scale: Scale): Mark[] {
 function momentMarks({ moment }: Parts, scale: Scale, bottom: number): Mark[] {
   if (!moment) return [];
   const [x, ink] = [along(scale, moment.afterUs), moment.isOff ? 'you' : 'warn'] as const;
-  const wordings = [moment.says, moment.says.replace(/ to .*/, '')];
   return [
     line(
       [
@@ -102,7 +106,7 @@ function momentMarks({ moment }: Parts, scale: Scale, bottom: number): Mark[] {
       ],
       { stroke: ink, dash: [5, 5] },
     ),
-    ...fitted(wordings, { x: x + 8, y: 9 }, scale.width - x - 8, { ink, isBold: true, size: 15 }),
+    ...fitted(moment.says, { x: x + 8, y: 9 }, scale.width - x - 8, { ink, isBold: true, size: 15 }),
   ];
 }
 
@@ -112,8 +116,19 @@ export function drawParts(data: Parts, { width, height }: Size, nowUs: number): 
   const isCounted = lanes.some(({ said }) => said);
   const lane = isCounted ? LANE.counted : LANE.least;
   const left = Math.max(16, ...lanes.map(({ name }) => widthOf(name, { ...SMALL, isBold: true }))) + 8;
-  const scale = { left, right: width - TIME - (isCounted ? 44 : 0), width, lane, spanUs, nowUs };
-  const [top, bottom] = [data.moment ? 22 : 0, height - AXIS];
+  const scale = {
+    left,
+    right: width - TIME - (isCounted ? 44 : 0),
+    width,
+    lane,
+    spanUs,
+    momentUs: data.moment?.afterUs ?? 0,
+    nowUs,
+  };
+  const [top, bottom] = [
+    data.moment ? 22 : data.lacks !== undefined && height >= 200 ? 34 : 0,
+    height - AXIS,
+  ];
   const least = Math.max(1, ...rows.map((row) => row.lanes.length)) * lane + GAP;
   const places = Math.floor((bottom - top + GAP / 2) / least);
   const pitch = (bottom - top + GAP / 2) / Math.max(1, places);
@@ -141,7 +156,8 @@ export function drawParts(data: Parts, { width, height }: Size, nowUs: number): 
     ...group(row.request, { x: 0, y: top + 2 + i * pitch }, rowMarks(row, scale)),
     request: row.request,
   }));
-  return [...axis, ...momentMarks(data, scale, bottom), ...drawn];
+  const place = top > 22 ? lackingMarks(data.lacks ?? '', width) : [];
+  return [...place, ...axis, ...momentMarks(data, scale, bottom), ...drawn];
 }
 
 export function sayParts({ rows }: Parts, nowUs: number): string[] {

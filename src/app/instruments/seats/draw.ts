@@ -3,7 +3,7 @@ import { formatNumber, formatSince } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import type { Mark } from '../marks';
 import { fitted, NO_BREAK, paragraph, saidMarks, saidWidth } from '../type';
-import { gridOf } from './grid';
+import { gridOf, NEARLY } from './grid';
 import { queueMarks, queueWords } from './queue';
 
 type Seats = Named<'seats'>;
@@ -18,7 +18,7 @@ function titlesOf({ word, count, taken, seats }: Seats): string[] {
   const usual = [`${busy} ${word}s busy`, `${busy} busy`, busy];
   const callees = seats.flatMap((seat) => seat?.waitsFor ?? []);
   const waiting = (id: string): number => callees.filter((one) => one === id).length;
-  const most = callees.find((id) => waiting(id) > taken / 2);
+  const most = callees.find((id) => waiting(id) > Math.max(taken / 2, Math.min(4, count / 8)));
   if (most === undefined || taken > seats.length) return usual;
   const some = `${formatNumber(waiting(most))} of ${formatNumber(count)}`;
   const does = waiting(most) === 1 ? 'waits' : 'wait';
@@ -32,7 +32,10 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
   const top = height >= 54 ? 22 : 0;
   const grid = gridOf(
     data,
-    { width: hasQueue(data) ? width * 0.5 : width, height: Math.min(50, height - top) },
+    {
+      width: hasQueue(data) ? Math.max(width * 0.3, Math.min(width * 0.62, width - 120)) : width,
+      height: Math.min(50, height - top),
+    },
     nowUs,
   );
   const [x, y] = [hasQueue(data) ? width - grid.width : 0, top + (height - top - grid.height) / 2];
@@ -41,7 +44,7 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
   const stress = isLong ? 'hurts' : isFull ? 'warns' : 'calm';
   const said = {
     value: queue.length,
-    says: top > 0 ? `in the queue${isFull ? ': full' : ''}` : 'queued',
+    says: top > 0 ? `${queue.says ?? 'in the queue'}${isFull ? ': full' : ''}` : 'queued',
     stress,
   } as const;
   const words = hasQueue(data) ? saidWidth({ ...said, value: '000' }, 17) : 0;
@@ -52,10 +55,12 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
         })
       : [];
   const left = top > 0 ? 0 : words;
-  if (!hasQueue(data) || x - left < 44) return [...title, ...grid.at(x, y)];
+  if (!hasQueue(data) || x < words) return [...title, ...grid.at(x, y)];
   return [
     ...saidMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
-    ...queueMarks(queue, { x: left + 4, y, width: x - left - 14, height: grid.height }, x - 20),
+    ...(x - left < 44
+      ? []
+      : queueMarks(queue, { x: left + 4, y, width: x - left - 14, height: grid.height }, x - 20)),
     ...title,
     ...grid.at(x, y),
   ];
@@ -82,7 +87,7 @@ function draw(data: Seats, place: Place<Seats>): Mark[] {
       ? []
       : paragraph(left, { x: middleX, y: y - 26 }, block, 2, { ink: 'bad', align: 'middle' });
   const titleAt = { x: middleX, y: y - 14 - (note.length > 0 ? 32 : 0) };
-  const isOut = data.count > 1 && data.taken >= data.count && seats.some((seat) => seat?.waitsFor);
+  const isOut = data.count > 1 && data.taken >= NEARLY * data.count && seats.some((seat) => seat?.waitsFor);
   const title = fitted(titlesOf(data), titleAt, block, { ...TITLE, ink: isOut ? 'bad' : 'ink' });
   if (!hasQueue(data)) return [...title, ...note, ...drawn];
   const room = { x: 0, y: top, width: width - block - 8, height: height - top };
@@ -97,7 +102,7 @@ function draw(data: Seats, place: Place<Seats>): Mark[] {
 }
 
 export const drawer: Drawer<Seats> = {
-  wants: () => ({ least: 190, grows: 1 }),
+  wants: (data) => ({ least: hasQueue(data) ? 190 : 140, grows: 1 }),
   draw,
   say: (data, nowUs) => [
     `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. ` +

@@ -14,20 +14,23 @@ const SEAT = { alone: 104, most: 72, gap: 6, withTime: 34, withWords: 54 };
 /** The room that a wall takes at its sides, and its words above it. */
 const WALL = { pad: 5, words: 24 };
 
+/** From this share of taken seats on, no reserve is left. */
+export const NEARLY = 0.85;
+
 export interface Grid extends Size {
   /** Draws it with its upper left corner at a point. */
   at: (x: number, y: number) => Mark[];
 }
 
-function seatMarks(seat: Seat, size: number, nowUs: number, isAllTaken: boolean): Mark[] {
+function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): Mark[] {
   const [place, radius] = [around(ORIGIN, size), size / 6];
   if (!seat) return [box(place, radius, { stroke: 'link', thick: 1 })];
-  const isStuck = isAllTaken && seat.waitsFor !== undefined && seat.who === undefined && seat.look === 'asks';
+  const isStuck = isScarce && seat.waitsFor !== undefined && seat.who === undefined && seat.look === 'asks';
   const ink = isStuck ? 'warn' : inkOf(seat);
   const frame = box(place, radius, { fill: ink, tint: 0.16, stroke: ink, thick: 2 });
   if (seat.waitsFor === undefined || size < SEAT.withTime) {
     const piece = isStuck ? { ...seat, look: 'repeat' as const } : seat;
-    const high = Math.max(Math.min(size - 6, 20), size * (seat.text.length > 2 ? 0.36 : 0.52));
+    const high = Math.max(Math.min(size - 6, 20), size * (seat.text.length > 1 ? 0.36 : 0.52));
     return [frame, ...pieceMarks(piece, high, size + 2)];
   }
   const type = { ink: 'ink', isBold: true, align: 'middle' } as const;
@@ -116,7 +119,7 @@ export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
         return group(
           `seat ${String(b)} ${String(i)}`,
           middle,
-          seatMarks(seat, size, nowUs, data.taken >= data.count),
+          seatMarks(seat, size, nowUs, data.taken >= NEARLY * data.count),
         );
       }),
     ),

@@ -3,7 +3,7 @@ import type { Said } from '../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import { formatNumber } from '../../format';
 import type { Named } from '../drawers';
-import { around, box, group, line, text, type Leg, type Mark } from '../marks';
+import { around, box, disc, group, line, ORIGIN, text, type Leg, type Mark } from '../marks';
 import { pieceMarks, pieceWidth } from '../signs';
 import { saidMarks, saidWidth, widthOf } from '../type';
 
@@ -70,7 +70,13 @@ export function queueMarks({ length, limit, oldest, newest }: Queue, room: Box, 
   ];
   const free = open.slice(shown.length).flatMap(({ x, y }) => [x, y]);
   const pieces = shown.map((piece, i) =>
-    group(piece.id, open[i] ?? middle, pieceMarks(piece, size, pitch.x - 2)),
+    group(
+      piece.id,
+      open[i] ?? middle,
+      piece.look === 'wrong' && piece.text === ''
+        ? [disc(ORIGIN, size / 2, { fill: 'bad' })]
+        : pieceMarks(piece, size, pitch.x - 2),
+    ),
   );
   const more =
     length > places && sign.width <= room.width + 16

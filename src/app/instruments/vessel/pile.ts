@@ -11,14 +11,14 @@ type Vessel = Named<'vessel'>;
 
 /** The cells in which items lie, from the largest. Only the first has room for words. */
 const CELLS = [
-  { width: 47, height: 27 },
+  { width: 41, height: 27 },
   { width: 22, height: 22 },
   { width: 16, height: 16 },
   { width: 11, height: 11 },
 ] as const;
 /** A lower pile is one row. */
 const LOW = 110;
-const WIDEST = 200;
+const WIDEST = 330;
 
 const isFull = ({ level, limit }: Vessel): boolean => limit !== null && level >= limit;
 

@@ -31,10 +31,13 @@ function buffer({ state, params }: Stage): Vessel {
   const { workers, busy, blocked } = state;
   const isBounded = params.policy !== 'unbounded';
   const waiting = items.slice(first, first + MOST_ITEMS).filter((item) => item !== null);
-  const said: Said =
-    blocked > 0 && blocked >= params.workers
-      ? { value: '', says: `${counted(blocked, 'worker')} held back`, stress: 'warns' }
-      : { value: '', says: `${String(busy)} of ${counted(params.workers, 'worker')} busy` };
+  const isHeld = blocked >= params.workers;
+  // Any other blocked worker only waits for the receipt of its item.
+  const isBlocked = (worker: number): boolean =>
+    isHeld || state.outgoing.some((one) => one.worker === worker);
+  const said: Said = isHeld
+    ? { value: '', says: `${counted(blocked, 'worker')} held back`, stress: 'warns' }
+    : { value: '', says: `${String(busy)} of ${counted(params.workers, 'worker')} busy` };
   return {
     is: 'vessel',
     name: 'waiting',
@@ -49,7 +52,7 @@ function buffer({ state, params }: Stage): Vessel {
     workers: {
       said,
       states: Array.from({ length: Math.min(12, params.workers) }, (_, i) =>
-        workers[i] === 'blocked' ? 'blocked' : workers[i] ? 'busy' : 'free',
+        isBlocked(i) ? 'blocked' : workers[i] ? 'busy' : 'free',
       ),
     },
   };

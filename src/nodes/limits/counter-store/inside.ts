@@ -50,7 +50,14 @@ function buckets(seen: Store): Vessel {
   const limiters = limitersOf(seen);
   const all = limiters ? bucketsOf(limiters, seen) : [];
   if (!limiters || all.length === 0)
-    return { is: 'vessel', name: 'buckets', holds: 'tokens', isOff: true, level: 0, limit: null };
+    return {
+      is: 'vessel',
+      name: 'token buckets, so no limit',
+      holds: 'tokens',
+      isOff: true,
+      level: 0,
+      limit: null,
+    };
   const { limit, periodUs, algorithm } = limiters.settings;
   const perSec = Math.round((10 * limit * US_PER_S) / periodUs) / 10;
   return {

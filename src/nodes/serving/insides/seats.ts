@@ -26,6 +26,8 @@ export type Seats = {
   queue: {
     length: number;
     limit: number | null;
+    /** The words after its length in a low card, where they are not `in the queue`. */
+    says?: string;
     /** So many wait for a caller who has given up. */
     gone: number;
     /** Both ends of the queue, each from old to new. They overlap when it is short. */

@@ -29,8 +29,10 @@ export type Parts = {
   form: 'parts';
   /** The time that the width stands for. Longer bars end at the edge. */
   spanUs: number;
-  /** The time at which a defence acts, or would act. */
-  moment?: { afterUs: number; says: string; isOff: boolean };
+  /** The time at which a defence acts, or would act. Its wordings go from the longest to the shortest. */
+  moment?: { afterUs: number; says: readonly string[]; isOff: boolean };
+  /** A defence that is switched off, and has no such time. */
+  lacks?: string;
   /** The oldest first. */
   rows: readonly {
     request: number;

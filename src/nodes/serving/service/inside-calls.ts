@@ -1,5 +1,5 @@
 /** The parts of a service's inside that are about its calls: the window of its breaker, and the tries of each hop. */
-import { policyStateOf } from '../../../kernel/kinds';
+import { policyName, policyStateOf } from '../../../kernel/kinds';
 import { viewBreaker, type Breaker, type BreakerMode } from '../../../patterns/circuit-breaker/index';
 import type { Seen } from '../insides/contract';
 import type { Piece, Said } from '../insides/instruments';
@@ -48,24 +48,31 @@ export function breaker({ node, state: { dependencies }, shows }: Service): Vess
   return shows.includes('breaker') ? { ...place, isOff: true, level: 0, limit: null } : null;
 }
 
-const SPAN_SEC = 1.3;
+const RETRY = policyName<unknown>('retry');
+/** The rows are drawn to the first of these scales that holds them all. */
+const SPANS_SEC = [0.4, 1.6];
 
 function hopsOf(tries: readonly Try[], seen: Service): Parts['rows'][number] {
   const { request, sentAtUs: fromUs, hops: first } = tries[0].message;
-  const groupOf = (id: string): string => seen.world.nodes.find((one) => one.id === id)?.group || id;
   const depths = [...new Set(tries.map(({ message }) => message.hops))].filter((depth) => depth >= first);
   const lanes = depths.map((depth) => {
     const bars = tries.filter(({ message }) => message.hops === depth).map(({ bar }) => bar);
     const stress = bars.length > 3 ? 'hurts' : bars.length > 1 ? 'warns' : 'calm';
-    return { name: groupOf(bars[0].to), bars, said: { value: bars.length, says: 'calls', stress } as const };
+    return {
+      name: bars.every(({ to }) => to === bars[0].to) ? bars[0].to : bars[0].to.replace(/\d+$/, ''),
+      bars,
+      said: { value: bars.length, says: 'calls', stress } as const,
+    };
   });
   const ending = endingOf(seen, request);
   const deepest = tries.filter(({ message }) => message.hops === depths.at(-1)).map(({ bar }) => bar);
   const [bad, good] = (['error', 'answer'] as const).map((how) => deepest.filter(({ end }) => end === how));
   const notes =
-    bad.length === 1
-      ? [`${bad[0].to} failed${good.length > 0 ? `, ${good[0].to} answered the retry` : ''}`]
-      : [];
+    bad.length !== 1
+      ? []
+      : good.length > 0
+        ? [`${bad[0].to} failed, ${good[0].to} answered the retry`, `${good[0].to} took the retry`, 'retried']
+        : [`error from ${bad[0].to}`];
   return { request, fromUs, ...ending, lanes, notes };
 }
 
@@ -80,10 +87,18 @@ export function hops(seen: Service): Parts | null {
   const own = sample.map((tries) =>
     tries.slice(tries.findIndex(({ message }) => message.from === seen.node.id)),
   );
+  const rows = own
+    .filter(([{ message }]) => message.from === seen.node.id)
+    .map((tries) => hopsOf(tries, seen));
+  const longestUs = Math.max(0, ...rows.map(({ fromUs, untilUs = seen.nowUs }) => untilUs - fromUs));
+  const spans = SPANS_SEC.map((sec) => sec * seen.secondUs);
+  const { dependencies, sidecar } = seen.state;
+  const retries = dependencies.some((to) => policyStateOf(seen.node, policyKey(dependencies, to), RETRY));
   return {
     is: 'attempts',
     form: 'parts',
-    spanUs: SPAN_SEC * seen.secondUs,
-    rows: own.filter(([{ message }]) => message.from === seen.node.id).map((tries) => hopsOf(tries, seen)),
+    spanUs: spans.find((us) => us >= longestUs) ?? Math.max(...spans),
+    ...(sidecar && !retries && { lacks: 'the sidecars do not retry' }),
+    rows,
   };
 }

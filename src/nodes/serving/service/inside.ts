@@ -8,7 +8,7 @@ import type { Inside, Piece, Said } from '../insides/instruments';
 import { lookOf, requestPiece } from '../insides/pieces';
 import { seatsOf, type Seats } from '../insides/seats';
 import { BULKHEAD, SERVICE } from '../kinds';
-import { lasting } from '../phrases';
+import { lasting, listed } from '../phrases';
 import { senderOf } from '../senders';
 import { policyKey } from './dependencies';
 import { breaker, hops } from './inside-calls';
@@ -19,23 +19,25 @@ type Service = Seen<ServiceState, ServiceContext['params']>;
 function settingOf({ params, state }: Service): string {
   if (params.hangRatio === 1) return 'hangs on every request';
   if (params.failureRatio === 1) return `fails every request${params.failsFast ? ' at once' : ''}`;
+  if (state.sidecar && state.routes.length > 0) return `calls ${params.downstream} through its sidecar`;
+  if (params.calls !== '' && state.dependencies.length <= 4) return `calls ${listed(state.dependencies)}`;
   if (state.routes.length > 0)
     return `calls ${state.routes.length > 2 ? params.downstream : state.routes.join(' or ')}`;
   return `${lasting(params.serviceTimeMs * US_PER_MS)} of work a request`;
 }
 
-/** The way in which most requests end. */
+/** What its guards refuse, or else the way in which most requests end. */
 function saidOf({ rate }: Service): Said {
   const late = rate('servedLate');
-  const [byBreaker, byBulkhead] = [rate('refusedByBreaker'), rate('refusedByBulkhead')];
+  const [byBreaker, byBulkhead] = [rate('refusedByBreaker'), rate('refusedByBulkhead')].map(Math.round);
+  if (byBreaker > 0) return { value: byBreaker, says: 'refusals/s, at once', stress: 'warns' };
+  if (byBulkhead > 0) return { value: byBulkhead, says: 'refusals/s by the bulkhead', stress: 'warns' };
   const ways: (Said & { value: number })[] = [
-    { value: rate('requests.completed') - late, says: 'answers/s in time' },
+    { value: rate('requests.completed') - late, says: late > 0 ? 'answers/s in time' : 'answers/s' },
     { value: late, says: 'answers/s for nobody', stress: 'hurts' },
     { value: rate('requests.failed'), says: 'errors/s', stress: 'hurts' },
     { value: rate('requests.timedOut'), says: 'timeouts/s', stress: 'hurts' },
-    byBreaker + byBulkhead > 0
-      ? { value: byBreaker + byBulkhead, says: 'refusals/s, at once', stress: 'warns' }
-      : { value: rate('requests.rejected'), says: 'refusals/s', stress: 'hurts' },
+    { value: rate('requests.rejected'), says: 'refusals/s', stress: 'hurts' },
   ];
   const most = ways.reduce((best, one) => (one.value > best.value ? one : best));
   return { ...most, value: Math.max(0, Math.round(most.value)) };
@@ -70,10 +72,8 @@ function seats(seen: Service): Seats {
   return wall ? { ...all, wall } : all;
 }
 
-/** Requests by their sender, and behind a breaker the answers too. */
-function piece(message: Message, { world, shows }: Watched): Pick<Piece, 'text' | 'look' | 'who'> | null {
-  if (message.request === 0) return null;
-  if (shows.includes('breaker')) return message.role === 'note' ? null : { text: '', look: lookOf(message) };
+/** Requests by their sender, where several sources share the service. */
+function piece(message: Message, { world }: Watched): Pick<Piece, 'text' | 'look' | 'who'> | null {
   const sender = message.role === 'request' ? senderOf(clientFields(message), world.nodes) : null;
   return sender && { text: sender.name, who: sender.who, look: lookOf(message) };
 }

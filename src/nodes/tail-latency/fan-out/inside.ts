@@ -52,7 +52,14 @@ function requests(seen: FanOut): Parts {
   const delayUs = policyStateOf(node, 'part', HEDGE)?.hedging.delayUs;
   const afterUs = delayUs ?? params.hedgeDelayMs * US_PER_MS;
   const isOff = delayUs === undefined;
-  const says = isOff ? 'no copy for a late part' : `after ${lasting(afterUs)}: a copy to another server`;
+  const [after, copies] = [`after ${lasting(afterUs)}: a copy`, Math.round(seen.rate('copies'))];
+  const says = isOff
+    ? ['no copy for a late part', 'no copy']
+    : [
+        `${after} to another server, ${counted(copies, 'copy', 'copies')} a second`,
+        `${after} to another server`,
+        after,
+      ];
   return {
     is: 'attempts',
     form: 'parts',

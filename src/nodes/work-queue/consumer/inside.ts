@@ -8,7 +8,9 @@ import type { ConsumerContext, ConsumerState } from './index';
 export const inside = defineInside<ConsumerState, ConsumerContext['params']>({
   kind: kindName<ConsumerState>('consumer'),
   parts: {
-    seats: ({ state, params, nowUs }) =>
-      seatsOf(state.station, { word: 'worker', limit: params.prefetch, nowUs }, deliveryPiece),
+    seats: ({ state, params, nowUs }) => {
+      const all = seatsOf(state.station, { word: 'worker', limit: params.prefetch, nowUs }, deliveryPiece);
+      return { ...all, queue: { ...all.queue, says: 'fetched' } };
+    },
   },
 });

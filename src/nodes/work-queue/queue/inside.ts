@@ -1,4 +1,5 @@
 /** The inside of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that are given up. */
+import { US_PER_MS } from '../../../kernel/time';
 import type { Entry } from '../../../patterns/work-queue/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Piece } from '../../serving/insides/instruments';
@@ -22,7 +23,7 @@ function pieceOf({ message: { id } }: Entry, look: Piece['look']): Piece {
 function waiting({ state }: Queue): Vessel {
   const books = booksOf(state);
   const all = [...books.waiting, ...books.postponed.map(({ entry }) => entry)];
-  return pileOf('waiting', all, (entry) => pieceOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
+  return pileOf('jobs wait', all, (entry) => pieceOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
 }
 
 function kept({ state, params, world }: Queue): Vessel {
@@ -45,18 +46,19 @@ function givenUp({ state, params }: Queue): Vessel {
   const { lost, dead } = booksOf(state);
   const isLosing = dead.length === 0 && (params.delivery === 'atMostOnce' || lost.size > 0);
   const pile = isLosing
-    ? pileOf('lost', [...lost], (id) => ({ id, text: messageName(id), look: 'wrong' }))
+    ? pileOf('jobs lost', [...lost], (id) => ({ id, text: messageName(id), look: 'wrong' }))
     : pileOf('given up', dead, (entry) => pieceOf(entry, 'wrong'));
   return { ...pile, isHarm: true };
 }
 
 export const inside = defineInside<QueueState, QueueContext['params']>({
   kind: QUEUE,
-  head: ({ params }) => ({
+  head: ({ params, rate }) => ({
+    said: { value: Math.round(rate('done')), says: 'done/s' },
     setting:
       params.delivery === 'atMostOnce'
         ? 'forgets what it sends'
-        : `sends again after ${lasting(params.visibilityTimeoutMs * 1000)}`,
+        : `sends again after ${lasting(params.visibilityTimeoutMs * US_PER_MS)}`,
   }),
   parts: {
     messages: (seen) => [waiting(seen), kept(seen), givenUp(seen)],

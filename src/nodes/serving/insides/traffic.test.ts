@@ -1,0 +1,101 @@
+/** The data of seats, vessels and attempts beside what the run itself has counted. */
+import { describe, expect, it } from 'vitest';
+import { loadBeats } from '../../../labs/beats';
+import { openLab } from '../../../labs/testing/open-lab';
+import { play } from '../../../run/beats/play';
+import { showFace } from '../../../run/faces';
+import { showInsides, type Instrument } from '../../../run/insides';
+import { countOf } from '../../../run/metrics-of';
+import { beatsOf } from '../../../scenario/beats';
+import { loadInsides } from '../../insides';
+
+const PRESS_SEC = 5;
+
+/** A card so many seconds after the press of a beat. */
+async function cardAt(
+  labId: string,
+  beat: 'break' | 'cure' | 'price',
+  id: string,
+  sec: number,
+  shows?: string[],
+) {
+  const [{ lab }, beats] = [await openLab(labId), await loadBeats(labId)];
+  const run = beats && beatsOf(beats).find((one) => one.id === beat)?.now;
+  if (!run) throw new Error(`${labId} has no such beat.`);
+  const { session } = play(lab, run, { seed: lab.scenario.seed, atSec: PRESS_SEC });
+  const nowUs = (PRESS_SEC + sec) * 1e6;
+  session.seek(nowUs);
+  const { sim, model } = session;
+  await loadInsides(sim.world.nodes.map(({ kind }) => kind));
+  const { instruments = [] } = showInsides(session, { cards: [{ id, shows }], names: {} }).cards[id] ?? {};
+  return {
+    all: <N extends Instrument['is']>(is: N) =>
+      instruments.filter((one): one is Extract<Instrument, { is: N }> => one.is === is),
+    count: (metric: string, overSec: number) =>
+      countOf(model, sim.world.metrics, metric, nowUs - overSec * 1e6, nowUs, nowUs),
+    face: sim.world.nodes.filter((node) => node.id === id).map((node) => showFace(sim, node, nowUs))[0],
+  };
+}
+
+describe('the insides of the labs about traffic', () => {
+  it('give a balancer a sign for each request that it has forwarded', async () => {
+    const { all, count } = await cardAt('load-balancing', 'break', 'lb', 6);
+    const rows = all('attempts').flatMap((one) => (one.form === 'lanes' ? one.rows : []));
+    expect(rows.flatMap(({ calls }) => calls)).toHaveLength(count('lb.requests.arrived', 2));
+    expect(rows.filter(({ said }) => said[0].stress === 'hurts').map(({ name }) => name)).toEqual(['s3']);
+  });
+
+  it('blame only the slow leaf for a late answer', async () => {
+    const { all } = await cardAt('tail-latency', 'break', 'root', 6);
+    const lanes = all('attempts')
+      .flatMap((one) => (one.form === 'parts' ? one.rows : []))
+      .flatMap((row) => row.lanes);
+    expect(new Set(lanes.filter(({ isLate }) => isLate).map(({ name }) => name))).toEqual(new Set(['a1']));
+  });
+
+  it('count three tries at each of three hops', async () => {
+    const { all } = await cardAt('service-mesh', 'price', 'web', 6, ['hops']);
+    const rows = all('attempts').flatMap((one) => (one.form === 'parts' ? one.rows : []));
+    expect(rows.findLast(({ hasFailed }) => hasFailed)?.lanes.map(({ bars }) => bars.length)).toEqual([
+      3, 9, 27,
+    ]);
+  });
+
+  it('show the window of an open breaker at its threshold, and free workers', async () => {
+    const { all } = await cardAt('circuit-breaker', 'cure', 'caller', 4);
+    const [window] = all('vessel');
+    expect([window.state?.value, window.level, all('seats')[0].taken]).toEqual([
+      'open',
+      window.mark?.level,
+      0,
+    ]);
+  });
+
+  it('fill the seats within a bulkhead with those who need the slow service', async () => {
+    const [{ seats, wall }] = (await cardAt('cascading-failure', 'cure', 'shop', 4)).all('seats');
+    expect(wall).toEqual({ around: 'reviews', seats: 10 });
+    expect(seats.filter((seat) => seat?.waitsFor === 'reviews').map((seat) => seat?.text)).toEqual(
+      Array(10).fill('reader'),
+    );
+  });
+
+  it('draw an empty bucket empty and under the name of its sender, opened or closed', async () => {
+    const { all, face } = await cardAt('rate-limiting', 'cure', 'store', 4);
+    expect(all('vessel')[0]).toMatchObject({ name: 'bot', level: 0, limit: 20 });
+    expect(face.slots).toMatchObject({ label: 'bot: 0 of 20 left', tones: Array(20).fill('muted') });
+  });
+
+  it('pile up as many lost jobs as the queue has counted', async () => {
+    const { all, count } = await cardAt('work-queue', 'break', 'queue', 7);
+    expect(count('queue.losses', 7)).toBeGreaterThan(0);
+    expect(all('vessel').at(-1)?.items).toHaveLength(count('queue.losses', 7));
+  });
+
+  it('mark every user who was logged out', async () => {
+    const { all, count } = await cardAt('scaling', 'break', 's5', 7);
+    const marked = all('vessel')[0].items?.filter(({ look }) => look === 'wrong');
+    // The last answers may still be on their way.
+    expect(count('clients.sessionsLost', 7)).toBeGreaterThan(0);
+    expect(marked?.length).toBeGreaterThanOrEqual(count('clients.sessionsLost', 7));
+  });
+});
