@@ -47,11 +47,11 @@ function bodyOf({ members: [node] }: Slot, level: Level, width: number, height: 
 }
 
 /** Divides a width by shares. What would be too narrow gets the least width, at the cost of the others. */
-function sharedOut(width: number, shares: readonly number[]): number[] {
+function sharedOut(width: number, shares: readonly number[], least: number): number[] {
   const parts = shares.map((share) => share && (width * share) / sum(shares));
-  const narrow = parts.findIndex((part, i) => shares[i] && part < LEAST.width);
+  const narrow = parts.findIndex((part, i) => shares[i] && part < least);
   if (narrow < 0) return parts;
-  return sharedOut(width - LEAST.width, shares.with(narrow, 0)).with(narrow, LEAST.width);
+  return sharedOut(width - least, shares.with(narrow, 0), least).with(narrow, least);
 }
 
 /** The widths of the lanes, and of the links between them. */
@@ -68,10 +68,12 @@ function across({ lanes }: Slots, room: Room, small: Small): { widths: number[];
   const ranges = lanes.slice(1).map((_, i) => (shares[i] || shares[i + 1] ? LINKS.opened : LINKS.other));
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
   const more = sum(ranges.map(([short, long]) => long - short));
+  const count = shares.filter(Boolean).length;
+  const narrowest = count > 2 ? LEAST.inChain : LEAST.width;
   // Links grow only when the opened cards have about half of the picture.
-  const kept = Math.max(room.width * 0.56, LEAST.width * shares.filter(Boolean).length);
+  const kept = Math.max(room.width * 0.56, LEAST.width * count);
   const spare = Math.max(0, Math.min(1, (free - kept) / Math.max(1, more), room.width / 1216));
-  const opened = sharedOut(free - spare * more, shares);
+  const opened = sharedOut(free - spare * more, shares, narrowest);
   return {
     widths: least.map((width, i) => width + (opened[i] ?? 0)),
     links: ranges.map(([short, long]) => short + spare * (long - short)),

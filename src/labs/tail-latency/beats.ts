@@ -32,6 +32,7 @@ export const beats: CureBeats = {
     button: 'What does it cost?',
     figure: { says: 'parts sent twice', metric: 'root.copies', stat: 'count' },
     words: {
+      atSec: 7,
       during:
         'Each copy is work that two servers do. Parts sent twice: {#total.before without hedging}, {#total with it}.',
       outcome:
