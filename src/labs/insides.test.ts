@@ -33,7 +33,10 @@ it('the queue of seats is that of the gauge, and only callers who have waited to
 
 it('a request fails after three tries without a budget, and sooner only for want of a token', async () => {
   const failedIn = async (beat: number) =>
-    (await after('retries', beat, 'clients', 5)).of('attempts')[0].rows.filter(({ end }) => end === 'failed');
+    (await after('retries', beat, 'clients', 5))
+      .of('attempts')
+      .flatMap((one) => (one.form ? [] : one.rows))
+      .filter(({ end }) => end === 'failed');
   const [without, within] = [await failedIn(0), await failedIn(1)];
   expect(new Set(without.map(({ bars, why }) => `${String(bars.length)} ${String(why)}`))).toEqual(
     new Set(['3 undefined']),

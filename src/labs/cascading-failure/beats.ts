@@ -10,6 +10,7 @@ export const beats: CureBeats = {
     inputs: ['0s slow reviews 200'],
     words: {
       trouble: 'reviews is 200 times slower',
+      atSec: 6,
       during:
         '{reviews} is slow, and each reader holds a thread of {shop} while it waits. Failed so far: {#total buyer|buyers}.',
       outcome:
@@ -31,6 +32,7 @@ export const beats: CureBeats = {
       outcome:
         'Readers fill their ten threads, and six stay for buyers. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
       now: 'with them',
+      atSec: 6,
     },
   },
   price: {

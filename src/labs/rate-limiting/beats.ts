@@ -6,10 +6,7 @@ export const beats: CureBeats = {
     is: 'Twenty clients and one bot share api. The gateways let every request through.',
     try: 'Let the bot flood. Who pays for it?',
   },
-  chart: {
-    says: 'clients’ requests lost',
-    opposite: { says: 'clients answered', metric: 'clients.requests.completed' },
-  },
+  chart: { says: 'clients’ requests lost' },
   break: {
     button: 'Let the bot flood',
     inputs: ['0s spike bot 50x'],

@@ -4,7 +4,7 @@ import type { Size } from '../../charts/use-size';
 import { formatNumber } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import { box, disc, group, line, ORIGIN, type Leg, type Mark } from '../marks';
-import { fitted, paragraph, saidMarks, saidWidth, saidWords } from '../type';
+import { fitted, paragraph, saidMarks, saidWidth, saidWords, widthOf } from '../type';
 import { drawPile } from './pile';
 import { lacking, wall } from './wall';
 import { drawWindow } from './window';
@@ -97,7 +97,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
       ...centred,
       ink: 'ink',
       isBold: true,
-      size: isHigh ? 15 : 13,
+      size: widthOf(name, { size: 15, isBold: true }) <= width ? 15 : 13,
     }),
     ...(isHigh && drain ? fitted([drain], { x: middle, y: floor + 53 }, width, small) : []),
   ];

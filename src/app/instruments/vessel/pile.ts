@@ -27,7 +27,7 @@ function countOf(data: Vessel): Said {
   if (limit !== null)
     return {
       value: level,
-      says: `of ${formatNumber(limit)}${isFull(data) ? ': full' : ` ${name}`}`,
+      says: `of ${formatNumber(limit)}${isFull(data) ? ': full' : ''}`,
       stress: isFull(data) ? 'warns' : 'calm',
     };
   const hurts = isHarm ? level > 0 : mark !== undefined && level > mark.level;

@@ -1,4 +1,6 @@
 /** The window of a circuit breaker: its failed calls lie at the floor, and rise towards the line at which it opens. */
+import type { Piece } from '../../../protocol/messages';
+import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../charts/use-size';
 import { formatNumber } from '../../format';
 import type { Named } from '../drawers';
@@ -12,6 +14,27 @@ type Vessel = Named<'vessel'>;
 const MOST = 40;
 /** The room for the words at the line. */
 const BESIDE = 62;
+
+function callMarks(look: Piece['look'] | undefined, at: Point, cell: number): Mark[] {
+  if (look === undefined) return [disc(at, 1.5, { fill: 'link' })];
+  if (look === 'failed') return [disc(at, cell / 2 - 1.5, { fill: 'bad' }), ...cross(at, cell / 6, 'on-acc')];
+  return [tick(at, look === 'repeat' ? 'warn' : 'acc')];
+}
+
+function thresholdMarks(says: string, body: Box, y: number): Mark[] {
+  const right = body.x + body.width;
+  const at = { x: right + 7, y: Math.max(body.y + 8, y - 16) };
+  return [
+    line(
+      [
+        [body.x, y],
+        [right + 4, y],
+      ],
+      { stroke: 'warn', thick: 2 },
+    ),
+    ...paragraph(says, at, BESIDE - 5, Math.floor(body.height / 26), { ink: 'warn', isBold: true }),
+  ];
+}
 
 export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
   const { name, level, items = [], calls = 0, mark, state } = data;
@@ -39,28 +62,16 @@ export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
       x: middle + ((i % across) + 0.5 - across / 2) * ((body.width - 8) / across),
       y: floor - (Math.floor(i / across) + 0.5) * cell,
     };
-    const look = items[i]?.look;
-    if (look === undefined) return [disc(at, 1.5, { fill: 'link' })];
-    if (look === 'failed')
-      return [disc(at, cell / 2 - 1.5, { fill: 'bad' }), ...cross(at, cell / 6, 'on-acc')];
-    return [tick(at, look === 'repeat' ? 'warn' : 'acc')];
+    return callMarks(items[i]?.look, at, cell);
   }).flat();
   const filled = box({ x: body.x + 4, y: yOf(level), width: body.width - 8, height: floor - yOf(level) }, 6, {
     fill: 'bad',
   });
-  const markY = yOf(mark?.level ?? 0);
   const said = {
     value: level,
     says: `of ${formatNumber(calls)} failed`,
     stress: level > 0 ? 'hurts' : 'calm',
   } as const;
-  const words = paragraph(
-    mark?.says ?? '',
-    { x: body.x + body.width + 7, y: Math.max(body.y + 8, markY - 16) },
-    BESIDE - 5,
-    Math.floor(body.height / 26),
-    { ink: 'warn', isBold: true },
-  );
   const centre = (room: number): number => Math.max(middle, room / 2);
   return [
     ...(isHigh
@@ -69,18 +80,7 @@ export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
     ...(state ? saidMarks(state, { x: body.x, y: body.y - (isHigh ? 20 : 13) }, isHigh ? 24 : 17) : []),
     wall(body, { stroke: 'ink3', thick: 2.5 }),
     ...(hasPieces ? pieces : [filled]),
-    ...(mark
-      ? [
-          line(
-            [
-              [body.x, markY],
-              [body.x + body.width + 4, markY],
-            ],
-            { stroke: 'warn', thick: 2 },
-          ),
-          ...words,
-        ]
-      : []),
+    ...(mark ? thresholdMarks(mark.says, body, yOf(mark.level)) : []),
     ...saidMarks(said, { x: centre(saidWidth(said, 17)), y: floor + 16 }, 17, 'middle'),
     ...(isHigh
       ? fitted(['its last calls'], { x: middle, y: floor + 36 }, body.width, { align: 'middle' })

@@ -22,8 +22,8 @@ const SETTINGS: Readonly<Record<StageContext['params']['policy'], string>> = {
 
 const nameOf = (request: number): string => String(request % 1000);
 
-function head({ params }: Stage): Pick<Inside, 'setting'> {
-  return { setting: SETTINGS[params.policy] };
+function head({ params, rate }: Stage): Pick<Inside, 'setting' | 'said'> {
+  return { setting: SETTINGS[params.policy], said: { value: Math.round(rate('worked')), says: '/s' } };
 }
 
 function buffer({ state, params }: Stage): Vessel {
@@ -40,7 +40,7 @@ function buffer({ state, params }: Stage): Vessel {
     : { value: '', says: `${String(busy)} of ${counted(params.workers, 'worker')} busy` };
   return {
     is: 'vessel',
-    name: 'waiting',
+    name: 'items waiting',
     holds: 'items',
     level: buffered(state.buffer),
     limit: isBounded ? params.bound : null,

@@ -81,24 +81,33 @@ export function triesOf({ recent, nowUs, world }: Watched, isWanted: (sent: Mess
 
 const SAMPLED = 6;
 
-/** The tries of the first request that has reached the node in each of the last steps of time. */
+/**
+ * The tries of one request for each of the last half seconds: the first for which the node makes a call.
+ * @param isTurn passes over requests by their first call, so that the sample has all callees in turn
+ */
 export function sampledRequests(
   seen: Watched,
-  stepUs: number,
   isWanted: (sent: Message) => boolean,
+  isTurn: (first: Message, step: number) => boolean = () => true,
 ): Try[][] {
-  const { node, nowUs, recent } = seen;
+  const { node, nowUs, secondUs, recent } = seen;
+  const stepUs = secondUs / 2;
   let next = Math.max(
     Math.floor(nowUs / stepUs) - SAMPLED + 1,
     Math.ceil((recent().at(0)?.atUs ?? 0) / stepUs),
   );
-  const chosen = new Set<number>();
+  const [arrived, chosen] = [new Set<number>(), new Set<number>()];
   for (const { kind, subject, atUs } of recent()) {
-    if (kind !== 'deliver' || atUs < next * stepUs) continue;
-    const { to, role, request } = subject as Message;
-    if (to !== node.id || role !== 'request' || request === 0) continue;
+    if (kind !== 'deliver' && kind !== 'send') continue;
+    const message = subject as Message;
+    const { from, to, role, request } = message;
+    if (role !== 'request' || request === 0) continue;
+    if (kind === 'deliver' && to === node.id) arrived.add(request);
+    if (kind !== 'send' || from !== node.id || !arrived.delete(request)) continue;
+    const step = Math.floor(atUs / stepUs);
+    if (step < next || !isTurn(message, step)) continue;
     chosen.add(request);
-    next = Math.floor(atUs / stepUs) + 1;
+    next = step + 1;
   }
   const tries = triesOf(seen, (sent) => chosen.has(sent.request) && isWanted(sent));
   return [...chosen]

@@ -79,11 +79,7 @@ function hopsOf(tries: readonly Try[], seen: Service): Parts['rows'][number] {
 /** The calls that a request causes, from this service down. It is shown only on request. */
 export function hops(seen: Service): Parts | null {
   if (!seen.shows.includes('hops')) return null;
-  const sample = sampledRequests(
-    seen,
-    seen.secondUs / 2,
-    ({ to, role }) => role === 'request' && to !== seen.node.id,
-  );
+  const sample = sampledRequests(seen, ({ to, role }) => role === 'request' && to !== seen.node.id);
   const own = sample.map((tries) =>
     tries.slice(tries.findIndex(({ message }) => message.from === seen.node.id)),
   );

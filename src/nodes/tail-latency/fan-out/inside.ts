@@ -48,7 +48,12 @@ function rowOf(tries: readonly Try[], seen: FanOut): Row {
 
 function requests(seen: FanOut): Parts {
   const { node, params, secondUs } = seen;
-  const sample = sampledRequests(seen, secondUs / 2, ({ from }) => from === node.id);
+  const [holders = []] = seen.state.holders;
+  const sample = sampledRequests(
+    seen,
+    ({ from }) => from === node.id,
+    ({ to }, step) => !holders.includes(to) || to === holders[step % holders.length],
+  );
   const delayUs = policyStateOf(node, 'part', HEDGE)?.hedging.delayUs;
   const afterUs = delayUs ?? params.hedgeDelayMs * US_PER_MS;
   const isOff = delayUs === undefined;
