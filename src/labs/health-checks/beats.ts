@@ -38,7 +38,7 @@ export const beats: CureBeats = {
   },
   price: {
     button: 'Cut off the probes',
-    inputs: ['0s partition ops | s1,s2,s3,s4'],
+    inputs: ['s1', 's2', 's3', 's4'].map((id) => `0s cut ops<->${id}`),
     figure: { says: 'requests failed, with healthy servers', metric: 'errorsPerSec', stat: 'count' },
     words: {
       trouble: 'probes are cut off',

@@ -22,7 +22,7 @@ export const beats: CureBeats = {
     button: 'Look at the queue',
     rival: { says: 'orders by queue failed', metric: 'async.failures', stat: 'count' },
     words: {
-      atSec: 4.6,
+      atSec: 5.4,
       before: 'by call',
       now: 'by queue',
       during:

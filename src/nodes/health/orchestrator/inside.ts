@@ -15,7 +15,7 @@ const SPAN_SEC = 8;
 function saidOf(mode: SupervisionMode, isKept: boolean): Said {
   if (mode === 'ready') return { value: '', says: 'ready: gets requests' };
   if (isKept) return { value: '', says: 'not ready, but still gets requests', stress: 'hurts' };
-  const words = { unready: 'not ready', doomed: 'not alive', starting: 'starts' }[mode];
+  const words = { unready: 'not ready', doomed: 'not alive', starting: 'starting' }[mode];
   return { value: '', says: `${words}: gets no requests`, stress: 'warns' };
 }
 
