@@ -33,7 +33,12 @@ export const lab: Lab = {
     is: 'These four servers share forty requests a second.',
     try: 'Crash one and see who notices.',
   },
-  opening: { opened: [{ id: 'lb' }, { id: 'servers', wide: 1.5, isSpare: true }] },
+  opening: {
+    opened: [
+      { id: 'lb', isSpare: true },
+      { id: 'servers', wide: 1.5, isSpare: true },
+    ],
+  },
   scenario: {
     version: 1,
     title: 'Load balancing',
