@@ -1,22 +1,52 @@
 import type { CureBeats } from '../../scenario/beats';
 
+const FAILED = {
+  says: 'requests of users failed',
+  metric: 'users.requests.{failed,rejected,timedOut,dropped}',
+  stat: 'count',
+} as const;
+const SERVED = { says: 'users served', metric: 'users.requests.completed' };
+
 export const beats: CureBeats = {
   opening: { 'gateway.order': 'kong' },
-  break: { button: 'Flood with forged tokens', inputs: ['0s do bot flood'] },
-  harm: {
-    says: 'requests of users failed',
-    metric: 'users.requests.{failed,rejected,timedOut,dropped}',
-    stat: 'count',
+  invitation: {
+    is: 'gateway makes six checks on each request. It asks auth about the token before it applies any limit.',
+    try: 'Let bot flood it with forged tokens. Who suffers?',
   },
-  cure: { button: 'Limit by address first', knobs: { 'gateway.order': 'addressFirst' } },
+  chart: { opposite: SERVED },
+  break: {
+    button: 'Flood with forged tokens',
+    inputs: ['0s do bot flood'],
+    words: {
+      trouble: 'bot floods',
+      during: '{bot} floods {gateway} with forged tokens, and each one goes to {auth}. Requests of {users} failed: {#total}.',
+      outcome: 'The flood fills {auth} before any limit sees it. The tokens of {users} cannot be checked: {#total requests} failed.',
+    },
+  },
+  harm: FAILED,
+  cure: {
+    button: 'Limit by address first',
+    setting: 'the limit first',
+    knobs: { 'gateway.order': 'addressFirst' },
+    words: {
+      before: 'with the token first',
+      now: 'with the limit first',
+      during: 'Same flood, other order. Requests of {users} failed: {#total.before with the token first}, {#total with the limit first}.',
+      outcome: 'The cheap limit stops the flood before {auth}. Failed: {#total.before with the token first}, {#total with the limit first}.',
+    },
+  },
   price: {
     button: 'Limit by name first, too',
     inputs: ['0s do bot flood'],
     pitfall: { 'gateway.order': 'nginx' },
-    figure: {
-      says: 'requests of users failed',
-      metric: 'users.requests.{failed,rejected,timedOut,dropped}',
-      stat: 'count',
+    figure: FAILED,
+    chart: { opposite: SERVED },
+    words: {
+      trouble: 'bot floods as ann',
+      before: 'with proven names',
+      now: 'with claimed names',
+      during: 'Now the limit by user comes before the token check. The forged tokens of {bot} carry the name ann.',
+      outcome: '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with proven names}, {#total with claimed names}.',
     },
   },
 };

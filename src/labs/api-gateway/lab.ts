@@ -170,7 +170,11 @@ export const lab: Lab = {
     },
   ],
   figure: { chart: 'users', series: 'answered', title: 'Answers to users' },
-  opening: { cards: ['users', 'bot', 'gateway', 'auth', 'products', 'orders'] },
+  opening: {
+    cards: ['users', 'bot', 'auth', 'gateway', 'products', 'orders'],
+    columns: [2, 2, 2],
+    opened: [{ id: 'auth', shows: ['workers'], high: 0.42 }, { id: 'gateway' }],
+  },
   views: ['exchange', 'matrix', 'waterfall'],
   invariants: ['one-status-each', 'own-answers-only'],
   experiments,

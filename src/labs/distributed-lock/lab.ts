@@ -33,7 +33,7 @@ const links = clients.flatMap(({ id }): ScenarioLink[] => [
 
 export const lab: Lab = {
   invitation: {
-    is: 'c1, c2 and c3 update one number, and the lock server l1 lets one write at a time. web only reads.',
+    is: 'c1, c2 and c3 update one number, and the lock server l1 lets one write at a time.',
     try: 'Crash l1 and see who can still write.',
   },
   firstBreak: 'crash l1',
@@ -139,6 +139,12 @@ export const lab: Lab = {
   ],
   figure: { chart: 'holders', title: 'Clients with the lock' },
   mainKnobs: ['clients.ttlMs', 'clients.renews', 'clients.workMs', 'clients.stallRatio'],
+  opening: {
+    cards: ['locks', 'clients', 'storage'],
+    columns: [2, 1],
+    opened: [{ id: 'l1', wide: 2.15 }, { id: 'clients', wide: 2.15 }, { id: 'storage' }],
+  },
+  names: { words: { currency: '€' } },
   views: ['role-timeline', 'space-time', 'statechart'],
   invariants: ['no-update-undone', 'one-lease-holder', 'locks-come-free'],
   outcomes: [

@@ -2,12 +2,38 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   opening: { 'nodes.ignoresClock': true, 'storage.ignoresTokens': true },
-  break: { button: 'Cut the leader off', inputs: ['0s cut $leader<->store'] },
+  invitation: {
+    is: 'The node with the lease from store leads, and writes to storage. It never checks whether its lease has ended.',
+    try: 'Cut the leader off from store. Who leads then?',
+  },
+  chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
+  break: {
+    button: 'Cut the leader off',
+    inputs: ['0s cut $leader<->store'],
+    words: {
+      trouble: 'the leader is cut off',
+      during: '{$leader} cannot renew its lease at {store}, but it still writes to {storage}. A lease lasts 5 s.',
+      outcome: 'The lease of {$leader} ran out, but it goes on. Two leaders overwrite each other: {#total update|updates} lost.',
+    },
+  },
   harm: { says: 'updates lost', metric: 'storage.updatesLost', stat: 'count' },
-  cure: { button: 'Step down when the lease ends', knobs: { 'nodes.ignoresClock': false } },
+  cure: {
+    button: 'Step down when the lease ends',
+    setting: 'a clock check',
+    knobs: { 'nodes.ignoresClock': false },
+    words: {
+      during: 'Same cut. Now {$leader} checks its own clock, and leads only while its lease lasts.',
+      outcome: '{$leader} stepped down before its lease ran out. Updates lost: {#total.before without a clock check}, {#total with it}.',
+    },
+  },
   price: {
     button: 'Crash the lease store',
     inputs: ['0s crash store'],
     figure: { says: 'ms without a leader', metric: 'n*.leaderlessMs', stat: 'count' },
+    words: {
+      trouble: 'store is down',
+      during: 'Now {store} is down, so nobody can renew or take the lease.',
+      outcome: 'The price: without {store} the healthy leader steps down too, and nobody writes. So far {#total ms} without a leader.',
+    },
   },
 };

@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 7,
       caption: 'n1 leads and does all jobs, because it has the lease from store.',
-      text: 'A lease is a lock for five seconds, which the leader keeps renewing. Each job adds one to the number in storage. web only reads it.',
+      text: 'A lease is a lock for five seconds, which the leader keeps renewing. Each job adds one to the number in storage.',
       look: { nodes: ['n1'] },
       pace: 0.05,
       task: { says: 'Cut the link between n1 and store.', does: 'cut n1<->store' },

@@ -13,7 +13,7 @@ const nodes = Array.from({ length: 5 }, (_, index): ScenarioNode => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Of three nodes, only the one with the lease from store writes to storage. web only reads.',
+    is: 'Of three nodes, only the one with the lease from store writes to storage.',
     try: 'Crash the leader and see how long nobody writes.',
   },
   scenario: {
@@ -101,6 +101,12 @@ export const lab: Lab = {
   ],
   figure: { chart: 'jobs', title: 'Writes of the leader' },
   mainKnobs: ['nodes.ttlMs', 'nodes.trustMs', 'nodes.renewMs', 'nodes.ignoresClock'],
+  opening: {
+    cards: ['store', 'nodes', 'storage'],
+    columns: [2, 1],
+    opened: [{ id: 'store', wide: 2.15 }, { id: 'nodes', wide: 2.15 }, { id: 'storage' }],
+  },
+  names: { words: { currency: '€' } },
   views: ['role-timeline', 'space-time', 'statechart'],
   invariants: ['one-lease-holder', 'no-update-undone'],
   outcomes: [

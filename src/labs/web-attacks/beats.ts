@@ -1,13 +1,42 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  break: { button: 'Inject SQL', inputs: ['0s do attacker injection'] },
+  invitation: {
+    is: 'Users search their own orders in shop. It pastes the search text into its SQL, and all its defences are off.',
+    try: 'Let attacker type SQL into the search box.',
+  },
+  break: {
+    button: 'Inject SQL',
+    inputs: ['0s do attacker injection'],
+    words: {
+      trouble: 'SQL injection',
+      atSec: 4,
+      during: '{attacker} types SQL into the search box of {shop}. Tries that got through: {#total}.',
+      outcome: '{shop} pasted the text into its query, and ran it as SQL. {#total tries} read the orders of other people.',
+    },
+  },
   harm: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
-  cure: { button: 'Bind the values', knobs: { 'shop.binds': true } },
+  cure: {
+    button: 'Bind the values',
+    setting: 'bound values',
+    knobs: { 'shop.binds': true },
+    words: {
+      atSec: 4,
+      now: 'with them',
+      during: 'Same texts, but {shop} sends them beside the query. Got through: {#total.before without bound values}, {#total with them}.',
+      outcome: 'The text is now only a value, and finds no order. Got through: {#total.before without bound values}, {#total with them}.',
+    },
+  },
   price: {
     button: 'Plant a script',
     inputs: ['0s do attacker script'],
     isLimit: true,
     figure: { says: 'scripts got through', metric: 'script.through', stat: 'count' },
+    words: {
+      trouble: 'scripts in comments',
+      atSec: 5,
+      during: 'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of {users}: {#total}.',
+      outcome: 'Bound values protect only SQL: {#total scripts} ran in the browsers of {users}. Each attack needs its own defence.',
+    },
   },
 };

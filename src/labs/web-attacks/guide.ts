@@ -7,6 +7,7 @@ export const guide: Guide = {
     {
       atSec: 10,
       caption: 'Users reach a shop through the edge, a proxy. All defences are off.',
+      look: { views: ['matrix'] },
       text: 'In the table, rows are attacks and columns are defences. The last column is this shop.',
       task: { says: 'Let the attacker type SQL into the search box.', does: 'do attacker injection' },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
@@ -61,6 +62,7 @@ export const guide: Guide = {
     {
       atSec: 15,
       caption: 'All 20 scripts ran. The option allows every script that stands in the page.',
+      look: { views: ['matrix'] },
       text: 'The table shows a strict policy, without this option. No column stops all rows: each attack needs its own defence.',
       shows: [{ metric: 'script.through', stat: 'count', atLeast: 20, atMost: 20 }],
     },

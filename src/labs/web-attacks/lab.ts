@@ -22,7 +22,7 @@ function tries(label: string, end: 'good' | 'bad'): ChartSeries {
 
 export const lab: Lab = {
   invitation: {
-    is: 'This shop has eight defences, and all are off. The table shows what each would stop.',
+    is: 'This shop has eight defences, and all are off. The view Matrix shows what each would stop.',
     try: 'Attack the shop, switch a defence on, and attack again.',
   },
   firstBreak: 'do attacker injection',
@@ -96,8 +96,8 @@ export const lab: Lab = {
   matrix,
   opening: {
     cards: ['attacker', 'users', 'edge', 'shop'],
-    isColumn: true,
-    view: { id: 'matrix', share: 0.76 },
+    columns: [1, 2, 1],
+    opened: [{ id: 'attacker' }, { id: 'shop', wide: 3.4 }],
   },
   invariants: [
     'injection-stopped',

@@ -8,7 +8,7 @@ import { LOGIN } from '../site';
 import { namesOf, type Ending, type GatewayParams, type GatewayState } from './state';
 
 /** For each cause a few words for the card, and the reason that follows *answers 401*. */
-const WORDS: Readonly<Record<Cause, readonly [chip: string, reason: string]>> = {
+export const WORDS: Readonly<Record<Cause, readonly [chip: string, reason: string]>> = {
   noToken: ['no token', 'the request has no token'],
   malformed: ['bad token', 'the token cannot be read'],
   otherAlgorithm: ['unsigned', 'the token is not signed as agreed'],

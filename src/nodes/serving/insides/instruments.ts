@@ -1,6 +1,8 @@
 /** What an opened card shows, as plain data. No instrument knows a kind or a lab. This file has only types. */
 import type { Attempts } from './attempts';
 import type { Crowd } from './crowd';
+import type { Gates } from './gates';
+import type { Lease } from './lease';
 import type { Log } from './log';
 import type { Screen } from './screen';
 import type { Seats } from './seats';
@@ -10,7 +12,7 @@ import type { Vessel } from './vessel';
 /** Each is drawn by the folder of its name in `app/instruments`. */
 export type Instrument =
   // One in a line, in the order of the alphabet.
-  Attempts | Crowd | Lanes | Log | Parts | Screen | Seats | Slots | Vessel;
+  Attempts | Crowd | Gates | Lanes | Lease | Log | Parts | Screen | Seats | Slots | Vessel;
 
 /** A request, message or item with an identity. It looks the same on a wire and in every instrument. */
 export type Piece = {

@@ -1,0 +1,85 @@
+/** The inside of an auth service: its workers, and the life of the tokens of one user. */
+import { stateOf } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import { US_PER_S } from '../../../kernel/time';
+import { jsonObjectOf } from '../../../patterns/edge/index';
+import { readToken } from '../../../patterns/tokens/index';
+import { httpResponseIn } from '../../serving/http';
+import { defineInside, type Seen } from '../../serving/insides/contract';
+import type { Inside } from '../../serving/insides/instruments';
+import type { Lease, LeaseSpan } from '../../serving/insides/lease';
+import { entriesOf } from '../../serving/insides/own-entries';
+import { seatsOf, type Seats } from '../../serving/insides/seats';
+import { roughly, trueTimeUs } from '../../serving/insides/times';
+import { forgeryTest } from '../forged';
+import { AUTH_SERVICE, TOKEN_CLIENT } from '../kinds';
+import { AUDIENCE, ISSUER, userName } from '../site';
+import type { AuthState } from './index';
+
+type Auth = Seen<AuthState, { tokenSec: number; queueCapacity: number }>;
+
+/** The scale does not follow the life of a token, so that a short one looks short. */
+const SCALE_SEC = 6;
+
+function workers({ state, params, nowUs, world }: Auth): Seats {
+  const isForged = forgeryTest(world);
+  return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, ({ type, body }) =>
+    type === 'introspect' && isForged(body.token) ? { text: 'bot', look: 'wrong' } : { text: 'user', look: 'asks' },
+  );
+}
+
+/** The tokens that it has lately given out, each with its time. */
+function issuedBy({ node, recent }: Auth): [string, number][] {
+  return entriesOf(node, recent).flatMap(({ kind, subject, atUs }): [string, number][] => {
+    if (kind !== 'send') return [];
+    const response = httpResponseIn((subject as Message).body);
+    const token = response && jsonObjectOf(response.body)?.access_token;
+    return typeof token === 'string' ? [[token, atUs]] : [];
+  });
+}
+
+/** The tokens of the user who was robbed, or else of the first one. */
+function token(seen: Auth): Lease {
+  const { node, world, params, state, nowUs, recent } = seen;
+  const clients = world.nodes.flatMap((one) => {
+    const own = stateOf(one, TOKEN_CLIENT);
+    return own ? [{ ...own, index: one.index }] : [];
+  });
+  const robbed = clients.find(({ theft }) => theft);
+  const stolen = robbed?.theft?.token ?? '';
+  const user = readToken(stolen)?.claims.sub ?? userName(0);
+  const notedUs = (by?: number): number =>
+    recent().findLast(({ kind, node: index }) => kind === 'log' && index === by)?.atUs ?? recent().at(0)?.atUs ?? 0;
+  const held = [stolen, ...clients.map(({ sessions }) => sessions.get(0)?.token ?? '')];
+  const known = new Map([...held.map((one): [string, number | null] => [one, null]), ...issuedBy(seen)]);
+  const all = [...known].flatMap(([text, atUs]): LeaseSpan[] => {
+    const claims = readToken(text)?.claims;
+    if (claims?.sub !== user || claims.aud !== AUDIENCE || claims.iss !== ISSUER) return [];
+    const endUs = trueTimeUs(node, claims.exp * US_PER_S);
+    const isRevoked = Number(claims.jti) <= (state.durable.revoked.get(user) ?? 0) && notedUs(node.index) < endUs;
+    const [untilUs, left] = [isRevoked ? notedUs(node.index) : endUs, roughly(Math.max(0, endUs - nowUs))];
+    const fromUs = atUs ?? Math.min(recent().at(0)?.atUs ?? 0, endUs - params.tokenSec * US_PER_S);
+    const says = [`${user}’s token`, user];
+    const end = untilUs > nowUs ? undefined : isRevoked ? 'revoked' : 'expired';
+    return [{ fromUs, untilUs, says, ahead: [`valid for ${left} more`, `${left} left`, left], end }];
+  });
+  const spans = all
+    .sort((a, b) => a.fromUs - b.fromUs)
+    .map((one, i): LeaseSpan => {
+      const nextUs = all.at(i + 1)?.fromUs ?? Infinity;
+      return nextUs < one.untilUs ? { ...one, untilUs: nextUs, says: ['login'], end: undefined } : one;
+    });
+  const theft = { fromUs: notedUs(robbed?.index), untilUs: nowUs, says: ['a thief has it', 'stolen'], is: 'fault' } as const;
+  const lastsUs = SCALE_SEC * seen.secondUs;
+  return { is: 'lease', side: 'truth', lastsUs, spans, idle: 'no valid token', note: robbed && theft };
+}
+
+function head({ params, shows, rate, count, nowUs }: Auth): Pick<Inside, 'setting' | 'said'> {
+  const refused = Math.round(rate('requests.rejected'));
+  if (refused > 0) return { setting: 'is overloaded', said: { value: refused, says: 'refused/s', stress: 'hurts' } };
+  if (!shows.includes('token')) return { said: { value: Math.round(rate('checks')), says: 'token checks/s' } };
+  const setting = `a token lasts ${roughly(params.tokenSec * US_PER_S)}`;
+  return { setting, said: { value: count('logins', nowUs), says: 'logins in all' } };
+}
+
+export const inside = defineInside<AuthState, Auth['params']>({ kind: AUTH_SERVICE, head, parts: { workers, token } });

@@ -1,0 +1,120 @@
+/** The inside of a storage: its last writes with their tokens, those that were overwritten, and the fence. */
+import { diskOf } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import type { FencedObject } from '../../../patterns/lease/index';
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Inside, Wire } from '../../serving/insides/instruments';
+import type { LogEntry, LogList } from '../../serving/insides/log';
+import { entriesOf } from '../../serving/insides/own-entries';
+import { FENCED_STORAGE } from '../kinds';
+import type { StorageAnswer, StorageRequest } from '../messages';
+import { CASE_SEC } from '../timeline';
+import type { FencedStorageState } from './index';
+
+type Storage = Watched<{ ignoresTokens: boolean }>;
+
+type Write = StorageRequest & {
+  at: number;
+  from: string;
+  atUs: number;
+  version: number;
+  fate: 'saved' | 'lost' | 'overwrites' | 'refused';
+};
+
+const LISTED = 12;
+const ENDS = { saved: undefined, lost: 'lost', overwrites: 'accepted', refused: 'refused' };
+const STATES = { saved: 'settled', lost: 'gap', overwrites: 'harm', refused: 'late' } as const;
+
+function objectOf({ node }: Storage): FencedObject | undefined {
+  return [...(diskOf(node, FENCED_STORAGE)?.objects.values() ?? [])].at(0);
+}
+
+function writesOf({ node, recent }: Storage): Write[] {
+  const [all, asked] = [[] as Write[], new Map<string, StorageRequest>()];
+  let newest = 0;
+  for (const { kind, subject, atUs } of entriesOf(node, recent)) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const { type, role, from, to, call, body, status } = subject as Message;
+    if (type !== 'write' || body === null) continue;
+    if (role === 'request') asked.set(`${from} ${String(call)}`, body as StorageRequest);
+    const request = role === 'reply' && asked.get(`${to} ${String(call)}`);
+    const [{ version }, isRefused] = [body as StorageAnswer, status === 'rejected'];
+    if (!request || (!isRefused && version <= newest)) continue;
+    const basedOn = isRefused ? version : (request.basedOn ?? version);
+    for (const old of all.slice(-LISTED * LISTED)) if (old.version > basedOn && old.fate !== 'refused') old.fate = 'lost';
+    const fate = isRefused ? 'refused' : basedOn < version - 1 ? 'overwrites' : 'saved';
+    all.push({ ...request, at: (all.at(-1)?.at ?? version - 1) + 1, from: to, atUs, version, fate });
+    newest = version;
+  }
+  return all;
+}
+
+/** The last write that came too late, for some seconds. */
+function caseIn(writes: readonly Write[], { nowUs, secondUs }: Storage): Write | undefined {
+  return writes.findLast(
+    ({ fate, atUs }) => (fate === 'overwrites' || fate === 'refused') && atUs > nowUs - CASE_SEC * secondUs,
+  );
+}
+
+/** A lab may put a sign before the values, which tells them from tokens. */
+function amount(value: number, { names }: Storage): string {
+  return `${names.words?.currency ?? ''}${String(value)}`;
+}
+
+function entryOf({ at, from, token, value = 0, basedOn = null, fate }: Write, isFollowed: boolean, seen: Storage): LogEntry {
+  const short = `${from} → ${amount(value, seen)}`;
+  return {
+    at,
+    text: basedOn === null ? short : `${from}: ${amount(value - 1, seen)} + 1 → ${amount(value, seen)}|${short}`,
+    end: ENDS[fate],
+    token: token ?? undefined,
+    state: STATES[fate],
+    isFollowed,
+  };
+}
+
+function writes(seen: Storage): LogList {
+  const all = writesOf(seen);
+  const followed = caseIn(all, seen);
+  const upTo = all.filter(({ at }) => at <= (followed?.at ?? Infinity)).slice(-LISTED);
+  const highest = String(objectOf(seen)?.highest ?? 0);
+  const fence =
+    highest === '0'
+      ? 'Fence: no token yet'
+      : `Fence: a token below ${highest} is refused|Fence at token ${highest}`;
+  return {
+    is: 'log',
+    form: 'list',
+    name: 'token, and its write',
+    empty: 'no recent write',
+    entries: [...new Set([...upTo, ...all.slice(-1)])].map((one) => entryOf(one, one === followed, seen)),
+    ...(seen.params.ignoresTokens
+      ? { off: { name: 'No fence', says: 'tokens are not checked' } }
+      : { below: { text: fence, state: 'late' } }),
+  };
+}
+
+/** Each accepted write adds one, so the number should be that of the writes. */
+function head(seen: Storage): Pick<Inside, 'said'> {
+  const { value = 0, version = 0, lost = 0 } = objectOf(seen) ?? {};
+  if (lost === 0) return { said: { value: amount(value, seen), says: 'is stored' } };
+  return { said: { value: amount(value, seen), says: `should be ${amount(version, seen)}`, stress: 'hurts' } };
+}
+
+/** Each writer's last write while it is new. The write that is followed stays on its wire. */
+function wires(_sampled: readonly Wire[], seen: Storage): Wire[] {
+  const all = writesOf(seen);
+  const followed = caseIn(all, seen);
+  const shown = [...all.filter(({ atUs }) => atUs > seen.nowUs - seen.secondUs / 2), ...(followed ? [followed] : [])];
+  return [...new Map(shown.map((one) => [one.from, one])).values()].map(({ from, token, at, fate }) => {
+    const text = typeof token === 'number' ? `token ${String(token)}` : 'write';
+    return { from, to: seen.node.id, pieces: [{ id: at, text, look: fate === 'saved' ? 'asks' : 'wrong' }] };
+  });
+}
+
+export const inside = defineInside<FencedStorageState, Storage['params']>({
+  kind: FENCED_STORAGE,
+  head,
+  lasting: { writes },
+  wires,
+});

@@ -1,0 +1,49 @@
+/** The inside of a candidate: when it believes that it leads, and since when its renewals get no answer. */
+import { stateOf } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import { US_PER_MS } from '../../../kernel/time';
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Lease, LeaseNote } from '../../serving/insides/lease';
+import { entriesOf } from '../../serving/insides/own-entries';
+import { LEASE_CANDIDATE } from '../kinds';
+import { beliefsOf, leaseOf } from '../timeline';
+import type { CandidateState } from './index';
+
+type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number }>;
+
+const STALE = ['“I am still the leader”', '“I still lead”', '“I lead”'];
+
+/** The time since its first renewal that has got no grant, once that is overdue. */
+function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | undefined {
+  let fromUs = Infinity;
+  for (const { kind, subject, atUs } of entriesOf(node, recent)) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const { type, status } = subject as Message;
+    if (kind === 'send' && type === 'renew') fromUs = Math.min(fromUs, atUs);
+    else if (status === 'completed' && (type === 'renew' || type === 'acquire')) fromUs = Infinity;
+  }
+  if (fromUs + params.lockTimeoutMs * US_PER_MS > nowUs) return undefined;
+  const says = [`no answer from ${String(node.params.locks)}: it cannot renew`, 'cannot renew'];
+  return { fromUs, untilUs: nowUs, says, is: 'fault' };
+}
+
+function lease(seen: Candidate): Lease {
+  const believed = stateOf(seen.node, LEASE_CANDIDATE)?.leasing.lease ?? null;
+  const holds = seen.params.ignoresClock ? ['“I lead”, with no end', '“I lead”'] : ['“I lead until here”', '“I lead”'];
+  return leaseOf(seen, {
+    ...beliefsOf(seen, believed, { holds, stale: STALE, past: ['“I am the leader”', '“I lead”'] }),
+    ...(believed && { note: silenceOf(seen) }),
+    ...(believed?.mode === 'asking' && { idle: 'does not lead' }),
+  });
+}
+
+export const inside = defineInside<CandidateState, Candidate['params']>({
+  kind: LEASE_CANDIDATE,
+  head: ({ params }) => ({
+    setting: 'what it believes',
+    said: params.ignoresClock
+      ? { value: '', says: 'ignores its clock', stress: 'warns' }
+      : { value: '', says: 'checks its clock' },
+  }),
+  lasting: { lease },
+});

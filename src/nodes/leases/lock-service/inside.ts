@@ -1,0 +1,39 @@
+/** The inside of a lock service: who has held the lock, and who holds it until when. */
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Lease, LeaseSpan } from '../../serving/insides/lease';
+import { roughly } from '../../serving/insides/times';
+import { LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
+import { CASE_SEC, grantedBy, holdersIn, leaseOf, type Granted } from '../timeline';
+import type { LockServiceState } from './index';
+
+function nounOf(seen: Watched): string {
+  return holdersIn(seen).some(({ kind }) => kind === LEASE_CANDIDATE) ? 'lease' : 'lock';
+}
+
+function lease(seen: Watched): Lease {
+  const { nowUs, secondUs } = seen;
+  const [all, noun] = [grantedBy(seen.node, seen), nounOf(seen)];
+  const hasRunOut = ({ isCut, untilUs }: Granted): boolean => !isCut && untilUs <= nowUs;
+  const spans = all.map((one): LeaseSpan => {
+    const { holder, token, fromUs, untilUs, renewedUs } = one;
+    const left = roughly(Math.max(0, untilUs - nowUs));
+    return {
+      token,
+      fromUs,
+      untilUs,
+      renewedUs,
+      says: [`${holder} has the ${noun}`, holder],
+      ahead: [`${holder} holds it, ${left} left`, `${holder}: ${left} left`, `${left} left`, left],
+      ...(hasRunOut(one) && { end: 'ran out' }),
+    };
+  });
+  const first = all.find((one) => hasRunOut(one) && one.untilUs > nowUs - CASE_SEC * secondUs);
+  const followed = first && { atUs: first.untilUs, untilUs: first.untilUs };
+  return leaseOf(seen, { side: 'truth', spans, idle: 'nobody holds it', followed });
+}
+
+export const inside = defineInside<LockServiceState, unknown>({
+  kind: LOCK_SERVICE,
+  head: (seen) => ({ setting: `the ${nounOf(seen)} server`, said: { value: '', says: 'who really holds it' } }),
+  lasting: { lease },
+});
