@@ -45,6 +45,31 @@ it('a request fails after three tries without a budget, and sooner only for want
   expect(within.filter(({ bars, why }) => bars.length < 3 !== (why === 'no token'))).toEqual([]);
 });
 
+it('a paused client believes in its lock after it ran out, and the list marks the updates that are lost', async () => {
+  const { session, of } = await after('distributed-lock', 0, 'c1');
+  const ranOut = (await after('distributed-lock', 0, 'l1')).of('lease')[0].spans.filter(({ end }) => end);
+  expect(ranOut).toHaveLength(viewOf(session).count('l1.ranOut', 12.7));
+  expect(ranOut.map(({ fromUs, untilUs }) => untilUs - fromUs)).toEqual([2_000_000]);
+  expect(of('lease')[0].spans.flatMap(({ token, stale }) => (stale ? [[token, stale.fromUs]] : []))).toEqual(
+    ranOut.map(({ token, untilUs }) => [token, untilUs]),
+  );
+  const [list] = (await after('distributed-lock', 0, 'storage')).of('log');
+  const lost = list.form === 'list' ? list.entries.filter(({ state }) => state === 'gap') : [];
+  expect(lost).toHaveLength(viewOf(session).count('storage.updatesLost', 12.7));
+});
+
+it.each([
+  [0, 'ann.stolenAnswers', undefined],
+  [1, 'gateway.expired', 'In time?'],
+])('the lane of the thief ends where the metrics say, in beat %i', async (beat, metric, gate) => {
+  const { session, of } = await after('zero-trust', beat, 'gateway');
+  const [{ gates, lanes }] = of('gates');
+  const [thief] = lanes.filter(({ isHarmful }) => isHarmful);
+  expect(gates.at(thief.passed)?.name).toBe(gate);
+  const perSec = viewOf(session).rate(metric, session.playheadUs / 1e6 - 3);
+  expect(Math.abs(parseFloat(thief.small ?? '') - perSec)).toBeLessThan(1.5);
+});
+
 it('the vessel has the tokens of the gauge', async () => {
   const { session, of } = await after('retries', 2, 'clients');
   expect(Math.abs(of('vessel')[0].level - gaugeOf(session, 'clients.retryTokens'))).toBeLessThanOrEqual(1);

@@ -131,7 +131,10 @@ export const lab: Lab = {
   ],
   figure: { chart: 'errors', series: 'as 200 OK', title: 'Failures as 200' },
   opening: {
- cards: ['shoppers', 'api', 'db', 'exporter', 'clerks', 'supplier'], columns: [1, 1, 4], opened: [{ id: 'shoppers' }, { id: 'api', wide: 1.5 }] },
+    cards: ['shoppers', 'api', 'db', 'exporter', 'clerks', 'supplier'],
+    columns: [1, 1, 4],
+    opened: [{ id: 'shoppers' }, { id: 'api', wide: 1.5 }],
+  },
   views: ['matrix', 'exchange', 'space-time'],
   invariants: ['failures-have-their-status', 'pages-complete', 'no-blind-overwrite'],
   experiments,

@@ -19,8 +19,10 @@ export const beats: CureBeats = {
     inputs: ['0s do bot flood'],
     words: {
       trouble: 'bot floods',
-      during: '{bot} floods {gateway} with forged tokens, and each one goes to {auth}. Requests of {users} failed: {#total}.',
-      outcome: 'The flood fills {auth} before any limit sees it. The tokens of {users} cannot be checked: {#total requests} failed.',
+      during:
+        '{bot} floods {gateway} with forged tokens, and each one goes to {auth}. Requests of {users} failed: {#total}.',
+      outcome:
+        'The flood fills {auth} before any limit sees it. The tokens of {users} cannot be checked: {#total requests} failed.',
     },
   },
   harm: FAILED,
@@ -31,8 +33,10 @@ export const beats: CureBeats = {
     words: {
       before: 'with the token first',
       now: 'with the limit first',
-      during: 'Same flood, other order. Requests of {users} failed: {#total.before with the token first}, {#total with the limit first}.',
-      outcome: 'The cheap limit stops the flood before {auth}. Failed: {#total.before with the token first}, {#total with the limit first}.',
+      during:
+        'Same flood, other order. Requests of {users} failed: {#total.before with the token first}, {#total with the limit first}.',
+      outcome:
+        'The cheap limit stops the flood before {auth}. Failed: {#total.before with the token first}, {#total with the limit first}.',
     },
   },
   price: {
@@ -45,8 +49,10 @@ export const beats: CureBeats = {
       trouble: 'bot floods as ann',
       before: 'with proven names',
       now: 'with claimed names',
-      during: 'Now the limit by user comes before the token check. The forged tokens of {bot} carry the name ann.',
-      outcome: '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with proven names}, {#total with claimed names}.',
+      during:
+        'Now the limit by user comes before the token check. The forged tokens of {bot} carry the name ann.',
+      outcome:
+        '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with proven names}, {#total with claimed names}.',
     },
   },
 };

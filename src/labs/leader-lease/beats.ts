@@ -12,8 +12,10 @@ export const beats: CureBeats = {
     inputs: ['0s cut $leader<->store'],
     words: {
       trouble: 'the leader is cut off',
-      during: '{$leader} cannot renew its lease at {store}, but it still writes to {storage}. A lease lasts 5 s.',
-      outcome: 'The lease of {$leader} ran out, but it goes on. Two leaders overwrite each other: {#total update|updates} lost.',
+      during:
+        '{$leader} cannot renew its lease at {store}, but it still writes to {storage}. A lease lasts 5 s.',
+      outcome:
+        'The lease of {$leader} ran out, but it goes on. Two leaders overwrite each other: {#total update|updates} lost.',
     },
   },
   harm: { says: 'updates lost', metric: 'storage.updatesLost', stat: 'count' },
@@ -23,7 +25,8 @@ export const beats: CureBeats = {
     knobs: { 'nodes.ignoresClock': false },
     words: {
       during: 'Same cut. Now {$leader} checks its own clock, and leads only while its lease lasts.',
-      outcome: '{$leader} stepped down before its lease ran out. Updates lost: {#total.before without a clock check}, {#total with it}.',
+      outcome:
+        '{$leader} stepped down before its lease ran out. Updates lost: {#total.before without a clock check}, {#total with it}.',
     },
   },
   price: {
@@ -33,7 +36,8 @@ export const beats: CureBeats = {
     words: {
       trouble: 'store is down',
       during: 'Now {store} is down, so nobody can renew or take the lease.',
-      outcome: 'The price: without {store} the healthy leader steps down too, and nobody writes. So far {#total ms} without a leader.',
+      outcome:
+        'The price: without {store} the healthy leader steps down too, and nobody writes. So far {#total ms} without a leader.',
     },
   },
 };

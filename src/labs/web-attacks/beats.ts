@@ -12,7 +12,8 @@ export const beats: CureBeats = {
       trouble: 'SQL injection',
       atSec: 4,
       during: '{attacker} types SQL into the search box of {shop}. Tries that got through: {#total}.',
-      outcome: '{shop} pasted the text into its query, and ran it as SQL. {#total tries} read the orders of other people.',
+      outcome:
+        '{shop} pasted the text into its query, and ran it as SQL. {#total tries} read the orders of other people.',
     },
   },
   harm: { says: 'injections got through', metric: 'injection.through', stat: 'count' },
@@ -23,8 +24,10 @@ export const beats: CureBeats = {
     words: {
       atSec: 4,
       now: 'with them',
-      during: 'Same texts, but {shop} sends them beside the query. Got through: {#total.before without bound values}, {#total with them}.',
-      outcome: 'The text is now only a value, and finds no order. Got through: {#total.before without bound values}, {#total with them}.',
+      during:
+        'Same texts, but {shop} sends them beside the query. Got through: {#total.before without bound values}, {#total with them}.',
+      outcome:
+        'The text is now only a value, and finds no order. Got through: {#total.before without bound values}, {#total with them}.',
     },
   },
   price: {
@@ -35,8 +38,10 @@ export const beats: CureBeats = {
     words: {
       trouble: 'scripts in comments',
       atSec: 5,
-      during: 'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of {users}: {#total}.',
-      outcome: 'Bound values protect only SQL: {#total scripts} ran in the browsers of {users}. Each attack needs its own defence.',
+      during:
+        'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of {users}: {#total}.',
+      outcome:
+        'Bound values protect only SQL: {#total scripts} ran in the browsers of {users}. Each attack needs its own defence.',
     },
   },
 };

@@ -12,8 +12,10 @@ export const beats: CureBeats = {
     inputs: ['0s do ann steal'],
     words: {
       trouble: 'token stolen',
-      during: 'A thief has the token of {ann}, and reads with it from his own device. Answers to him so far: {#total}.',
-      outcome: 'The stolen token is signed and in time, and the thief only reads. He passes every check: {#total answers} so far.',
+      during:
+        'A thief has the token of {ann}, and reads with it from his own device. Answers to him so far: {#total}.',
+      outcome:
+        'The stolen token is signed and in time, and the thief only reads. He passes every check: {#total answers} so far.',
     },
   },
   harm: {
@@ -29,8 +31,10 @@ export const beats: CureBeats = {
     knobs: { 'auth.tokenSec': 3, 'gateway.leewaySec': 0 },
     words: {
       now: 'with them',
-      during: 'Same theft, but a token lasts 3 s. Answers to the thief: {#total.before without short tokens}, {#total with them}.',
-      outcome: 'The token expired, and the thief cannot log in. Answers to him: {#total.before without short tokens}, {#total with them}.',
+      during:
+        'Same theft, but a token lasts 3 s. Answers to the thief: {#total.before without short tokens}, {#total with them}.',
+      outcome:
+        'The token expired, and the thief cannot log in. Answers to him: {#total.before without short tokens}, {#total with them}.',
     },
   },
   price: {
@@ -38,8 +42,10 @@ export const beats: CureBeats = {
     inputs: [],
     figure: { says: 'logins', metric: 'auth.logins', stat: 'count' },
     words: {
-      during: 'Now there is no thief. Logins at {auth} so far: {#total.before without short tokens}, {#total with them}.',
-      outcome: 'The price: everybody needs a new token again and again. Logins: {#total.before without short tokens}, {#total with them}.',
+      during:
+        'Now there is no thief. Logins at {auth} so far: {#total.before without short tokens}, {#total with them}.',
+      outcome:
+        'The price: everybody needs a new token again and again. Logins: {#total.before without short tokens}, {#total with them}.',
     },
   },
 };

@@ -67,7 +67,9 @@ export function grantedBy(server: SeenNode, { recent, nowUs }: Watched): Granted
 }
 
 export function holdersIn({ world }: Watched): SeenNode[] {
-  return world.nodes.filter(({ kind, present }) => present && (kind === LOCK_CLIENT || kind === LEASE_CANDIDATE));
+  return world.nodes.filter(
+    ({ kind, present }) => present && (kind === LOCK_CLIENT || kind === LEASE_CANDIDATE),
+  );
 }
 
 /** The instrument with those spans that can be in sight. */
@@ -93,7 +95,8 @@ function heldBy({ node, recent, nowUs }: Watched, lease: Believed | null): Belie
     const last = all.at(-1);
     if (last?.isOpen && to !== 'holding')
       Object.assign(last, { untilUs: atUs, isOpen: false, hasRunOut: event === 'runOut' });
-    if (to === 'holding' && !last?.isOpen) all.push({ token: epoch, fromUs: atUs, untilUs: nowUs, isOpen: true });
+    if (to === 'holding' && !last?.isOpen)
+      all.push({ token: epoch, fromUs: atUs, untilUs: nowUs, isOpen: true });
   }
   const over = all.filter(({ isOpen }) => !isOpen);
   if (lease?.mode !== 'holding') return over;
@@ -105,7 +108,11 @@ function heldBy({ node, recent, nowUs }: Watched, lease: Believed | null): Belie
 export type BeliefWords = { holds: readonly string[]; stale: readonly string[]; past: readonly string[] };
 
 /** A belief is true while a majority of the lock services has a lease for it. */
-export function beliefsOf(seen: Watched, lease: Believed | null, words: BeliefWords): Pick<Lease, 'side' | 'spans' | 'followed'> {
+export function beliefsOf(
+  seen: Watched,
+  lease: Believed | null,
+  words: BeliefWords,
+): Pick<Lease, 'side' | 'spans' | 'followed'> {
   const { node, world, nowUs, secondUs } = seen;
   const services = world.nodes.filter(({ kind, present }) => present && kind === LOCK_SERVICE);
   const named = services.filter(({ id }) => id === node.params.locks);

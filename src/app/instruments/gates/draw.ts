@@ -1,7 +1,19 @@
 /** Gates: posts in the order of the checks, and a lane for each sender that ends where it is refused. */
 import type { Size } from '../../charts/use-size';
 import type { Drawer, Named } from '../drawers';
-import { around, box, disc, group, line, ORIGIN, text, type Ink, type Leg, type Mark, type Type } from '../marks';
+import {
+  around,
+  box,
+  disc,
+  group,
+  line,
+  ORIGIN,
+  text,
+  type Ink,
+  type Leg,
+  type Mark,
+  type Type,
+} from '../marks';
 import { tick } from '../signs';
 import { fitted, paragraph, widthOf } from '../type';
 
@@ -27,7 +39,9 @@ const stroke = (from: Leg, to: Leg, ink: Ink, thick = 2): Mark => line([from, to
 /** The names above the posts: in one row where all fit, or else in two by turns. */
 function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane'>): [Mark[], number] {
   const fits = (size: number): boolean =>
-    gates.every(({ name }) => name.split('|').some((one) => widthOf(one, { size, isBold: true }) <= pitch - 4));
+    gates.every(({ name }) =>
+      name.split('|').some((one) => widthOf(one, { size, isBold: true }) <= pitch - 4),
+    );
   const size = [15, 13].find(fits);
   const hasHints = size !== undefined && height >= 130;
   const marks = gates.flatMap(({ name, hint, isOff }, i) => {
@@ -37,7 +51,9 @@ function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane
     const under: Type = isOff ? { size: 15, ink, isBold: true } : { size: 12 };
     return [
       ...fitted(name.split('|'), at, room, { size: size ?? 12, ink, isBold: true, align: 'middle' }),
-      ...(hasHints ? fitted([isOff ? 'off' : (hint ?? '')], { x, y: 27 }, room, { ...under, align: 'middle' }) : []),
+      ...(hasHints
+        ? fitted([isOff ? 'off' : (hint ?? '')], { x, y: 27 }, room, { ...under, align: 'middle' })
+        : []),
     ];
   });
   return [marks, hasHints ? 40 : size ? 20 : 34];
@@ -56,7 +72,11 @@ function senderMarks({ who, small = '', carries }: Lane, ink: Ink, { names, lane
     ];
   const below = lane >= 36 ? fitted([small], { x: 0, y: 9 }, names - 4) : [];
   const from = Math.max(name, widthOf(small) + 6);
-  return [...(from < names ? [stroke([from, 0], [names + 4, 0], ink)] : []), ...fitted([who], { x: 0, y: below.length > 0 ? -8 : 0 }, names, { ...WHO, ink }), ...below];
+  return [
+    ...(from < names ? [stroke([from, 0], [names + 4, 0], ink)] : []),
+    ...fitted([who], { x: 0, y: below.length > 0 ? -8 : 0 }, names, { ...WHO, ink }),
+    ...below,
+  ];
 }
 
 /** The words at the end of a lane, on a plate that covers the posts behind them. */
@@ -79,7 +99,9 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   const end = isStopped ? xOf(passed) : xOf(gates.length - 1) + 22;
   const ticks = gates.slice(0, passed).flatMap(({ isOff }, i) => {
     const at = { x: xOf(i), y: 0 };
-    return isOff || skips.includes(i) ? [] : [disc(at, 11, { fill: 'panel', stroke: ink, thick: 2 }), tick(at, ink)];
+    return isOff || skips.includes(i)
+      ? []
+      : [disc(at, 11, { fill: 'panel', stroke: ink, thick: 2 }), tick(at, ink)];
   });
   const last = isStopped
     ? [box(around({ x: end, y: 0 }, 12, Math.min(44, grid.lane - 4)), 4, { fill: 'ink' })]
@@ -87,7 +109,12 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   const why = exception !== undefined && grid.lane >= 56 && !isStopped ? [exception] : [];
   const whyAt = { x: end - 2, y: 19 };
   const whyType: Type = { ink: 'warn', isBold: true, align: 'end' };
-  const plate = { x: end - widthOf(why[0] ?? '', whyType) - 4, y: 11, width: widthOf(why[0] ?? '', whyType) + 4, height: 16 };
+  const plate = {
+    x: end - widthOf(why[0] ?? '', whyType) - 4,
+    y: 11,
+    width: widthOf(why[0] ?? '', whyType) + 4,
+    height: 16,
+  };
   const isBad = hasFailed === true || isStopped !== (isHarmful === true);
   return [
     stroke([grid.names + 4, 0], [end, 0], ink, isHarmful ? 3 : 2),
@@ -117,7 +144,8 @@ function draw(data: Gates, { width, height }: Size): Mark[] {
   const [titles, top] = heads(data, across);
   const lanes = chosen(data, Math.max(0, Math.floor((height - top) / LANE.least)));
   const grid = { ...across, lane: Math.min(LANE.most, (height - top) / Math.max(1, lanes.length)) };
-  const first = top + (height - top - (lanes.length - 1) * grid.lane) / 2 + (grid.lane >= LANE.withPill ? 3 : 0);
+  const first =
+    top + (height - top - (lanes.length - 1) * grid.lane) / 2 + (grid.lane >= LANE.withPill ? 3 : 0);
   const posts = gates.map(({ name, isOff }, i) =>
     group(name, { x: grid.xOf(i), y: top }, [
       box(
@@ -127,7 +155,9 @@ function draw(data: Gates, { width, height }: Size): Mark[] {
       ),
     ]),
   );
-  const rows = lanes.map((lane, i) => group(`lane ${String(i)}`, { x: 0, y: first + i * grid.lane }, laneMarks(lane, data, grid)));
+  const rows = lanes.map((lane, i) =>
+    group(`lane ${String(i)}`, { x: 0, y: first + i * grid.lane }, laneMarks(lane, data, grid)),
+  );
   return [...titles, ...posts, ...rows];
 }
 

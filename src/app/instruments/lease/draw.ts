@@ -40,7 +40,10 @@ function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
     .sort((a, b) => a.atUs - b.atUs || b.untilUs - a.untilUs);
   const lengthUs = WINDOW.all * lastsUs;
   const caseUs = first
-    ? Math.max(first.atUs - WINDOW.beforeCase * lastsUs, first.untilUs + WINDOW.afterCase * lastsUs - lengthUs)
+    ? Math.max(
+        first.atUs - WINDOW.beforeCase * lastsUs,
+        first.untilUs + WINDOW.afterCase * lastsUs - lengthUs,
+      )
     : Infinity;
   return { fromUs: Math.min(nowUs - WINDOW.past * lastsUs, caseUs), lengthUs, lastsUs, caseUs: first?.atUs };
 }
@@ -56,7 +59,11 @@ function pastWords({ token, says, end }: Span, from: number, to: number, middle:
     left = at.x + wide / 2 + 5;
   }
   const type: Type = { size: 15, ink: 'ink', isBold: true };
-  const ending = fitted([end ?? ''], { x: right, y: middle }, right - left, { ...type, ink: 'warn', align: 'end' });
+  const ending = fitted([end ?? ''], { x: right, y: middle }, right - left, {
+    ...type,
+    ink: 'warn',
+    align: 'end',
+  });
   if (end && ending.length > 0) right -= widthOf(end, type) + 10;
   return [...marks, ...ending, ...fitted(says, { x: left, y: middle }, right - left, type)];
 }
@@ -111,7 +118,10 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
   const y = Math.max(0, (place.height - height - (hasNotes ? NOTE : 0)) / 2);
   const scale = { xOf, nowUs, lastsUs, y, height };
   const [now, isNowIn, middle] = [xOf(nowUs), nowUs <= fromUs + lengthUs, y + height / 2];
-  const note = lease.note && hasNotes ? noteMarks(lease.note, scale, lease.side === 'truth' ? now - (isNowIn ? 24 : 80) : width) : [];
+  const note =
+    lease.note && hasNotes
+      ? noteMarks(lease.note, scale, lease.side === 'truth' ? now - (isNowIn ? 24 : 80) : width)
+      : [];
   const marks: Mark[] = [
     box({ x: 0, y, width, height }, 5, { fill: 'line', tint: 0.35 }),
     ...(caseUs !== undefined && xOf(caseUs) > 0 ? [upright(xOf(caseUs), 0, y + height, 'bad', [3, 4])] : []),
@@ -121,10 +131,13 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
   if (!isNowIn) {
     const at = { x: width, y: y + height + 12 };
     const isTold = lease.side === 'truth' && hasNotes;
-    return isTold ? [...marks, text(`${lasting(nowUs - fromUs - lengthUs)} ago`, at, { ink: 'ink', align: 'end' })] : marks;
+    return isTold
+      ? [...marks, text(`${lasting(nowUs - fromUs - lengthUs)} ago`, at, { ink: 'ink', align: 'end' })]
+      : marks;
   }
   const isIdle = lease.spans.every(({ untilUs }) => untilUs <= nowUs);
-  if (isIdle && lease.idle) marks.push(...fitted([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 }));
+  if (isIdle && lease.idle)
+    marks.push(...fitted([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 }));
   const isStale = lease.spans.some(({ stale, untilUs }) => stale && untilUs > nowUs);
   if (!isStale) marks.push(upright(now, 0, y + height + 2, 'ink'));
   if (lease.side === 'truth' && hasNotes)

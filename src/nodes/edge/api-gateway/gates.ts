@@ -18,7 +18,13 @@ function tokenChecks(params: GatewayParams): Check[] {
   const isOurs = params.checksIssuer && params.checksAudience;
   return [
     { name: 'Signed?', hint: `by ${params.auth}`, isOff: !params.checksSignature, causes: SIGNED },
-    { name: 'For us?', hint: 'issuer, API', isOff: !params.checksIssuer && !params.checksAudience, causes: OURS, isMinor: isOurs },
+    {
+      name: 'For us?',
+      hint: 'issuer, API',
+      isOff: !params.checksIssuer && !params.checksAudience,
+      causes: OURS,
+      isMinor: isOurs,
+    },
     { name: 'In time?', hint: 'not expired', isOff: !params.checksExpiry, causes: IN_TIME },
     { name: 'Valid?', hint: 'not revoked', causes: ['revoked'] },
   ];

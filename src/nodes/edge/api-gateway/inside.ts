@@ -42,7 +42,8 @@ function fatesOf({ node, params, recent, world }: Gateway, sinceUs: number): Fat
     if (kind !== 'send' && kind !== 'deliver') continue;
     const message = subject as Message;
     const { role, from, to, call, body } = message;
-    if (kind === 'deliver' && role === 'request') asked.set(`${from} ${String(call)}`, httpRequestIn(message));
+    if (kind === 'deliver' && role === 'request')
+      asked.set(`${from} ${String(call)}`, httpRequestIn(message));
     if (kind !== 'send' || role !== 'reply' || atUs < sinceUs) continue;
     const [request, response] = [asked.get(`${to} ${String(call)}`), httpResponseIn(body)];
     if (request === undefined || !response || (request && isLogin(params, request))) continue;
@@ -59,15 +60,20 @@ function fatesOf({ node, params, recent, world }: Gateway, sinceUs: number): Fat
 
 /** For each node its commonest fate, and a second one: of an enemy, or of users with whom it goes the other way. */
 function chosen(fates: readonly Fate[], { world }: Gateway): Fate[] {
-  const senders = world.nodes.map(({ id }) => fates.filter(({ from }) => from === id)).filter((own) => own.length > 0);
+  const senders = world.nodes
+    .map(({ id }) => fates.filter(({ from }) => from === id))
+    .filter((own) => own.length > 0);
   const others = senders.flatMap(([first, ...rest]) => {
     const isOther = ({ role, status }: Fate): boolean =>
       role !== 'user' ||
- first.role === 'thief' || (first.role === 'user' && (status === 200) !== (first.status === 200));
+      first.role === 'thief' ||
+      (first.role === 'user' && (status === 200) !== (first.status === 200));
     return rest.find(isOther) ?? [];
   });
   const kept = [...senders.map(([first]) => first), ...others].slice(0, LANES);
-  return senders.flatMap((own) => own.filter((one) => kept.includes(one)).sort((a, b) => a.status - b.status));
+  return senders.flatMap((own) =>
+    own.filter((one) => kept.includes(one)).sort((a, b) => a.status - b.status),
+  );
 }
 
 function carriedBy({ role, requests }: Fate): string | undefined {
@@ -84,7 +90,14 @@ function laneOf(fate: Fate, checks: readonly Check[], seconds: number): GateLane
   const stop = checks.findIndex(({ causes }) => cause && causes.includes(cause));
   const device = checks.findIndex(({ causes }) => causes.includes('unknownDevice'));
   const onlyReads = role === 'thief' && device >= 0 && requests.every((one) => one && isSafe(one.method));
-  const why = cause === 'authFailed' ? 'cannot be checked' : cause ? WORDS[cause][0] : status === 200 ? 'served' : 'error';
+  const why =
+    cause === 'authFailed'
+      ? 'cannot be checked'
+      : cause
+        ? WORDS[cause][0]
+        : status === 200
+          ? 'served'
+          : 'error';
   const perSec = requests.length / seconds;
   return {
     who: role === 'thief' ? 'thief' : from,

@@ -24,7 +24,9 @@ const SCALE_SEC = 6;
 function workers({ state, params, nowUs, world }: Auth): Seats {
   const isForged = forgeryTest(world);
   return seatsOf(state.station, { word: 'worker', limit: params.queueCapacity, nowUs }, ({ type, body }) =>
-    type === 'introspect' && isForged(body.token) ? { text: 'bot', look: 'wrong' } : { text: 'user', look: 'asks' },
+    type === 'introspect' && isForged(body.token)
+      ? { text: 'bot', look: 'wrong' }
+      : { text: 'user', look: 'asks' },
   );
 }
 
@@ -49,14 +51,17 @@ function token(seen: Auth): Lease {
   const stolen = robbed?.theft?.token ?? '';
   const user = readToken(stolen)?.claims.sub ?? userName(0);
   const notedUs = (by?: number): number =>
-    recent().findLast(({ kind, node: index }) => kind === 'log' && index === by)?.atUs ?? recent().at(0)?.atUs ?? 0;
+    recent().findLast(({ kind, node: index }) => kind === 'log' && index === by)?.atUs ??
+    recent().at(0)?.atUs ??
+    0;
   const held = [stolen, ...clients.map(({ sessions }) => sessions.get(0)?.token ?? '')];
   const known = new Map([...held.map((one): [string, number | null] => [one, null]), ...issuedBy(seen)]);
   const all = [...known].flatMap(([text, atUs]): LeaseSpan[] => {
     const claims = readToken(text)?.claims;
     if (claims?.sub !== user || claims.aud !== AUDIENCE || claims.iss !== ISSUER) return [];
     const endUs = trueTimeUs(node, claims.exp * US_PER_S);
-    const isRevoked = Number(claims.jti) <= (state.durable.revoked.get(user) ?? 0) && notedUs(node.index) < endUs;
+    const isRevoked =
+      Number(claims.jti) <= (state.durable.revoked.get(user) ?? 0) && notedUs(node.index) < endUs;
     const [untilUs, left] = [isRevoked ? notedUs(node.index) : endUs, roughly(Math.max(0, endUs - nowUs))];
     const fromUs = atUs ?? Math.min(recent().at(0)?.atUs ?? 0, endUs - params.tokenSec * US_PER_S);
     const says = [`${user}’s token`, user];
@@ -69,17 +74,28 @@ function token(seen: Auth): Lease {
       const nextUs = all.at(i + 1)?.fromUs ?? Infinity;
       return nextUs < one.untilUs ? { ...one, untilUs: nextUs, says: ['login'], end: undefined } : one;
     });
-  const theft = { fromUs: notedUs(robbed?.index), untilUs: nowUs, says: ['a thief has it', 'stolen'], is: 'fault' } as const;
+  const theft = {
+    fromUs: notedUs(robbed?.index),
+    untilUs: nowUs,
+    says: ['a thief has it', 'stolen'],
+    is: 'fault',
+  } as const;
   const lastsUs = SCALE_SEC * seen.secondUs;
   return { is: 'lease', side: 'truth', lastsUs, spans, idle: 'no valid token', note: robbed && theft };
 }
 
 function head({ params, shows, rate, count, nowUs }: Auth): Pick<Inside, 'setting' | 'said'> {
   const refused = Math.round(rate('requests.rejected'));
-  if (refused > 0) return { setting: 'is overloaded', said: { value: refused, says: 'refused/s', stress: 'hurts' } };
-  if (!shows.includes('token')) return { said: { value: Math.round(rate('checks')), says: 'token checks/s' } };
+  if (refused > 0)
+    return { setting: 'is overloaded', said: { value: refused, says: 'refused/s', stress: 'hurts' } };
+  if (!shows.includes('token'))
+    return { said: { value: Math.round(rate('checks')), says: 'token checks/s' } };
   const setting = `a token lasts ${roughly(params.tokenSec * US_PER_S)}`;
   return { setting, said: { value: count('logins', nowUs), says: 'logins in all' } };
 }
 
-export const inside = defineInside<AuthState, Auth['params']>({ kind: AUTH_SERVICE, head, parts: { workers, token } });
+export const inside = defineInside<AuthState, Auth['params']>({
+  kind: AUTH_SERVICE,
+  head,
+  parts: { workers, token },
+});

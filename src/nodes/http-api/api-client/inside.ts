@@ -11,16 +11,30 @@ function dashboard({ count }: Watched): Screen {
   const errors = ['failed', 'rejected', 'timedOut'].reduce((sum, end) => sum + lately(`requests.${end}`), 0);
   const [hidden, retries] = [lately('hiddenFailures'), lately('retries')];
   const items: ScreenItem[] = [
-    { id: 'errors', form: 'value', small: 'Errors counted', text: String(errors), state: errors > 0 ? 'waits' : 'good' },
-    { id: 'retries', form: 'row', text: 'Retries', end: String(retries), ...(retries > 0 && { state: 'waits' }) },
+    {
+      id: 'errors',
+      form: 'value',
+      small: 'Errors counted',
+      text: String(errors),
+      state: errors > 0 ? 'waits' : 'good',
+    },
+    {
+      id: 'retries',
+      form: 'row',
+      text: 'Retries',
+      end: String(retries),
+      ...(retries > 0 && { state: 'waits' }),
+    },
   ];
-  if (hidden > 0) items.push({ id: 'hidden', form: 'hole', text: `${counted(hidden, 'failure')} not seen`, state: 'harm' });
+  if (hidden > 0)
+    items.push({ id: 'hidden', form: 'hole', text: `${counted(hidden, 'failure')} not seen`, state: 'harm' });
   return {
     is: 'screen',
     title: `Dashboard, ${String(LATELY_SEC)} s`,
     who: 'reads only the status',
     items,
-    verdict: errors > 0 ? { text: 'Alarm: it fails.', stress: 'warns' } : { text: '“All is well.”', stress: 'calm' },
+    verdict:
+      errors > 0 ? { text: 'Alarm: it fails.', stress: 'warns' } : { text: '“All is well.”', stress: 'calm' },
   };
 }
 

@@ -52,7 +52,10 @@ function responses({ node, params, recent, secondUs }: Watched<ApiParams>): LogL
 function piece({ role, body }: Message): Pick<Piece, 'text' | 'look'> | null {
   const response = role === 'reply' ? httpResponseIn(body) : null;
   if (!response) return null;
-  return { text: String(response.status), look: hidesFailure(response) ? 'wrong' : response.status >= 400 ? 'repeat' : 'answers' };
+  return {
+    text: String(response.status),
+    look: hidesFailure(response) ? 'wrong' : response.status >= 400 ? 'repeat' : 'answers',
+  };
 }
 
 export const inside = defineInside<ApiState, ApiParams>({ kind: API_SERVICE, lasting: { responses }, piece });

@@ -41,7 +41,8 @@ function writesOf({ node, recent }: Storage): Write[] {
     const [{ version }, isRefused] = [body as StorageAnswer, status === 'rejected'];
     if (!request || (!isRefused && version <= newest)) continue;
     const basedOn = isRefused ? version : (request.basedOn ?? version);
-    for (const old of all.slice(-LISTED * LISTED)) if (old.version > basedOn && old.fate !== 'refused') old.fate = 'lost';
+    for (const old of all.slice(-LISTED * LISTED))
+      if (old.version > basedOn && old.fate !== 'refused') old.fate = 'lost';
     const fate = isRefused ? 'refused' : basedOn < version - 1 ? 'overwrites' : 'saved';
     all.push({ ...request, at: (all.at(-1)?.at ?? version - 1) + 1, from: to, atUs, version, fate });
     newest = version;
@@ -61,11 +62,16 @@ function amount(value: number, { names }: Storage): string {
   return `${names.words?.currency ?? ''}${String(value)}`;
 }
 
-function entryOf({ at, from, token, value = 0, basedOn = null, fate }: Write, isFollowed: boolean, seen: Storage): LogEntry {
+function entryOf(
+  { at, from, token, value = 0, basedOn = null, fate }: Write,
+  isFollowed: boolean,
+  seen: Storage,
+): LogEntry {
   const short = `${from} → ${amount(value, seen)}`;
   return {
     at,
-    text: basedOn === null ? short : `${from}: ${amount(value - 1, seen)} + 1 → ${amount(value, seen)}|${short}`,
+    text:
+      basedOn === null ? short : `${from}: ${amount(value - 1, seen)} + 1 → ${amount(value, seen)}|${short}`,
     end: ENDS[fate],
     token: token ?? undefined,
     state: STATES[fate],
@@ -98,14 +104,19 @@ function writes(seen: Storage): LogList {
 function head(seen: Storage): Pick<Inside, 'said'> {
   const { value = 0, version = 0, lost = 0 } = objectOf(seen) ?? {};
   if (lost === 0) return { said: { value: amount(value, seen), says: 'is stored' } };
-  return { said: { value: amount(value, seen), says: `should be ${amount(version, seen)}`, stress: 'hurts' } };
+  return {
+    said: { value: amount(value, seen), says: `should be ${amount(version, seen)}`, stress: 'hurts' },
+  };
 }
 
 /** Each writer's last write while it is new. The write that is followed stays on its wire. */
 function wires(_sampled: readonly Wire[], seen: Storage): Wire[] {
   const all = writesOf(seen);
   const followed = caseIn(all, seen);
-  const shown = [...all.filter(({ atUs }) => atUs > seen.nowUs - seen.secondUs / 2), ...(followed ? [followed] : [])];
+  const shown = [
+    ...all.filter(({ atUs }) => atUs > seen.nowUs - seen.secondUs / 2),
+    ...(followed ? [followed] : []),
+  ];
   return [...new Map(shown.map((one) => [one.from, one])).values()].map(({ from, token, at, fate }) => {
     const text = typeof token === 'number' ? `token ${String(token)}` : 'write';
     return { from, to: seen.node.id, pieces: [{ id: at, text, look: fate === 'saved' ? 'asks' : 'wrong' }] };

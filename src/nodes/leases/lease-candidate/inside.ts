@@ -29,7 +29,9 @@ function silenceOf({ node, params, recent, nowUs }: Candidate): LeaseNote | unde
 
 function lease(seen: Candidate): Lease {
   const believed = stateOf(seen.node, LEASE_CANDIDATE)?.leasing.lease ?? null;
-  const holds = seen.params.ignoresClock ? ['“I lead”, with no end', '“I lead”'] : ['“I lead until here”', '“I lead”'];
+  const holds = seen.params.ignoresClock
+    ? ['“I lead”, with no end', '“I lead”']
+    : ['“I lead until here”', '“I lead”'];
   return leaseOf(seen, {
     ...beliefsOf(seen, believed, { holds, stale: STALE, past: ['“I am the leader”', '“I lead”'] }),
     ...(believed && { note: silenceOf(seen) }),

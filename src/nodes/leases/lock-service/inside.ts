@@ -34,6 +34,9 @@ function lease(seen: Watched): Lease {
 
 export const inside = defineInside<LockServiceState, unknown>({
   kind: LOCK_SERVICE,
-  head: (seen) => ({ setting: `the ${nounOf(seen)} server`, said: { value: '', says: 'who really holds it' } }),
+  head: (seen) => ({
+    setting: `the ${nounOf(seen)} server`,
+    said: { value: '', says: 'who really holds it' },
+  }),
   lasting: { lease },
 });

@@ -16,7 +16,12 @@ export type LeaseSpan = {
 };
 
 /** Words below a stretch of time. `fault`: the user has caused it. */
-export type LeaseNote = { fromUs: number; untilUs: number; says: readonly string[]; is: 'fault' | 'harm' | 'news' };
+export type LeaseNote = {
+  fromUs: number;
+  untilUs: number;
+  says: readonly string[];
+  is: 'fault' | 'harm' | 'news';
+};
 
 export type Lease = {
   is: 'lease';

@@ -39,11 +39,18 @@ function screen(seen: Watched): Screen {
   const first = tries.find(({ request }) => request.attack === tries.at(-1)?.request.attack);
   const last = first && tries.findLast(({ request }) => typedIn(request) === typedIn(first.request));
   const [attack, who] = [last?.request.attack, `logged in as ${ATTACKER}`];
-  if (!last || !attack) return { is: 'screen', title: 'The shop', who, items: [{ form: 'row', text: 'Front page' }] };
+  if (!last || !attack)
+    return { is: 'screen', title: 'The shop', who, items: [{ form: 'row', text: 'Front page' }] };
   const [title, through] = WORDS[attack];
   const count = (end: string): number => seen.count(`${attack}.${end}`, SHOWN_SEC * seen.secondUs);
   const text = typedIn(last.request);
-  const typed: ScreenItem = { id: 'typed', form: 'bubble', small: 'typed', text: text.length > LETTERS ? `${text.slice(0, LETTERS - 1)}…` : text, state: 'own' };
+  const typed: ScreenItem = {
+    id: 'typed',
+    form: 'bubble',
+    small: 'typed',
+    text: text.length > LETTERS ? `${text.slice(0, LETTERS - 1)}…` : text,
+    state: 'own',
+  };
   return {
     is: 'screen',
     title,

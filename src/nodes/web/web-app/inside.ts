@@ -42,7 +42,9 @@ function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
 function gates(seen: Shop): Gates {
   const count = (metric: string): number => seen.count(metric, SHOWN_SEC * seen.secondUs);
   const attacks = ATTACKS.filter((one) => count(`${one}.through`) + count(`${one}.stopped`) > 0);
-  const shown = layersOf(seen).filter(([layer]) => [...USUAL, ...attacks].some((one) => WAYS[one].layers.includes(layer)));
+  const shown = layersOf(seen).filter(([layer]) =>
+    [...USUAL, ...attacks].some((one) => WAYS[one].layers.includes(layer)),
+  );
   const exchanges = exchangesOf(seen);
   const lanes = attacks.flatMap((attack): GateLane[] => {
     const { who, layers, does } = WAYS[attack];
@@ -59,7 +61,8 @@ function gates(seen: Shop): Gates {
     });
   });
   const search = exchanges.findLast(
-    ({ request, response }) => !request.attack && request.target.startsWith('/search') && response.status < 400,
+    ({ request, response }) =>
+      !request.attack && request.target.startsWith('/search') && response.status < 400,
   );
   const honest = search && {
     who: 'a user',
