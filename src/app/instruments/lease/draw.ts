@@ -1,5 +1,5 @@
 /** Lease: bars over time. What is left of a lease is bright, and a belief that outlasts the truth is vermillion. */
-import { lasting } from '../../../nodes/serving/phrases';
+import { formatSince } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import { around, box, line, text, type Ink, type Mark, type Type } from '../marks';
 import { fitted, widthOf } from '../type';
@@ -132,7 +132,7 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
     const at = { x: width, y: y + height + 12 };
     const isTold = lease.side === 'truth' && hasNotes;
     return isTold
-      ? [...marks, text(`${lasting(nowUs - fromUs - lengthUs)} ago`, at, { ink: 'ink', align: 'end' })]
+      ? [...marks, text(`${formatSince(nowUs - fromUs - lengthUs)} ago`, at, { ink: 'ink', align: 'end' })]
       : marks;
   }
   const isIdle = lease.spans.every(({ untilUs }) => untilUs <= nowUs);
@@ -159,7 +159,7 @@ function say({ side, spans, idle, note }: Lease, nowUs: number): string[] {
         joined([
           token === undefined ? '' : `token ${String(token)}`,
           says[0],
-          untilUs > nowUs ? ahead?.[0] : `${end ?? 'ended'} ${lasting(nowUs - untilUs)} ago`,
+          untilUs > nowUs ? ahead?.[0] : `${end ?? 'ended'} ${formatSince(nowUs - untilUs)} ago`,
           stale && 'believed after its end',
         ]),
       ),
@@ -170,5 +170,5 @@ export const drawer: Drawer<Lease> = {
   wants: () => ({ least: 240, grows: 3 }),
   draw,
   say,
-  linesUp: ({ group }) => group !== undefined,
+  headSide: ({ group }) => (group === undefined ? undefined : 'left'),
 };
