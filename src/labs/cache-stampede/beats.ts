@@ -25,7 +25,7 @@ export const beats: CureBeats = {
       trouble: 'home expires',
       during: 'The copy of home has expired. Every reader who misses it asks {db}.',
       outcome:
-        'The page home expired, and every reader went to load it. They sent {db} {#loads loads} of one page, where one would do.',
+        'The page home expired, and every reader went to load it. {#loads loads} of one page went to {db}, where one would do.',
       atSec: 1,
     },
   },

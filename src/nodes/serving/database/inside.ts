@@ -47,7 +47,8 @@ function head(seen: Database): Pick<Inside, 'setting' | 'said'> {
   const setting = `${lasting(params.serviceTimeMs * US_PER_MS)} a read`;
   if (!shows.includes('seats')) return { setting: shows.includes('values') ? 'the truth' : setting, said };
   const [key, { length }] = [...readsOf(seen)].reduce((a, b) => (b[1].length > a[1].length ? b : a), [0, []]);
-  if (length < 2) return { setting, said };
+  if (length === 0 || (length === 1 && seen.state.station.busy > 1)) return { setting, said };
+  if (length === 1) return { setting, said: { value: 1, says: `load of ${keyWord(seen, key)}` } };
   const stress = length > params.workers ? 'hurts' : 'calm';
   return { setting, said: { value: length, says: `loads of ${keyWord(seen, key)} at once`, stress } };
 }
