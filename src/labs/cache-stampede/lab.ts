@@ -21,7 +21,7 @@ export const lab: Lab = {
     cards: ['clients', 'apps', 'cache', 'db'],
     columns: [1, 1, 2],
     opened: [
-      { id: 'apps', wide: 0.62 },
+      { id: 'apps', wide: 0.62, isSpare: true },
       { id: 'cache', high: 1.3 },
       { id: 'db', shows: ['seats'], high: 2.3 },
     ],
