@@ -72,7 +72,10 @@ function placeOpened(
   return second.pans ? place(groups, 'name') : second;
 }
 
-/** Spare cards are closed before anything pans. They stay cards of their own where they can. */
+/** A lower opened card says less than a closed one. */
+const SPARE_HEIGHT = 60;
+
+/** Spare cards are closed before anything pans or gets too low. They stay cards of their own where they can. */
 function placeSpare(
   nodes: readonly PictureNode[],
   links: readonly PictureLink[],
@@ -82,7 +85,8 @@ function placeSpare(
   if (!room.isPhone) {
     const all = nodes.map((node) => ({ ...node, opened: node.opened && { ...node.opened, isSpare: false } }));
     const whole = placeOpened(all, links, room, folded);
-    if (!whole.pans) return whole;
+    const isLow = whole.cards.some(({ level, height }) => level === 'opened' && height < SPARE_HEIGHT);
+    if (!whole.pans && !isLow) return whole;
   }
   const fewer = nodes.map((node) => (node.opened?.isSpare ? { ...node, opened: undefined } : node));
   const isAnyOpen = fewer.some(({ opened, present }) => opened && present);
