@@ -7,6 +7,7 @@ import type { Log } from './log';
 import type { Screen } from './screen';
 import type { Seats } from './seats';
 import type { Slots } from './slots';
+import type { Lanes, Parts } from './tries';
 import type { Vessel } from './vessel';
 
 /** Each is drawn by the folder of its name in `app/instruments`. */
