@@ -17,9 +17,9 @@ export const beats: CureBeats = {
     words: {
       trouble: 'events are late',
       during:
-        'Events now need 600 ms from {bus} to the read side. So far {#total user has|users have} missed their own change.',
+        'Events now need 600 ms from {bus} to the read side. So far {#total read has|reads have} missed the user’s own change.',
       outcome:
-        '{store} had each change, but the read side answered before its event came. {#total users} missed their own change.',
+        '{store} had each change, but the read side answered before its event came. {#total reads} missed the user’s own change.',
       atSec: 5,
     },
   },
@@ -34,7 +34,7 @@ export const beats: CureBeats = {
       during:
         'Same delay, but a read waits for the user’s own change. Changes not seen: {#total.before without waiting}, {#total with it}.',
       outcome:
-        'The read side is still behind, but it waits for the user’s change. Changes not seen: {#total.before without waiting}, {#total with it}.',
+        'Events are still late, but a read waits for the user’s own change. Changes not seen: {#total.before without waiting}, {#total with it}.',
       atSec: 5,
     },
   },

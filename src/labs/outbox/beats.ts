@@ -14,7 +14,7 @@ export const beats: CureBeats = {
       during:
         '{broker} is down for 3 s, but {orders} goes on storing orders. So far {#total order has|orders have} no event.',
       outcome:
-        '{orders} stored them while {broker} was down, and could not send their events. {#total orders} will never be shipped.',
+        'While {broker} was down, {database} got each order, but its event was lost. {#total orders} will never be shipped.',
       atSec: 5.5,
     },
   },

@@ -9,8 +9,8 @@ export const beats: CureBeats = {
     'clients.writeRatio': 0,
   },
   invitation: {
-    is: 's1, s3 and s5 each keep a copy of a price. A write waits for one copy, and a read asks one.',
-    try: 'Split the servers, and change the price. Do reads find the newest one?',
+    is: 's1, s3 and s5 each keep a copy of a price. Reads and writes need only one.',
+    try: 'Split them, and set prices. Do reads find the newest?',
   },
   chart: { says: 'stale reads' },
   break: {

@@ -69,6 +69,7 @@ export function followedVisit(seen: Watched): Visit | undefined {
   const some = [
     own.filter((one) => one.isHarmed && isStillMissing(world, one)),
     own.filter(({ isHarmed }) => isHarmed),
+    moved.filter(({ waitedUs, first, then }) => waitedUs > 0 && first.value === then.value),
     moved.filter(({ waitedUs }) => waitedUs > 0),
     moved,
     own,

@@ -43,10 +43,16 @@ function newestOf(versions: readonly Version[]): Version | undefined {
 
 /** The recent versions of the key, the oldest first. */
 export function versionsSeen({ recent, world }: Watched): Version[] {
+  const asked = new Set<number>();
+  const isOfKey = ({ body }: Message): boolean => body !== null && 'key' in body && body.key === KEY;
   const sent = recent().flatMap(({ kind, subject }) => {
     const message = subject as Message;
-    const isPut = kind === 'send' && message.type === 'put' && message.role === 'request';
-    return isPut && message.body.key === KEY ? message.body.versions : [];
+    if (kind !== 'send') return [];
+    if (message.role === 'request' && isOfKey(message)) asked.add(message.request);
+    if (message.type === 'put' && message.role === 'request')
+      return isOfKey(message) ? message.body.versions : [];
+    const isAnswer = message.role === 'reply' && (message.type === 'read' || message.type === 'write');
+    return isAnswer && asked.has(message.request) ? (message.body?.versions ?? []) : [];
   });
   const all = [...sent, ...world.nodes.flatMap((node) => newestOn(node) ?? [])];
   return [...new Map(all.map((one) => [one.value, one])).values()].sort((a, b) => a.stampUs - b.stampUs);

@@ -104,10 +104,10 @@ function foldMarks({ entries }: Row, { from, to }: Column, { cell }: Grid, heigh
   const body = isAlike ? cellOf({ state }, { x: 0, y: 0, width: cell, height }) : null;
   const type = { size: 12, ink: body?.ink ?? 'ink2', align: 'middle' } as const;
   const [x, y, count] = [cell / 2, height / 2, folded.length];
-  const isWhole = count === to - from + 1 && height >= 28;
-  const words = isWhole
-    ? [text(String(count), { x, y: y - 6 }, { ...type, isBold: true }), text('more', { x, y: y + 6 }, type)]
-    : [text('…', { x, y }, type)];
+  const words =
+    height >= 28
+      ? [text(String(count), { x, y: y - 6 }, { ...type, isBold: true }), text('more', { x, y: y + 6 }, type)]
+      : [text('…', { x, y }, type)];
   return [...(body?.marks ?? []), ...words];
 }
 

@@ -54,10 +54,12 @@ function log(seen: Watched<Params>): LogRows {
 }
 
 function head({ state: { waiting }, params }: Seen<PeerReplicaState, Params>) {
-  const says = waiting.length > 1 ? 'users wait' : 'user waits';
   return {
     setting: `replica: fetches writes every ${lasting(params.pullEveryMs * US_PER_MS)}`,
-    said: waiting.length > 0 ? ({ value: waiting.length, says, stress: 'warns' } as const) : NO_NUMBER,
+    said:
+      waiting.length > 0
+        ? ({ value: waiting.length, says: 'users waiting', stress: 'warns' } as const)
+        : NO_NUMBER,
   };
 }
 

@@ -96,7 +96,7 @@ function head({ state, params, mean }: Seen<ReplicaState, Params>): Pick<Inside,
     };
   return {
     setting: `${role}: waits for a copy of each write`,
-    said: waitMs > 0 ? { value: waitMs, says: 'ms wait a write', stress: 'warns' } : NO_NUMBER,
+    said: waitMs > 0 ? { value: waitMs, says: 'ms of waiting', stress: 'warns' } : NO_NUMBER,
   };
 }
 

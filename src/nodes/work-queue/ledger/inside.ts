@@ -32,7 +32,12 @@ function booked(seen: Watched): LogRows {
   const { things = 'done', done = 'done' } = names.words ?? {};
   const note =
     noteOver(entries, 'harm', [`${done} more than once`], 'hurts') ??
-    noteOver(entries, 'late', [`their event came again, but they were ${done} once`, 'came again'], 'warns');
+    noteOver(
+      entries,
+      'late',
+      [`events came again for ${String(repeats.size)}, but each was ${done} once`, 'came again'],
+      'warns',
+    );
   const row = { name: things, entries, note, lacks: [`never ${done}`] };
   return { is: 'log', form: 'row', group: 'requests', rows: [row], keep: keptAround(note?.from) };
 }
