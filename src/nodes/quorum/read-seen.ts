@@ -44,14 +44,14 @@ function newestOf(versions: readonly Version[]): Version | undefined {
 /** The recent versions of the key, the oldest first. */
 export function versionsSeen({ recent, world }: Watched): Version[] {
   const asked = new Set<number>();
-  const isOfKey = ({ body }: Message): boolean => body !== null && 'key' in body && body.key === KEY;
   const sent = recent().flatMap(({ kind, subject }) => {
     const message = subject as Message;
     if (kind !== 'send') return [];
-    if (message.role === 'request' && isOfKey(message)) asked.add(message.request);
+    const isOperation = message.type === 'read' || message.type === 'write';
+    if (isOperation && message.role === 'request' && message.body.key === KEY) asked.add(message.request);
     if (message.type === 'put' && message.role === 'request')
-      return isOfKey(message) ? message.body.versions : [];
-    const isAnswer = message.role === 'reply' && (message.type === 'read' || message.type === 'write');
+      return message.body.key === KEY ? message.body.versions : [];
+    const isAnswer = isOperation && message.role === 'reply';
     return isAnswer && asked.has(message.request) ? (message.body?.versions ?? []) : [];
   });
   const all = [...sent, ...world.nodes.flatMap((node) => newestOn(node) ?? [])];
