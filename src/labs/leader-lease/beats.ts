@@ -33,6 +33,7 @@ export const beats: CureBeats = {
     button: 'Crash the lease store',
     inputs: ['0s crash store'],
     figure: { says: 'ms without a leader', metric: 'n*.leaderlessMs', stat: 'count' },
+    chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
     words: {
       trouble: 'store is down',
       during: 'Now {store} is down, so nobody can renew or take the lease.',

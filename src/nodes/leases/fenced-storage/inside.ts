@@ -104,8 +104,10 @@ function writes(seen: Storage): LogList {
 function head(seen: Storage): Pick<Inside, 'said'> {
   const { value = 0, version = 0, lost = 0 } = objectOf(seen) ?? {};
   if (lost === 0) return { said: { value: amount(value, seen), says: 'is stored' } };
+  // Two writers that overwrite each other lose more updates than the number lacks.
+  const says = value + lost === version ? `should be ${amount(version, seen)}` : 'is wrong';
   return {
-    said: { value: amount(value, seen), says: `should be ${amount(version, seen)}`, stress: 'hurts' },
+    said: { value: amount(value, seen), says, stress: 'hurts' },
   };
 }
 

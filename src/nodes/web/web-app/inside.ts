@@ -30,12 +30,12 @@ function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
     ['filter', gate('Edge filter|Filter', 'known texts', edge?.params.filters === true)],
     ['sameSite', gate('SameSite', 'cookie', params.sameSite !== 'None')],
     ['postOnly', gate('POST only|POST', 'to pay', params.postOnly)],
-    ['validation', gate('Validation|Letters', 'of letters', params.validates)],
+    ['validation', gate('Validation', 'of letters', params.validates)],
     ['binding', gate('Bound values|Binding', 'text is no SQL', params.binds)],
     ['ownership', gate('Owner check|Owner', 'of an order', params.checksOwner)],
     ['loginLimit', gate('Login limit|Limit', 'per account', params.limitsLogins)],
     ['output', gate('Encoding', 'text is no HTML', params.output !== 'raw')],
-    ['csp', gate('Script policy|CSP', 'in the browser', params.csp !== 'off')],
+    ['csp', gate('Script policy|Scripts', 'in the browser', params.csp !== 'off')],
   ];
 }
 
