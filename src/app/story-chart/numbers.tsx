@@ -1,5 +1,6 @@
 import type { ChartSpec } from '../../scenario/types';
 import { numberAt, written } from '../beats/line';
+import { afterNumber } from '../canvas/card-words';
 import { formatNumber } from '../format';
 import { answeredPerSec } from './columns';
 import { hurts, laneAt, RESPONSE_TIME, steadyAt, type Lane, type LanePoint } from './lanes';
@@ -69,14 +70,18 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
   );
 }
 
+/** The words behind a count where they have at most so many letters, and else the first, if that is a noun. */
+function nounOf(count: number, says: string, letters: number): string {
+  return afterNumber(written(count), says.length <= letters ? says : (/^\w+s\b/.exec(says)?.[0] ?? ''));
+}
+
 /** What one square is. */
 function Key({ picture: { stack, heights, isOwn, subject, now } }: Pick<NumbersProps, 'picture'>) {
-  const unit = /^m?s /.exec(subject.counted?.says ?? '')?.[0] ?? '';
+  const hasFailed = now.some(({ failed }) => failed > 0);
+  const { says = '', opposite } = subject.counted ?? {};
   return (
     <div className={styles.key} style={{ top: heights.times - 13 }}>
-      {isOwn && <span>A square counts </span>}
-      <i aria-label="One square" role="img" /> {!isOwn && '= '}
-      {written(stack.up)}
+      <i aria-label="One square" role="img" /> = {written(stack.up)}
       {!isOwn && (
         <span>
           {stack.up === 1 ? ' request, at the time it was sent' : ' requests, at the time they were sent'}
@@ -84,8 +89,10 @@ function Key({ picture: { stack, heights, isOwn, subject, now } }: Pick<NumbersP
       )}
       {isOwn && (
         <>
-          <i data-is="harm" aria-label="One square of harm" role="img" /> {written(stack.down)} {unit}
-          {now.some(({ failed }) => failed > 0) && (
+          <span> {nounOf(stack.up, opposite?.says ?? 'answers', 0)}</span>
+          <i data-is="harm" aria-label="One square of harm" role="img" /> = {written(stack.down)}
+          <span> {nounOf(stack.down, says, hasFailed ? 0 : 16)}</span>
+          {hasFailed && (
             <span>
               <i data-is="failed" /> failed
             </span>

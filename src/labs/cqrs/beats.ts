@@ -34,18 +34,18 @@ export const beats: CureBeats = {
       during:
         'Same delay, but a read waits for the user’s own change. Changes not seen: {#total.before without waiting}, {#total with it}.',
       outcome:
-        'Events are still late, but a read waits for the user’s own change. Changes not seen: {#total.before without waiting}, {#total with it}.',
+        'Same delay, but a read waits for the user’s own change to come. Changes not seen: {#total.before without waiting}, {#total with it}.',
       atSec: 5,
     },
   },
   price: {
     button: 'What does it cost?',
-    figure: { says: 'ms for that read', metric: 'users.ownReadMs', stat: 'mean' },
+    figure: { says: 'ms a read, on average', metric: 'users.ownReadMs', stat: 'mean' },
     words: {
       during:
         'The read after a change waits for its event. It takes {#figure.before ms without waiting}, {#figure ms with it}.',
       outcome:
-        'The price: the user waits until the event has come. That read takes {#figure.before ms without waiting}, {#figure ms with it}.',
+        'The price: the user waits for the event. Its read takes on average {#figure.before ms without waiting}, {#figure ms with it}.',
       atSec: 6,
     },
   },

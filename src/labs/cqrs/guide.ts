@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       run: { knobs: { 'users.ownReads': 'readModel' } },
       atSec: 10,
-      caption: 'Changes go to writer. Reads go to three read models with prepared answers.',
+      caption: 'Changes go to writer. Reads go to read models with prepared answers, like balances.',
       text: 'This split is called CQRS. store keeps each change as an event, and bus carries it to the read models.',
       question: {
         asks: 'A user saves a change and reads at once. Is the change there?',

@@ -41,7 +41,7 @@ export const beats: CureBeats = {
       trouble: 'services restart',
       during: 'Same restart, but the snapshots do not say which events they include.',
       outcome:
-        'The pitfall: a snapshot must say up to which event it goes. Without that, the balance differs from the sum of the events.',
+        'The pitfall: a snapshot must say up to which event it goes. Without that, a service had a wrong balance in its memory.',
     },
   },
 };

@@ -35,7 +35,7 @@ export const beats: CureBeats = {
       during:
         'Runs that are caught up come late. So far: {#total.before late without catching up}, {#total with it}.',
       outcome:
-        'The price: the overdue runs come late, and all at once. Runs late: {#total.before without catching up}, {#total with it}.',
+        'The price: the overdue runs happen, but after their time. Runs late: {#total.before without catching up}, {#total with it}.',
     },
   },
 };

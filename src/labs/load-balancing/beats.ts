@@ -29,7 +29,7 @@ export const beats: CureBeats = {
       during:
         'Now {lb} picks the server with the fewest unanswered requests. Queue of {s3}: {#total.before with round robin}, {#total now}.',
       outcome:
-        '{lb} avoids {s3} while it has more unanswered requests. Its queue: {#total.before with round robin}, {#total now}.',
+        '{lb} keeps the unanswered requests even, so the slow {s3} gets few. Its queue: {#total.before with round robin}, {#total now}.',
     },
   },
   price: {
@@ -41,7 +41,7 @@ export const beats: CureBeats = {
       during:
         'Traffic doubles, and {s2} fails every request at once. Failed: {#total.before with round robin}, {#total with least connections}.',
       outcome:
-        'The price: {s2} fails so fast that it looks idle, and gets more. Failed: {#total.before with round robin}, {#total with least connections}.',
+        'The price: {s2} fails so fast that {lb} sends it more. Failed: {#total.before with round robin}, {#total with least connections}.',
     },
   },
 };

@@ -39,12 +39,12 @@ export const beats: CureBeats = {
   price: {
     button: 'What does it cost?',
     inputs: [],
-    figure: { says: 'servers in a region', metric: '*.runningServers', stat: 'mean' },
+    figure: { says: 'servers a region, mean', metric: '*.runningServers', stat: 'mean' },
     words: {
       during:
-        'Nothing is broken now. Servers in a region: {#figure.before with a standby}, {#figure with both live}.',
+        'Nothing is broken now. Mean servers a region: {#figure.before with a standby}, {#figure with both live}.',
       outcome:
-        'The price: both regions run in full every day. Servers in a region: {#figure.before with a standby}, {#figure with both live}.',
+        'The price: both regions run in full every day. Mean servers a region: {#figure.before with a standby}, {#figure with both live}.',
     },
   },
 };

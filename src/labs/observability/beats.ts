@@ -10,6 +10,8 @@ export const beats: CureBeats = {
     button: 'Let pay fail for 3 s',
     inputs: ['0s..3s set pay.failureRatio 1'],
     words: {
+      atSec: 4,
+      about: ['collector'],
       trouble: 'pay fails',
       during:
         '{pay} fails for 3 s. {front} chose what to trace before it knew that: {#total error has|errors have} no trace so far.',
@@ -23,6 +25,8 @@ export const beats: CureBeats = {
     knobs: { 'front.sampleRatio': 1, 'collector.samplesTail': true },
     setting: 'tail sampling',
     words: {
+      atSec: 4,
+      about: ['collector'],
       during:
         'Same errors, but a trace is chosen when it has ended. Errors without one: {#total.before chosen first}, {#total chosen last}.',
       outcome:

@@ -9,7 +9,7 @@ export const beats: CureBeats = {
     'clients.writeRatio': 0,
   },
   invitation: {
-    is: 's1, s3 and s5 each keep a copy of a price. Reads and writes need only one.',
+    is: 's1, s3 and s5 will each keep a copy of a price. Reads and writes need only one.',
     try: 'Split them, and set prices. Do reads find the newest?',
   },
   chart: { says: 'stale reads' },

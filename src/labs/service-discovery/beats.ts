@@ -41,6 +41,7 @@ export const beats: CureBeats = {
     inputs: ['0s..3s partition registry | s1,s2,s3'],
     figure: { says: 'requests failed, with healthy instances', metric: 'errorsPerSec', stat: 'count' },
     words: {
+      atSec: 2.8,
       trouble: 'heartbeats are lost',
       during:
         'All instances are well, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',

@@ -9,6 +9,7 @@ export const beats: CureBeats = {
     button: 'Number new orders in a row',
     inputs: [
       '0s set app.keyOrder loop',
+      '0s set app.keys 1000',
       '0s set app.firstKey 3000',
       '0s set app.writeRatio 1',
       '0s spike app 6x',

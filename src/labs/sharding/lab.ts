@@ -71,6 +71,7 @@ export const lab: Lab = {
     { target: 'app.writeRatio', section: 'Traffic' },
     { target: 'app.keySkew', range: [0, 2], section: 'Traffic' },
     { target: 'app.keyOrder', section: 'Traffic' },
+    { target: 'app.keys', range: [1, KEYS], section: 'Traffic' },
     { target: 'app.firstKey', range: [0, 5000], section: 'Traffic' },
     { target: 'reports.ratePerSec', range: [0, 50], title: 'Reports', section: 'Traffic' },
     { target: 'reports.keysAtOnce', range: [1, 200], title: 'Keys per report', section: 'Traffic' },

@@ -6,7 +6,7 @@ export const beats: CureBeats = {
     is: 'Each answer of root needs four parts. Two servers have each part, and root asks one of them.',
     try: 'Slow one server of eight. How many answers get slow?',
   },
-  chart: { says: 'ms, slowest answers' },
+  chart: { says: 'ms at root, p95' },
   break: {
     button: 'Slow one server of eight',
     inputs: ['0s slow a1 28'],
@@ -14,7 +14,7 @@ export const beats: CureBeats = {
       trouble: 'a1 is 28 times slower',
       during: 'Only {a1} is slow. But {root} waits for the last part, however fast the other three are.',
       outcome:
-        'One server of eight is slow, yet about every second answer needs it. The slowest answers take {#figure ms}.',
+        'One server of eight is slow, yet about every second answer needs it. One answer in twenty takes {#figure ms} or more.',
     },
   },
   harm: { says: 'ms for the slowest answers', metric: 'root.responseTimeMs', stat: 'p95' },
@@ -25,7 +25,7 @@ export const beats: CureBeats = {
     words: {
       during: 'Now {root} sends a copy to the other server when a part is late. The first answer wins.',
       outcome:
-        'When {a1} is late, {a2} answers the copy. The slowest answers: {#figure.before ms without hedging}, {#figure ms with it}.',
+        'When {a1} is late, {a2} answers the copy. 95 % of the answers come within {#figure.before ms without hedging}, {#figure ms with it}.',
     },
   },
   price: {

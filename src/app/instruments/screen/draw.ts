@@ -110,7 +110,7 @@ export const drawer: Drawer<Screen> = {
   draw,
   asPhone,
   say: ({ title, who, status, items, verdict }) => [
-    [`The phone of ${who}`, title, status, verdict?.text].filter(Boolean).join('; '),
+    [`A phone: ${who}`, title, status, verdict?.text].filter(Boolean).join('; '),
     ...items.map(({ text: words, small, end }) => [words, small, end].filter(Boolean).join(', ')),
   ],
 };

@@ -106,7 +106,7 @@ function laneOf(fate: Fate, checks: readonly Check[], seconds: number): GateLane
     isHarmful: role !== 'user',
     passed: stop < 0 ? checks.length : stop,
     ...(onlyReads && { skips: [device], exception: 'only reads' }),
-    ends: [`${String(status)} ${why}`, String(status)],
+    ends: [`${why} (${String(status)})`, why, `(${String(status)})`],
     hasFailed: stop < 0 ? status !== 200 : status >= 500,
   };
 }

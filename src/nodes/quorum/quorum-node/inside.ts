@@ -38,9 +38,7 @@ function copy(seen: Node): LogRows {
     const text = deleted ? 'none' : valueWords(seen.names, value);
     return { at: i + 1, text, state: has ? here : 'due', isFollowed };
   });
-  const behind = versions.length - atOf(own?.value);
-  const said = behind > 0 ? { value: behind, says: 'behind' } : { value: '', says: 'has the newest' };
-  const row = { entries, note, ...(own ? { said } : { empty: 'no value has been written here' }) };
+  const row = { entries, note, ...(!own && { empty: 'no value has been written here' }) };
   return { is: 'log', form: 'row', group: seen.params.group, rows: [row] };
 }
 
