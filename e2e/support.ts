@@ -313,7 +313,9 @@ export async function openFile(page: Page, name: string, content: string | Buffe
 }
 
 /** The visible words on cards that leave their card, run into other words, or are under 12 px. */
-export function spoiltWords(page: Page): Promise<string[]> {
+export async function spoiltWords(page: Page): Promise<string[]> {
+  // Marks that glide to their places pass over each other.
+  await page.waitForFunction(() => !document.getAnimations().some((one) => one instanceof CSSTransition));
   return page.locator('.react-flow__node').evaluateAll((cards) =>
     cards.flatMap((card) => {
       const edge = card.getBoundingClientRect();
