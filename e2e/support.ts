@@ -313,11 +313,11 @@ export async function openFile(page: Page, name: string, content: string | Buffe
 }
 
 /** The visible words on cards that leave their card, run into other words, or are under 12 px. */
-export async function spoiltWords(page: Page): Promise<string[]> {
-  // Marks that glide to their places pass over each other.
-  await page.waitForFunction(() => !document.getAnimations().some((one) => one instanceof CSSTransition));
+export function spoiltWords(page: Page): Promise<string[]> {
   return page.locator('.react-flow__node').evaluateAll((cards) =>
     cards.flatMap((card) => {
+      // Marks that glide to their places pass over each other.
+      for (const one of card.getAnimations({ subtree: true })) if (one instanceof CSSTransition) one.finish();
       const edge = card.getBoundingClientRect();
       const words = [...card.querySelectorAll(':not(.visually-hidden, .visually-hidden *)')].flatMap(
         (element) => {
