@@ -53,7 +53,7 @@ export const beats: CureBeats = {
       during:
         'Now {api} only fails three tries in ten. Requests failed so far: {#total.before without a budget}, {#total with it}.',
       outcome:
-        'The price: the budget also stops retries that would have worked. {#total.before failed without a budget}, {#total with it}.',
+        'The price: when three tries in ten fail, the budget stops useful retries too. {#total.before failed without a budget}, {#total with it}.',
     },
   },
 };
