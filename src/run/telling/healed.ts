@@ -62,11 +62,12 @@ export function afterwards(facts: Facts): Said | null {
   const { since } = fate;
   const broken = brokenPromise(facts);
   if (broken) return broken;
-  if (look.sinceUs < Math.max(US_PER_S, look.patienceUs)) return null;
+  const open = look.deed.alsoOpen.length > 0 ? alsoWords(look.deed.alsoOpen) : null;
+  if (look.sinceUs < Math.max(US_PER_S, look.patienceUs))
+    return open && { rule: 'healing', tone: 'warn', parts: open };
   const done = harmOf(look, false);
   const lost = since.givenUp > 0 ? lossWords(facts) : null;
   const both = lost && done ? say`${lost}, and ${done}` : (lost ?? done);
-  const open = look.deed.alsoOpen.length > 0 ? alsoWords(look.deed.alsoOpen) : null;
   const still = { rule: 'still', tone: 'warn', addition: open } as const;
   const failing = stillFailing(facts);
   if (failing)

@@ -70,9 +70,10 @@ describe('the line', () => {
   });
 
   it('does not say that all is well while another fault is open', () => {
-    expect(lineOf(balancing, 25, '10s..20s crash s2', '12s crash s3')).toBe(
-      's2 restarted. s3 is still down.',
-    );
+    for (const seconds of [20.1, 25])
+      expect(lineOf(balancing, seconds, '10s..20s crash s2', '12s crash s3')).toBe(
+        's2 restarted. s3 is still down.',
+      );
   });
 
   it('says what it has cost when all is healed', () => {
