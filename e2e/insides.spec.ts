@@ -1,33 +1,31 @@
 /** Cards that open and show their inside. */
 import type { Page } from '@playwright/test';
-import { barriers, clock, expect, goTo, MAIN, node, openLab, press, test } from './support';
+import { barriers, clock, expect, goTo, node, openLab, press, test } from './support';
 
 const inside = (page: Page, id: string) => page.locator(`[data-inside="${id}"]`);
 
-test(
-  'a card opens by its mark, a double click and a key, and shows the same after rewinding',
-  MAIN,
-  async ({ page }) => {
-    await openLab(page, 'retries');
-    await goTo(page, 12);
-    await expect(inside(page, 'clients')).toContainText('no retry');
-    await expect(node(page, 'api')).toContainText(/In the queue: \d+/);
-    const seen = await inside(page, 'clients').innerHTML();
-    await goTo(page, 40);
-    await expect.poll(() => inside(page, 'clients').innerHTML()).not.toBe(seen);
-    await goTo(page, 12);
-    await expect.poll(() => inside(page, 'clients').innerHTML()).toBe(seen);
-    expect(await barriers(page)).toEqual([]);
+test('a card opens by its mark, a double click and a key, and shows the same after rewinding', async ({
+  page,
+}) => {
+  await openLab(page, 'retries');
+  await goTo(page, 12);
+  await expect(inside(page, 'clients')).toContainText('no retry');
+  await expect(node(page, 'api')).toContainText(/In the queue: \d+/);
+  const seen = await inside(page, 'clients').innerHTML();
+  await goTo(page, 40);
+  await expect.poll(() => inside(page, 'clients').innerHTML()).not.toBe(seen);
+  await goTo(page, 12);
+  await expect.poll(() => inside(page, 'clients').innerHTML()).toBe(seen);
+  expect(await barriers(page)).toEqual([]);
 
-    await node(page, 'api').getByRole('button', { name: 'Hide the inside' }).click();
-    await expect(inside(page, 'api')).toHaveCount(0);
-    await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
-    await node(page, 'api').dblclick();
-    await expect(inside(page, 'api')).toContainText('1 worker');
-    await press(page, 'o');
-    await expect(inside(page, 'api')).toHaveCount(0);
-  },
-);
+  await node(page, 'api').getByRole('button', { name: 'Hide the inside' }).click();
+  await expect(inside(page, 'api')).toHaveCount(0);
+  await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
+  await node(page, 'api').dblclick();
+  await expect(inside(page, 'api')).toContainText('1 worker');
+  await press(page, 'o');
+  await expect(inside(page, 'api')).toHaveCount(0);
+});
 
 test('a click on the row of a request replays it, and Escape leads back', async ({ page }) => {
   await openLab(page, 'retries');
