@@ -3,6 +3,7 @@ import type { Sent } from '../../kernel/exchange';
 import { diskOf } from '../../kernel/kinds';
 import { movementCents, type StoredEvent } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../serving/insides/contract';
+import { euros } from '../serving/phrases';
 import { EVENT_STORE } from './kinds';
 import type { CommandAnswer, QueryAnswer, UserMessages } from './messages';
 
@@ -32,10 +33,6 @@ export function lastPayments({ world }: Watched): { at: number; event: StoredEve
   if (stores.length !== 1) return [];
   const all = stores[0].items.filter((event, i) => i < stores[0].length && movementCents(event) !== 0);
   return all.slice(-NEWEST).map((event, i, { length }) => ({ at: all.length - length + i + 1, event }));
-}
-
-export function euros(cents: number): string {
-  return `${cents < 0 ? '−' : ''}€${String(Math.round(Math.abs(cents) / 100))}`;
 }
 
 /** The amount of a payment with its sign. */

@@ -85,11 +85,6 @@ export function followedIn(
   );
 }
 
-/** A whole amount: `€30`. */
-export function euros(cents: number): string {
-  return `€${String(Math.round(cents / 100))}`;
-}
-
 /** The end of a key, which is enough to tell it from its neighbours. */
 export function shortKey(key: string): string {
   return key.slice(-4);

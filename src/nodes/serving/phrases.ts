@@ -38,3 +38,8 @@ export function lasting(us: number): string {
   if (us < US_PER_S) return `${String(Math.round(us / US_PER_MS))} ms`;
   return `${String(Math.round((10 * us) / US_PER_S) / 10)} s`;
 }
+
+/** A whole amount: `€30`, `−€30`. */
+export function euros(cents: number): string {
+  return `${cents < 0 ? '−' : ''}€${String(Math.round(Math.abs(cents) / 100))}`;
+}

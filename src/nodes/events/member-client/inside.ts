@@ -3,8 +3,8 @@ import { movementCents } from '../../../patterns/event-sourcing/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Wire } from '../../serving/insides/instruments';
 import type { Screen } from '../../serving/insides/screen';
-import { counted, lasting } from '../../serving/phrases';
-import { euros, followedChange, amountOf } from '../own-change';
+import { counted, lasting, euros } from '../../serving/phrases';
+import { followedChange, amountOf } from '../own-change';
 
 function screen(seen: Watched<{ users: number }>): Screen {
   const empty = {

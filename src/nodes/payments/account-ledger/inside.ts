@@ -3,7 +3,8 @@ import { diskOf } from '../../../kernel/kinds';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { ACCOUNT_LEDGER } from '../kinds';
-import { euros, followedIn, paymentsSeen } from '../payments-seen';
+import { euros } from '../../serving/phrases';
+import { followedIn, paymentsSeen } from '../payments-seen';
 
 function charges(seen: Watched): LogList {
   const all = paymentsSeen(seen);

@@ -2,8 +2,8 @@
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Wire } from '../../serving/insides/instruments';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
-import { counted, lasting } from '../../serving/phrases';
-import { euros, followedIn, paymentsSeen, type SeenPayment } from '../payments-seen';
+import { counted, lasting, euros } from '../../serving/phrases';
+import { followedIn, paymentsSeen, type SeenPayment } from '../payments-seen';
 
 type Clients = Watched<{ users: number }>;
 

@@ -5,7 +5,8 @@ import { defineInside, type Seen, type Watched } from '../../serving/insides/con
 import type { Wire } from '../../serving/insides/instruments';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { ACCOUNT_LEDGER } from '../kinds';
-import { euros, followedIn, paymentsSeen, shortKey, type SeenPayment } from '../payments-seen';
+import { euros } from '../../serving/phrases';
+import { followedIn, paymentsSeen, shortKey, type SeenPayment } from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
 
 type Service = Seen<PaymentServiceState, ServiceContext['params']>;
