@@ -66,17 +66,22 @@ export function axisFor(needs: AxisNeeds, before: Axis | null): Axis {
 }
 
 /** The window of a beat takes at most this share of the axis, and ends at most here, before the name of its ghost. */
-const WINDOW = { takes: 0.64, endsAt: 0.8, narrowEndsAt: 0.72 };
+const WINDOW = { takes: 0.6, endsAt: 0.8, narrowEndsAt: 0.72 };
 /** An axis of so few columns is narrow. */
 const FEW_COLUMNS = 45;
+/** The axis of a beat shows at least so much time, in columns of these widths. */
+const CLOSEST_US = 4 * US_PER_S;
+const CLOSE_COLUMNS_US = [100_000, ...COLUMNS_US];
+const MOST_COLUMNS = 80;
 
-/** An axis that shows the whole window of a beat, and stands still while it plays; null once the playhead has left. */
+/** An axis that is close to the window of a beat, and stands still while it plays; null once the playhead has left. */
 export function axisAround(window: Range, usual: Axis, playheadUs: number): Axis | null {
-  const columns = Math.round((usual.toUs - usual.fromUs) / usual.columnUs);
-  const leastUs = Math.max(usual.columnUs, (window.toUs - window.fromUs) / WINDOW.takes / columns);
-  const columnUs = COLUMNS_US.find((us) => us >= leastUs) ?? Math.ceil(leastUs / US_PER_S) * US_PER_S;
-  const spanUs = columns * columnUs;
-  const endsAt = columns <= FEW_COLUMNS ? WINDOW.narrowEndsAt : WINDOW.endsAt;
+  const room = Math.round((usual.toUs - usual.fromUs) / usual.columnUs);
+  const wantedUs = Math.max(CLOSEST_US, (window.toUs - window.fromUs) / WINDOW.takes);
+  const leastUs = Math.max(usual.columnUs / 2, wantedUs / Math.min(room, MOST_COLUMNS));
+  const columnUs = CLOSE_COLUMNS_US.find((us) => us >= leastUs) ?? Math.ceil(leastUs / US_PER_S) * US_PER_S;
+  const spanUs = Math.ceil(wantedUs / columnUs) * columnUs;
+  const endsAt = room <= FEW_COLUMNS ? WINDOW.narrowEndsAt : WINDOW.endsAt;
   const fromUs = Math.max(0, Math.ceil((window.toUs - endsAt * spanUs) / columnUs) * columnUs);
   const fits = playheadUs >= fromUs && playheadUs <= fromUs + TURNS_AT * spanUs;
   return fits ? { fromUs, toUs: fromUs + spanUs, columnUs } : null;

@@ -111,6 +111,6 @@ function wantedAxis({ staged }: Subject): Axis {
   const perSec = shot ? askedPerSec(shot.story.columns) : null;
   const axis = axisFor({ ...where, width, speed: useLab.getState().speed, perSec }, shot?.axis ?? null);
   return (
-    (staged && axisAround({ fromUs: staged.now.atUs, toUs: staged.endUs }, axis, where.playheadUs)) ?? axis
+    (staged && axisAround({ fromUs: staged.now.atUs, toUs: staged.toldUs }, axis, where.playheadUs)) ?? axis
   );
 }

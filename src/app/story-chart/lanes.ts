@@ -27,7 +27,15 @@ const THROUGHPUT: ChartSpec = {
   series: [{ label: '', metric: 'throughputPerSec', stat: 'rate' }],
 };
 
-const MOST_LANES = 3;
+export const FAILED: ChartSpec = {
+  id: 'failed',
+  title: 'Failed requests',
+  unit: '/s',
+  help: 'Requests that got no good answer, per second, at the time they were sent.',
+  series: [{ label: '', metric: 'errorsPerSec', stat: 'rate' }],
+};
+
+export const MOST_LANES = 3;
 
 /** The lanes of a lab. @param needsThroughput the columns above the axis are not the answers */
 export function lanesOf(
@@ -110,6 +118,16 @@ export function timeLane({ lines }: ChartData): Lane {
   const line = pointsOf(lines.slice(0, 1));
   const edge = pointsOf(lines.slice(1, 2));
   return { line, edge, top: highest([...line, ...edge]), steps: false, unit: 'ms' };
+}
+
+/** A lane of the failed requests: the mean of the second up to each column. */
+export function failedLane(columns: readonly { atUs: number; failed: number }[], columnUs: number): Lane {
+  const count = Math.ceil(1e6 / columnUs);
+  const line = columns.map(({ atUs }, i) => {
+    const failed = columns.slice(Math.max(0, i + 1 - count), i + 1).reduce((sum, one) => sum + one.failed, 0);
+    return { sec: atUs / 1e6, value: (failed * 1e6) / (count * columnUs) };
+  });
+  return { line, edge: [], top: highest(line), steps: false, unit: FAILED.unit };
 }
 
 /** When no request of so long a time was answered, those that are still undecided give no hope. */

@@ -4,14 +4,13 @@ import { LOW, squares, stackFor, TALL } from './layout';
 
 describe('the squares', () => {
   it('count one request each in a usual lab, and are larger where few ask', () => {
-    expect(stackFor({ up: 10, down: 3 }, 8, TALL, null)).toEqual({ unit: 5, up: 1, down: 1 });
-    expect(stackFor({ up: 5, down: 0 }, 20, TALL, null)).toEqual({ unit: 11, up: 1, down: 1 });
+    expect(stackFor({ up: 10, down: 3 }, 8, TALL, false)).toEqual({ unit: 5, up: 1, down: 1 });
+    expect(stackFor({ up: 5, down: 0 }, 20, TALL, false)).toEqual({ unit: 11, up: 1, down: 1 });
   });
 
   it('count several where many ask: the same above and below, unless the harm is something else', () => {
-    expect(stackFor({ up: 3, down: 60 }, 8, TALL, null)).toMatchObject({ up: 5, down: 5 });
-    expect(stackFor({ up: 60, down: 2 }, 8, TALL, 1)).toMatchObject({ up: 5, down: 1 });
-    expect(stackFor({ up: 6, down: 0.28 }, 8, TALL, 0.01)).toMatchObject({ up: 1, down: 0.02 });
+    expect(stackFor({ up: 3, down: 60 }, 8, TALL, false)).toMatchObject({ up: 5, down: 5 });
+    expect(stackFor({ up: 60, down: 2 }, 8, TALL, true)).toMatchObject({ up: 5, down: 1 });
   });
 
   it('all have room and can be seen, however much is counted', () => {
@@ -23,9 +22,9 @@ describe('the squares', () => {
         counts,
         pitches,
         fc.constantFrom(TALL, LOW),
-        fc.constantFrom(null, 1),
-        (up, down, pitch, heights, least) => {
-          const stack = stackFor({ up, down }, pitch, heights, least);
+        fc.boolean(),
+        (up, down, pitch, heights, isOwn) => {
+          const stack = stackFor({ up, down }, pitch, heights, isOwn);
           expect(stack.unit).toBeGreaterThanOrEqual(4);
           expect(heights.axis - squares(up, stack.up) * stack.unit).toBeGreaterThanOrEqual(heights.top);
           expect(heights.axis + squares(down, stack.down) * stack.unit).toBeLessThanOrEqual(heights.bottom);

@@ -66,18 +66,13 @@ export interface Stack {
  * Makes room for the highest columns.
  * @param most the largest values of a column
  * @param pitch width of a column
- * @param least the smallest value of a square below; null where both sides count requests, and so have one scale
+ * @param isOwn the harm is not the failed requests, and so has its own scale
  */
-export function stackFor(
-  most: Omit<Stack, 'unit'>,
-  pitch: number,
-  heights: Heights,
-  least: number | null,
-): Stack {
+export function stackFor(most: Omit<Stack, 'unit'>, pitch: number, heights: Heights, isOwn: boolean): Stack {
   const room = heights.axis - heights.top - 1;
   const fitting = Math.floor(room / LEAST_UNIT);
-  const up = roundUp((least === null ? Math.max(most.up, most.down) : most.up) / fitting, 1);
-  const down = least === null ? up : roundUp(most.down / fitting, least);
+  const up = roundUp((isOwn ? most.up : Math.max(most.up, most.down)) / fitting);
+  const down = isOwn ? roundUp(most.down / fitting) : up;
   const needed = Math.max(squares(most.up, up), squares(most.down, down));
   const rows = Math.min(fitting, ROWS.find((count) => count >= needed) ?? fitting);
   return { unit: Math.floor(Math.min(room / rows, Math.max(pitch, 8))), up, down };
@@ -88,9 +83,9 @@ export function squares(value: number, each: number): number {
   return value > 0 ? Math.max(1, Math.round(value / each)) : 0;
 }
 
-/** The next of 1, 2, 5, 10, … or of their tenths. */
-function roundUp(value: number, least: number): number {
-  if (value <= least) return least;
+/** The next of 1, 2, 5, 10, … */
+function roundUp(value: number): number {
+  if (value <= 1) return 1;
   const power = 10 ** Math.floor(Math.log10(value));
   return Number((power * ([1, 2, 5].find((one) => one * power >= value) ?? 10)).toPrecision(1));
 }

@@ -22,6 +22,11 @@ export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
   const { heights, lanes, clips, subject, isOwn } = picture;
   const rate = answeredPerSec(shot.story.columns, atUs);
   const opposite = isOwn ? subject.counted?.opposite : undefined;
+  const { columns, harm } = shot.story;
+  const counts = opposite && harm.opposite;
+  const above = counts
+    ? answeredPerSec({ ...columns, asked: counts, answered: counts, givenUp: [] }, atUs)
+    : rate;
   const faults = clips
     .filter(({ lasts }) => lasts)
     .map(({ input }) => input.atUs / 1e6)
@@ -29,13 +34,13 @@ export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
   return (
     <div className={styles.numbers} style={{ height: heights.all }}>
       <div className={styles.rate} style={{ bottom: heights.all - heights.axis + 2 }}>
-        {!opposite && <b>{rate === null ? '–' : formatNumber(Number(rate.toPrecision(2)))} /s</b>}
+        <b>{above === null ? '–' : formatNumber(Number(above.toPrecision(2)))} /s</b>
         <span>{opposite?.says ?? 'answered'}</span>
       </div>
       <Total picture={picture} shot={shot} playheadUs={playheadUs} />
-      {lanes.map(({ now: lane }, i) => {
-        const [spec, { foot }] = [subject.lanes[i], laneBox(i, lanes.length, heights)];
-        return spec && i > 0 ? (
+      {lanes.map(({ spec, now: lane }, i) => {
+        const { foot } = laneBox(i, lanes.length, heights);
+        return i > 0 ? (
           <FigureNumber key={spec.id} lane={lane} spec={spec} atUs={atUs} foot={foot} />
         ) : (
           <TimeNumbers key={i} lane={lane} atUs={atUs} foot={foot} faults={faults} isSilent={rate === 0} />
@@ -61,23 +66,25 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
     <div
       className={styles.total}
       style={{ top: heights.axis + 1 }}
-      data-some={total > 0 && (!isOwn || harm.sinceUs <= playheadUs)}
+      data-some={total > 0 && subject.beat !== 'cure' && (!isOwn || harm.sinceUs <= playheadUs)}
       role="group"
       aria-label="Harm"
     >
-      <b>{total < 10_000 ? written(total) : formatNumber(total)}</b> <span>{says}</span>
+      <b>{total < 1e6 ? written(total) : formatNumber(total)}</b> <span>{says}</span>
     </div>
   );
 }
 
-/** The words behind a count where they have at most so many letters, and else the first, if that is a noun. */
-function nounOf(count: number, says: string, letters: number): string {
-  return afterNumber(written(count), says.length <= letters ? says : (/^\w+s\b/.exec(says)?.[0] ?? ''));
+const KEY_LETTERS = 20;
+
+/** The words behind a count: all, or where they are too many, those up to the first plural. */
+function nounOf(count: number, says: string): string {
+  const short = says.length <= KEY_LETTERS ? says : /^(\w+ )?\w+s\b/.exec(says)?.[0];
+  return afterNumber(written(count), short ?? 'cases');
 }
 
 /** What one square is. */
-function Key({ picture: { stack, heights, isOwn, subject, now } }: Pick<NumbersProps, 'picture'>) {
-  const hasFailed = now.some(({ failed }) => failed > 0);
+function Key({ picture: { stack, heights, isOwn, subject, level } }: Pick<NumbersProps, 'picture'>) {
   const { says = '', opposite } = subject.counted ?? {};
   return (
     <div className={styles.key} style={{ top: heights.times - 13 }}>
@@ -87,16 +94,11 @@ function Key({ picture: { stack, heights, isOwn, subject, now } }: Pick<NumbersP
           {stack.up === 1 ? ' request, at the time it was sent' : ' requests, at the time they were sent'}
         </span>
       )}
-      {isOwn && (
+      {isOwn && <span> {nounOf(stack.up, opposite?.says ?? 'answers')}</span>}
+      {isOwn && !level && (
         <>
-          <span> {nounOf(stack.up, opposite?.says ?? 'answers', 0)}</span>
           <i data-is="harm" aria-label="One square of harm" role="img" /> = {written(stack.down)}
-          <span> {nounOf(stack.down, says, hasFailed ? 0 : 16)}</span>
-          {hasFailed && (
-            <span>
-              <i data-is="failed" /> failed
-            </span>
-          )}
+          <span> {nounOf(stack.down, says)}</span>
         </>
       )}
     </div>
@@ -127,13 +129,19 @@ function TimeNumbers({
   isSilent,
 }: LaneProps & { faults: readonly number[]; isSilent: boolean }) {
   const [half, most] = [lane.line, lane.edge].map((points) => laneAt(points, atUs / 1e6));
-  const inSec = (most?.value ?? 0) >= MANY_MS;
+  const inSec = ((most ?? half)?.value ?? 0) >= MANY_MS;
   const time = (point: LanePoint | null | undefined): string =>
     point ? (inSec ? short(point.value / 1000) : formatNumber(Math.round(point.value))) : '–';
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={RESPONSE_TIME.help}>
       <span className={styles.title}>{RESPONSE_TIME.title}</span>
-      {(half || most) && !isSilent ? (
+      {isSilent || !(half ?? most) ? (
+        <span>no answer</span>
+      ) : lane.edge.length === 0 ? (
+        <span data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
+          median <b>{time(half)}</b> {inSec ? 's' : 'ms'}
+        </span>
+      ) : (
         <>
           <span className={styles.second} data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
             p50 <b>{time(half)}</b>
@@ -142,8 +150,6 @@ function TimeNumbers({
             p99 <b>{time(most)}</b> {inSec ? 's' : 'ms'}
           </span>
         </>
-      ) : (
-        <span>no answer</span>
       )}
     </div>
   );

@@ -1,4 +1,4 @@
-/** Draws the columns of the chart, and the ghost of the other run around them. */
+/** Draws the columns or the level of the chart, and the ghost of the other run around them. */
 import { numberAt, written } from '../beats/line';
 import type { Palette } from '../canvas/palette';
 import { pixelOf } from './axis';
@@ -13,20 +13,14 @@ const ANSWERED_ALPHA = 0.7;
 export function paintColumns(
   to: CanvasRenderingContext2D,
   bars: readonly Bar[],
-  { stack, pitch, axis: range, width, heights: { axis }, showsLosses, isOwn, sinceUs }: Picture,
+  { stack, pitch, axis: range, width, heights: { axis }, showsLosses, isOwn, sinceUs, level }: Picture,
   ink: Palette,
   alpha: number,
 ): void {
   const { unit } = stack;
   const wide = pitch - (pitch < 4 ? 0 : pitch < 10 ? 1 : Math.min(4, pitch / 5));
-  const [good, open, failing, usual, bad] = [
-    new Path2D(),
-    new Path2D(),
-    new Path2D(),
-    new Path2D(),
-    new Path2D(),
-  ];
-  for (const { atUs, up, down, undecided, failed } of bars) {
+  const [good, open, usual, bad] = [new Path2D(), new Path2D(), new Path2D(), new Path2D()];
+  for (const { atUs, up, down, undecided } of bars) {
     const x = pixelOf(range, width, atUs);
     const rows = { above: 0, below: 0 };
     const add = (path: Path2D, side: keyof typeof rows, count: number, inset = 0): void => {
@@ -37,8 +31,7 @@ export function paintColumns(
       }
     };
     add(good, 'above', squares(up, stack.up));
-    add(failing, 'above', squares(failed, stack.up), 0.5);
-    add(atUs < sinceUs ? usual : bad, 'below', squares(down, stack.down));
+    if (!level) add(atUs < sinceUs ? usual : bad, 'below', squares(down, stack.down));
     // An undecided request may end on either side.
     const waiting = squares(undecided, stack.up);
     const below = isOwn ? 0 : Math.floor(waiting / 2);
@@ -53,14 +46,60 @@ export function paintColumns(
   to.fill(usual);
   to.stroke(open);
   to.globalAlpha = alpha;
-  to.fillStyle = to.strokeStyle = ink.bad;
+  to.fillStyle = ink.bad;
   to.fill(bad);
-  to.stroke(failing);
+  to.globalAlpha = 1;
+}
+
+/** The edge of a level, from the axis and back to it. */
+function levelPath(bars: readonly Bar[], picture: Picture): Path2D {
+  const { axis, width, pitch, heights } = picture;
+  const path = new Path2D();
+  for (const [i, { atUs, down }] of bars.entries()) {
+    const [x, y] = [pixelOf(axis, width, atUs), depthOf(down, picture)];
+    if (i === 0) {
+      path.moveTo(x, heights.axis + 1);
+      path.lineTo(x, y);
+    }
+    path.lineTo(x + pitch, y);
+    if (i === bars.length - 1) path.lineTo(x + pitch, heights.axis + 1);
+  }
+  return path;
+}
+
+function depthOf(value: number, { level, heights }: Picture): number {
+  const share = level && level.top > 0 ? value / level.top : 0;
+  return heights.axis + 1 + share * (heights.bottom - heights.axis - 6);
+}
+
+/** A level as an area: grey down to the usual, and harm below that. */
+export function paintLevel(
+  to: CanvasRenderingContext2D,
+  bars: readonly Bar[],
+  picture: Picture,
+  ink: Palette,
+  alpha: number,
+): void {
+  const { level, axis, width, heights, sinceUs, subject } = picture;
+  if (!level) return;
+  const path = levelPath(bars, picture);
+  to.globalAlpha = 0.45 * alpha;
+  to.fillStyle = ink.ink3;
+  to.fill(path);
+  const x = subject.beat === 'price' ? 0 : Math.min(width, pixelOf(axis, width, sinceUs));
+  to.save();
+  to.clip(path);
+  to.globalAlpha = 0.9 * alpha;
+  to.fillStyle = ink.bad;
+  to.fillRect(x, depthOf(level.usual, picture), width - x, heights.all);
+  to.restore();
   to.globalAlpha = 1;
 }
 
 /** The outline of the other run: of its harm, or of its answers where it has no figure of harm. */
-export function ghostPath({ ghost, subject, stack, pitch, axis: range, width, heights }: Picture): Path2D {
+export function ghostPath(picture: Picture): Path2D {
+  const { ghost, subject, stack, pitch, axis: range, width, heights } = picture;
+  if (picture.level) return levelPath(ghost, picture);
   const path = new Path2D();
   const isUp = subject.ghost?.counted === null;
   const highest = heights.axis - heights.top;

@@ -4,9 +4,9 @@ import { layoutBands } from '../charts/bands';
 import { formatTimeTick, timeTicks } from '../charts/ticks';
 import { pixelOf } from './axis';
 import { bandsFor } from './faults';
-import type { Lane, LanePoint } from './lanes';
+import { FAILED, type Lane, type LanePoint } from './lanes';
 import { laneBox } from './layout';
-import { DASHES, FAINT, ghostPath, paintColumns, paintGhostName } from './paint-squares';
+import { DASHES, FAINT, ghostPath, paintColumns, paintGhostName, paintLevel } from './paint-squares';
 import type { Picture } from './picture';
 
 export interface Ink extends Palette {
@@ -33,24 +33,39 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   to.fillStyle = ink.ink3;
   to.globalAlpha = 0.18;
   to.fill(ghost);
-  paintColumns(to, now, picture, ink, 1);
-  paintColumns(to, ahead, picture, ink, FAINT);
-  dashed(to, ghost, ink);
+  to.save();
+  // The column of the playhead is only begun.
+  to.beginPath();
+  to.rect(0, 0, ahead.length > 0 ? width : pixelOf(picture.axis, width, picture.playheadUs), heights.all);
+  to.clip();
+  for (const paintHarm of [paintColumns, paintLevel]) {
+    paintHarm(to, now, picture, ink, 1);
+    paintHarm(to, ahead, picture, ink, FAINT);
+  }
+  to.restore();
+  // A dark rim keeps the ghost in sight on the harm.
+  to.globalAlpha = 0.7;
+  to.strokeStyle = ink.ground;
+  to.lineWidth = 3.5;
+  to.stroke(ghost);
+  to.globalAlpha = 1;
+  dashed(to, ghost, ink.ink);
   paintAnswer(to, picture, ink);
-  for (const [i, { now: lane, ahead: later, ghost: other }] of lanes.entries()) {
+  for (const [i, { spec, now: lane, ahead: later, ghost: other }] of lanes.entries()) {
     const box = laneBox(i, lanes.length, heights);
     const top = Math.max(lane.top, later?.top ?? 0, other?.top ?? 0);
-    if (other) dashed(to, linePath(other.line, placeIn(box, top, picture), other.steps), ink);
-    paintLane(to, { ...lane, top }, box, picture, ink, 1);
-    if (later) paintLane(to, { ...later, top }, box, picture, ink, FAINT);
+    if (other) dashed(to, linePath(other.line, placeIn(box, top, picture), other.steps), ink.ink2);
+    const colour = spec === FAILED ? ink.bad : ink.acc;
+    paintLane(to, { ...lane, top }, box, picture, colour, 1);
+    if (later) paintLane(to, { ...later, top }, box, picture, colour, FAINT);
   }
   paintKey(to, picture, ink);
   paintGhostName(to, picture, ink);
   paintTimes(to, picture, ink);
 }
 
-function dashed(to: CanvasRenderingContext2D, path: Path2D, ink: Ink): void {
-  to.strokeStyle = ink.ink2;
+function dashed(to: CanvasRenderingContext2D, path: Path2D, colour: string): void {
+  to.strokeStyle = colour;
   to.lineWidth = 1.25;
   to.setLineDash(DASHES);
   to.stroke(path);
@@ -99,18 +114,18 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
   }
 }
 
-/** The first answer of the system to the newest fault: a line below the axis, and words beside it where there is room. */
+/** The first answer of the system to the newest fault: a tick below the axis with its words, where there is room. */
 function paintAnswer(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): void {
   const { told, axis, width, heights, ghost } = picture;
-  if (!told?.answer || ghost.length > 0) return;
+  if (!told?.answer || ghost.length > 0 || picture.subject.beat) return;
   const { atUs, text } = told.answer;
   const x = Math.round(pixelOf(axis, width, atUs));
   if (x < 0 || x >= width) return;
-  to.fillStyle = ink.ink3;
-  to.fillRect(x, heights.axis + 2, 1, heights.bottom - heights.axis);
   const wide = text.length * LETTER + 16;
   // Losses in the way of the words are more important than the words.
   if (x + wide > width || hasLosses(picture, x, x + wide)) return;
+  to.fillStyle = ink.ink3;
+  to.fillRect(x, heights.axis + 2, 1, 20);
   to.font = `450 12px ${ink.sans}`;
   to.fillStyle = ink.ink2;
   to.fillText(text, x + 8, heights.axis + 18);
@@ -137,7 +152,7 @@ function paintLane(
   lane: Lane,
   box: Box,
   picture: Picture,
-  ink: Ink,
+  colour: string,
   alpha: number,
 ): void {
   const { foot, rise } = box;
@@ -146,7 +161,7 @@ function paintLane(
   to.beginPath();
   to.rect(0, foot - rise - 1, picture.width, rise + 2);
   to.clip();
-  to.strokeStyle = to.fillStyle = ink.acc;
+  to.strokeStyle = to.fillStyle = colour;
   if (lane.edge.length > 0) {
     to.globalAlpha = 0.2 * alpha;
     to.fill(linePath(lane.edge, place, lane.steps, foot));
@@ -192,15 +207,21 @@ function linePath(
   return path;
 }
 
+/** Requests that have waited for less time need no word. */
+const LONG_US = 700_000;
+
 /** Beside the newest columns: the word for the grey outlines. */
 function paintKey(
   to: CanvasRenderingContext2D,
   { axis, width, now, ahead, heights, endUs }: Picture,
   ink: Ink,
 ): void {
-  if (ahead.length > 0 || !now.slice(-3).some(({ undecided }) => undecided > 0)) return;
+  const isWaiting = now.some(
+    ({ atUs, undecided }) => undecided > 0 && atUs + axis.columnUs < endUs - LONG_US,
+  );
+  if (ahead.length > 0 || !isWaiting) return;
   const x = Math.round(pixelOf(axis, width, endUs)) + 8;
-  const text = ['still undecided', 'undecided'].find((one) => x + 12 + one.length * LETTER <= width);
+  const text = ['no answer yet', 'waiting'].find((one) => x + 12 + one.length * LETTER <= width);
   if (text === undefined) return;
   to.strokeStyle = to.fillStyle = ink.ink3;
   to.lineWidth = 1;

@@ -1,8 +1,10 @@
 /** Everything that is drawn, with its place. */
 import type { Clip, Story, Told } from '../../protocol/messages';
+import type { ChartSpec } from '../../scenario/types';
+import type { Range } from '../charts/ranges';
 import type { Axis } from './axis';
 import { columnsOf } from './columns';
-import { figureLane, timeLane, whileAnswered, type Lane } from './lanes';
+import { FAILED, failedLane, figureLane, MOST_LANES, timeLane, whileAnswered, type Lane } from './lanes';
 import { stackFor, type Heights, type Stack } from './layout';
 import { endOf, type StoryShot } from './shot';
 import type { Subject } from './subject';
@@ -13,7 +15,7 @@ export interface Bar {
   up: number;
   down: number;
   undecided: number;
-  /** Failed requests, where the harm is something else. They stand on the answers. */
+  /** Failed requests, where the harm is something else. They get a lane. */
   failed: number;
 }
 
@@ -27,6 +29,8 @@ export interface Picture {
   subject: Subject;
   /** The harm is the lab's own, and not the failed requests. */
   isOwn: boolean;
+  /** The harm is a level or a time. It is an area, and only what lies above the usual is harm. */
+  level: { top: number; usual: number } | null;
   /** What is counted before this time is usual, and no harm. */
   sinceUs: number;
   now: readonly Bar[];
@@ -34,7 +38,7 @@ export interface Picture {
   ahead: readonly Bar[];
   /** Columns of the other run of a beat, from the press to the end. */
   ghost: readonly Bar[];
-  lanes: readonly { now: Lane; ahead: Lane | null; ghost: Lane | null }[];
+  lanes: readonly { spec: ChartSpec; now: Lane; ahead: Lane | null; ghost: Lane | null }[];
   clips: readonly Clip[];
   headUs: number;
   playheadUs: number;
@@ -48,9 +52,11 @@ export interface Picture {
 
 interface Around extends Pick<Picture, 'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses'> {
   shot: StoryShot;
+  /** The beats lead the visitor: the response time is its median alone. */
+  isGuided: boolean;
 }
 
-export function pictureOf({ shot, ...around }: Around): Picture {
+export function pictureOf({ shot, isGuided, ...around }: Around): Picture {
   const { axis, story, subject, ahead: later } = shot;
   const isOwn = countsOwn(story, subject);
   // The lanes begin before the axis, so that their lines come in from its edge; and with them the columns.
@@ -61,42 +67,75 @@ export function pictureOf({ shot, ...around }: Around): Picture {
   const endUs = endOf(story);
   const future = later?.story === story ? null : later?.story;
   const [now, ahead] = [between(story, 0, Infinity), between(future, endUs, Infinity)];
-  const { staged } = subject;
-  const ghost = staged ? between(shot.ghost, staged.now.atUs, staged.endUs) : [];
-  const lanesOf = (of: Story | null | undefined): Lane[] =>
-    (of?.lanes ?? []).map((data, i) => {
-      const spec = subject.lanes[i];
-      return spec && i > 0
-        ? figureLane(spec, data)
-        : whileAnswered(timeLane(data), of ? columnsOf(of.columns) : []);
-    });
-  const [lanesAhead, ghosts] = [lanesOf(future), lanesOf(shot.ghost)];
+  const { staged, counted } = subject;
+  const ghostSpan = staged && {
+    fromUs: staged.now.atUs,
+    toUs: Math.min(staged.endUs, Math.max(staged.toldUs, shot.atUs)),
+  };
+  const isLevel = isOwn && counted?.stat !== 'count';
+  const ghost = ghostSpan ? between(shot.ghost, isLevel ? 0 : ghostSpan.fromUs, ghostSpan.toUs) : [];
   const all = [...now, ...ahead];
+  const share = isOwn ? 0 : 1 / 2;
   const most = {
-    up: Math.max(0, ...all.map(({ up, undecided, failed }) => up + failed + undecided / (isOwn ? 1 : 2))),
-    down: Math.max(0, ...[...all, ...ghost].map(({ down, undecided }) => down + (isOwn ? 0 : undecided / 2))),
+    up: Math.max(0, ...all.map(({ up, undecided }) => up + undecided * (1 - share))),
+    down: Math.max(0, ...[...all, ...ghost].map(({ down, undecided }) => down + undecided * share)),
   };
   const pitch = (around.width * story.columns.columnUs) / (axis.toUs - axis.fromUs);
-  const isWhole = subject.counted?.stat === 'count' || all.every(({ down }) => Number.isInteger(down));
+  const sinceUs = isOwn ? story.harm.sinceUs : 0;
+  // The price of a cure is there before the press: the other run tells what is usual.
+  const calm = (ghost.length > 0 ? ghost : now).filter(({ atUs }) => atUs + axis.columnUs <= sinceUs);
   return {
     ...around,
     axis,
     pitch,
-    stack: stackFor(most, pitch, around.heights, isOwn ? (isWhole ? 1 : 0.01) : null),
+    stack: stackFor(isLevel ? { ...most, down: 0 } : most, pitch, around.heights, isOwn),
     subject,
     isOwn,
-    sinceUs: isOwn ? story.harm.sinceUs : 0,
+    level: isLevel ? { top: most.down, usual: usualOf(calm, most.down) } : null,
+    sinceUs,
     now,
     ahead,
     ghost,
     playheadUs: shot.atUs,
     endUs,
-    lanes: lanesOf(story).map((lane, i) => ({
-      now: lane,
-      ahead: after(lanesAhead[i], endUs),
-      ghost: staged && until(after(ghosts[i], staged.now.atUs), staged.endUs),
-    })),
+    lanes: shownLanes(shot, { future, ghostSpan, isGuided, isOwn }),
   };
+}
+
+/** A level that few of the calm columns exceed. Without such columns all is usual. */
+function usualOf(calm: readonly Bar[], highest: number): number {
+  const levels = calm.map(({ down }) => down).sort((a, b) => a - b);
+  return levels[Math.floor(levels.length * 0.9)] ?? highest;
+}
+
+interface LaneNeeds extends Pick<Around, 'isGuided'>, Pick<Picture, 'isOwn'> {
+  future: Story | null | undefined;
+  ghostSpan: Range | null;
+}
+
+function shownLanes(shot: StoryShot, { future, ghostSpan, isGuided, isOwn }: LaneNeeds): Picture['lanes'] {
+  const { story, subject, axis } = shot;
+  const lanesOf = (of: Story | null | undefined): Lane[] => {
+    if (!of) return [];
+    const lanes = of.lanes.map((data, i) => {
+      const spec = subject.lanes[i];
+      if (spec && i > 0) return figureLane(spec, data);
+      const lines = isGuided ? data.lines.slice(0, 1) : data.lines;
+      return whileAnswered(timeLane({ ...data, lines }), columnsOf(of.columns));
+    });
+    return [...lanes, failedLane(barsOf(of, isOwn), of.columns.columnUs)];
+  };
+  const [nows, aheads, ghosts] = [lanesOf(story), lanesOf(future), lanesOf(shot.ghost)];
+  const lanes = [...subject.lanes, FAILED].flatMap((spec, i) => {
+    const [now, ahead] = [nows[i], after(aheads[i], endOf(story))];
+    const ghost = ghostSpan && until(after(ghosts[i], ghostSpan.fromUs), ghostSpan.toUs);
+    return now ? [{ spec, now, ahead, ghost }] : [];
+  });
+  const hasFailed = barsOf(story, isOwn).some(({ atUs, failed }) => failed > 0 && atUs >= axis.fromUs);
+  const [others, failed] = [lanes.slice(0, -1), lanes.slice(-1)];
+  // Where room is short, failures take the place of the lab's own figure, and of nothing else.
+  const hasRoom = others.length < MOST_LANES || others.at(-1)?.spec.id !== 'hit-ratio';
+  return hasFailed && hasRoom ? [...others.slice(0, MOST_LANES - 1), ...failed] : others;
 }
 
 /** Outside the beats, failed requests are the harm when the user's fault has done no other. */

@@ -27,6 +27,7 @@ const around = {
   headUs: 0,
   told: null,
   showsLosses: false,
+  isGuided: false,
 };
 
 it('who goes back still sees what came after, until another input makes another future', () => {

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
-import { beatOn, useBeats } from '../beats/store';
+import { beatOn, isCalm, useBeats } from '../beats/store';
 import { useSize } from '../charts/use-size';
 import { useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
@@ -46,14 +46,18 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
   const isPlain = useLab(({ trial }) => trial !== null) || (isBare && !staged);
   const beats = useBeats((state) => (state.lab === lab && !isPlain ? state.beats : null));
   const subject = useMemo(() => subjectOf(lab, beats, staged), [lab, beats, staged]);
+  const isGuided = useLab((state) => staged !== null || (isCalm(state) && useBeats.getState().isOffered));
   const heights = isLow ? LOW : TALL;
   useEffect(() => {
     useStoryChart.setState({ width, isWhole: isBare });
   }, [width, isBare]);
   useEffect(() => feedStory(subject), [subject]);
   const picture = useMemo(
-    () => (shot && width > 0 ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses }) : null),
-    [shot, width, heights, clips, headUs, told, showsLosses],
+    () =>
+      shot && width > 0
+        ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses, isGuided })
+        : null,
+    [shot, width, heights, clips, headUs, told, showsLosses, isGuided],
   );
   if (isBare) {
     return (
@@ -72,7 +76,7 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
           <div style={{ height: heights.all }} />
         )}
         <div ref={box}>{picture && <Plot picture={picture} />}</div>
-        {picture && <WholeRun axis={picture.axis} />}
+        {picture && <WholeRun axis={picture.axis} isInBeat={staged !== null} />}
       </div>
     </div>
   );

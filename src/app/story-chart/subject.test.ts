@@ -64,7 +64,7 @@ it('the axis holds the whole window of a beat and the name of its ghost, on a ph
   const staged =
     beats && stageBeat(shown, { beats, index: 1, press: { seed: 7, atSec: 20.3 } }, () => undefined);
   expect(subjectOf(lab, beats, staged).ghost).toMatchObject({ name: 'without a budget' });
-  const window = { fromUs: staged?.now.atUs ?? NaN, toUs: staged?.endUs ?? NaN };
+  const window = { fromUs: staged?.now.atUs ?? NaN, toUs: staged?.toldUs ?? NaN };
   for (const width of [240, 960]) {
     for (const playheadUs of [window.fromUs, window.toUs]) {
       const usual = axisFor({ playheadUs, headUs: playheadUs, width, speed: 1, perSec: 30 }, null);

@@ -1,6 +1,6 @@
 /** What the chart is about: the harm that it counts, its lanes, and the run with which a beat compares it. */
 import type { BeatAsk, StagedBeat } from '../../protocol/messages';
-import { beatsOf, countedOf, type Beats, type Counted } from '../../scenario/beats';
+import { beatsOf, countedOf, type Beat, type Beats, type Counted } from '../../scenario/beats';
 import type { ChartSpec, Lab } from '../../scenario/types';
 import { namesOf, troubleOf } from '../beats/line';
 import { lanesOf } from './lanes';
@@ -12,6 +12,8 @@ export interface Subject {
   /** The beat on screen, and the label of its band. */
   staged: StagedBeat | null;
   trouble: string;
+  /** Which beat of a cure it is; null for those of a protocol. */
+  beat: Beat['id'] | null;
   ghost: {
     ask: BeatAsk;
     /** Null where the chart does not count what the beat compares. */
@@ -24,7 +26,7 @@ export function subjectOf(lab: Lab | null, beats: Beats | null, staged: StagedBe
   const beat = beats && beatsOf(beats)[staged?.index ?? 0];
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
   const lanes = lab ? lanesOf(lab, counted?.opposite !== undefined) : [];
-  if (!beat || !staged) return { counted, lanes, staged, trouble: '', ghost: null };
+  if (!beat || !staged) return { counted, lanes, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
   const ghost = {
     ask: { beats, index: staged.index, press: staged.press },
@@ -36,6 +38,7 @@ export function subjectOf(lab: Lab | null, beats: Beats | null, staged: StagedBe
     lanes,
     staged,
     trouble: troubleOf(beats, staged),
+    beat: 'harm' in beats ? beat.id : null,
     ghost: beat.id === 'break' ? null : ghost,
   };
 }

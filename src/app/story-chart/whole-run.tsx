@@ -8,13 +8,14 @@ import type { Axis } from './axis';
 import styles from './story-chart.module.css';
 
 /** The whole run in one line: where the chart stands in it, what happened, and the bookmarks. A click jumps. */
-export function WholeRun({ axis }: { axis: Axis }) {
+export function WholeRun({ axis, isInBeat }: { axis: Axis; isInBeat: boolean }) {
   const rangeUs = useLab(timelineRange);
   const headUs = useLab((state) => state.headUs);
   const marks = useLab((state) => state.marks);
   const bookmarked = useLab((state) => (state.log?.bookmarks?.length ?? 0) > 0);
-  // As long as the chart shows the whole run, the line would only repeat it.
-  if (headUs <= axis.toUs && axis.fromUs === 0 && !bookmarked) return <div className={styles.whole} />;
+  // As long as the chart shows the whole run or the whole beat, the line would only repeat it.
+  if (headUs <= axis.toUs && (axis.fromUs === 0 || isInBeat) && !bookmarked)
+    return <div className={styles.whole} />;
   const goTo = (event: PointerEvent): void => {
     const { left, width } = event.currentTarget.getBoundingClientRect();
     const share = Math.min(1, Math.max(0, (event.clientX - left) / width));
