@@ -70,7 +70,7 @@ test('a protocol holds, stops and loses a rule; another act leaves the beats, an
   await button(page, 'Back to “Stops”').click();
   await expect(step(page)).toHaveText('2Stops');
   await button(page, 'Step 3: Loses a rule').click();
-  await expect(page.getByRole('button', { name: /promises broke/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Promises broken/ })).toBeVisible();
   await press(page, 'ControlOrMeta+z');
   await expect(step(page)).toHaveText('2Stops');
 });

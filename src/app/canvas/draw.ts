@@ -149,9 +149,15 @@ export function shareOfWay(frame: Traffic, row: number): number {
   return span > 0 ? (frame.position.us - sentUs) / span : 1;
 }
 
+const LOOKS = Object.keys(LOOK).length;
+/** The least distance of two marks, and the length of a link that has no room for arrowheads. */
+const APART = 8;
+const SHORT_TRACK = 110;
+
 export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: View): void {
   const at = { x: 0, y: 0 };
   const rows = frame.messages.length / MESSAGE_STRIDE;
+  const taken = new Map<number, number[]>();
   for (let row = 0; row < rows; row++) {
     const base = row * MESSAGE_STRIDE;
     const link = frame.messages[base] ?? 0;
@@ -162,9 +168,14 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     const look = frame.messages[base + 4] ?? 0;
     const count = frame.messages[base + 5] ?? 1;
     const isSmall = scene.labelled?.has(link) === true;
-    drawMark(context, at, look, count, view.palette, isSmall);
-    if (view.paused && !isSmall && count === 1 && look !== LOOK.control) {
-      arrowhead(context, at, headingOnTrack(track, share), view.palette);
+    // Marks that look the same and would cover each other are one.
+    const [kind, place] = [link * LOOKS + look, share * track.length];
+    const places = taken.get(kind) ?? [];
+    if (count > 1 || places.every((other) => Math.abs(other - place) >= APART)) {
+      taken.set(kind, [...places, place]);
+      drawMark(context, at, look, count, view.palette, isSmall);
+      if (view.paused && !isSmall && count === 1 && look !== LOOK.control && track.length > SHORT_TRACK)
+        arrowhead(context, at, headingOnTrack(track, share), view.palette);
     }
     const { chosen } = view;
     const number = frame.messages[base + 1] ?? 0;

@@ -6,14 +6,14 @@ import { classes } from '../../ui/classes';
 import { GlyphMark } from '../../ui/glyph';
 import { Slots } from '../../ui/meter';
 import { Tip } from '../../ui/tip';
-import { useBeatAbout } from '../beats/about';
+import { useBeatAbout, useBeatTrouble } from '../beats/about';
 import { formatNumber } from '../format';
 import { CanOpen, toggleCard } from '../inside/open-cards';
 import { useIsPointed } from '../line/pointed';
 import { part } from '../loading/part';
 import type { Level } from '../picture/types';
 import { openClips } from '../run/open-clips';
-import { useLab, type LabState } from '../run/store';
+import { NONE, useLab, type LabState } from '../run/store';
 import { useWhy } from '../why/why-store';
 import { useAimed } from './aimed';
 import { useBlamed } from './blamed';
@@ -72,6 +72,11 @@ export const NodeCard = memo(function NodeCard({
   const fault = useLab((state) => (own ? faultOn(state, id) : ''));
   const marks = useMarks(id, data.members, own);
   const isBlamed = useBlamed(({ blamed }) => own && data.members.some((one) => blamed?.nodes.has(one)));
+  const trouble = useBeatTrouble(own ? [id, ...data.members] : NONE);
+  // A card tells a fault itself while it lasts.
+  const tag = trouble !== '' && face?.life === 'up' && stateOf(face, fault)[1] !== 'chosen' && (
+    <span className={styles.trouble}>{trouble}</span>
+  );
   const isNear = useStore((store) => store.transform[2] > NEAR);
   const level = data.level === 'line' && height > LOW ? 'plain' : data.level;
   const room = { id, level, width };
@@ -85,20 +90,24 @@ export const NodeCard = memo(function NodeCard({
     selected && styles.selected,
     isBlamed && styles.blamed,
     marks,
+    trouble !== '' && face?.life === 'up' && styles.slow,
   );
   if (level === 'opened') {
     return (
-      <div className={classes(looks, styles.opened)}>
-        <Handles />
-        <CardInside
-          id={id}
-          members={data.members}
-          glyph={data.glyph}
-          {...{ fault, width, height }}
-          condition={face ? looksOf(face) : 'unknown'}
-        />
-        {mark}
-      </div>
+      <>
+        <div className={classes(looks, styles.opened)}>
+          <Handles />
+          <CardInside
+            id={id}
+            members={data.members}
+            glyph={data.glyph}
+            {...{ fault, width, height }}
+            condition={face ? looksOf(face) : 'unknown'}
+          />
+          {mark}
+        </div>
+        {tag}
+      </>
     );
   }
   return (
@@ -128,7 +137,7 @@ export const NodeCard = memo(function NodeCard({
         </div>
       </Tip>
       {mark}
-      {isBlamed && <span className={styles.tookPart}>took part</span>}
+      {tag}
     </>
   );
 });

@@ -27,6 +27,7 @@ export function Tally({ answered, givenUp, overdue }: NonNullable<ShownFace['tal
           </div>
         )}
       </dl>
+      <span className={styles.when}>in the last 10 s</span>
       <div className={styles.shares} aria-hidden="true">
         {answered > 0 && <i style={{ flexGrow: answered }} />}
         {givenUp > 0 && <i className={styles.lost} style={{ flexGrow: givenUp }} />}

@@ -55,7 +55,7 @@ export function PromiseBadge() {
         <button type="button" className={styles.badge}>
           {mark}{' '}
           <span>
-            {broken.length} promises broke, last “{titleOf(newest.id)}”
+            Promises broken: “{titleOf(newest.id)}” and {broken.length - 1} more
           </span>
         </button>
       }
