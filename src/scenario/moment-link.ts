@@ -27,6 +27,8 @@ export function shortMoment(moment: Moment): string {
     ...(rest.views.length > 0 ? { w: rest.views } : {}),
     p: rest.speed,
     ...(rest.hash === null ? {} : { h: rest.hash }),
+    n: rest.beat,
+    y: rest.why,
   });
 }
 
@@ -128,6 +130,8 @@ function expand(lab: string, version: number, from: ReadonlyMap<string, unknown>
     views: from.get('w') ?? [],
     speed: from.get('p'),
     hash: from.get('h') ?? null,
+    beat: from.get('n'),
+    why: from.get('y'),
   };
 }
 

@@ -87,6 +87,10 @@ export interface Moment {
   speed: number;
   /** Trace hash at this moment; null when it is not included. */
   hash: string | null;
+  /** The beats lead the visitor: the number of the one on screen, from 1, or 0 for none. */
+  beat?: number;
+  /** The request that *Why?* replays. */
+  why?: number;
 }
 
 const TARGET_LENGTH = LIMITS.nodes * (LIMITS.idLength + 3);
@@ -175,6 +179,8 @@ const written = v.strictObject({
   hash: v.nullable(
     v.pipe(v.string('must be a text'), v.regex(/^[0-9a-f]{16}$/, 'must be 16 hexadecimal digits')),
   ),
+  beat: v.optional(wholeBetween(0, 3)),
+  why: v.optional(wholeBetween(0, Number.MAX_SAFE_INTEGER)),
 });
 
 /** The type of a moment in files. */
@@ -218,7 +224,12 @@ export function writeMoment(moment: Moment): WrittenMoment {
     views: [...rest.views],
     speed: rest.speed,
     hash: rest.hash,
+    ...guidance(rest),
   };
+}
+
+function guidance({ beat, why }: Pick<Moment, 'beat' | 'why'>): Pick<Moment, 'beat' | 'why'> {
+  return { ...(beat !== undefined && { beat }), ...(why !== undefined && { why }) };
 }
 
 /** All different inputs of some branches. An input that was edited on one branch differs from the original. */
@@ -332,5 +343,8 @@ function assemble(from: WrittenMoment, whereabouts: Whereabouts): Checked<Moment
     hash,
   } = from;
   const run = { lab, scenario: scenarioChecked?.value ?? null, engine, revision, knobs: turned, seed };
-  return { ok: true, value: { ...run, log, us, events, selection: selected, views, speed, hash } };
+  return {
+    ok: true,
+    value: { ...run, log, us, events, selection: selected, views, speed, hash, ...guidance(from) },
+  };
 }

@@ -1,4 +1,5 @@
 import { ArrowRight, Rewind, Scale, Zap } from 'lucide-react';
+import { useState } from 'react';
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
 import { nextLab } from '../../labs/routes';
@@ -11,13 +12,16 @@ import { cureTitle, stepTitles } from './line';
 import { playBeat } from './player';
 import { useBeatPlace } from './store';
 
-/** The main button: the next beat, the way back to the beats, or the next lab. It keeps the focus through all. */
-export function BeatButton() {
+/** The main button: the next beat, the way back to the beats, or the next lab. It keeps the focus through all. A pointer on it outlines its target. */
+export function BeatButton({ staysInLab = false }: { staysInLab?: boolean }) {
+  const [isPointed, setPointed] = useState(false);
   const { beats, staged, isCalm, next, isBusy, isOffered } = useBeatPlace();
   const following = useLab(({ labId }) => labEntries.find(({ id }) => id === nextLab(labId)));
-  const beat = beats ? beatsOf(beats)[next] : undefined;
+  const isAgain = staysInLab && beats !== null && next >= beatsOf(beats).length;
+  const index = isAgain ? 0 : next;
+  const beat = beats ? beatsOf(beats)[index] : undefined;
   useAimAt(
-    useLab(({ faces }) => (isOffered && isCalm && beat ? targetOf(beat, Object.values(faces)) : null)),
+    useLab(({ faces }) => (isPointed && isCalm && beat ? targetOf(beat, Object.values(faces)) : null)),
   );
   if (!beats) return null;
   // The second click of a double click would skip a beat.
@@ -39,10 +43,20 @@ export function BeatButton() {
   }
   const isLeft = isOffered && !staged && !isCalm;
   const isCure = 'harm' in beats && beat.id === 'cure';
-  const Icon = isLeft || isCure ? Rewind : 'harm' in beats && beat.id === 'price' ? Scale : Zap;
-  const title = isCure ? cureTitle(beats.cure) : beat.button;
+  const Icon = isLeft || isCure || isAgain ? Rewind : 'harm' in beats && beat.id === 'price' ? Scale : Zap;
+  const title = isAgain ? 'From the start' : isCure ? cureTitle(beats.cure) : beat.button;
   return (
-    <Button className={line.break} aria-busy={isBusy} onClick={once(() => void playBeat(next))}>
+    <Button
+      className={line.break}
+      aria-busy={isBusy}
+      onClick={once(() => void playBeat(index))}
+      onPointerEnter={() => {
+        setPointed(true);
+      }}
+      onPointerLeave={() => {
+        setPointed(false);
+      }}
+    >
       <Icon size={18} aria-hidden="true" /> {isLeft ? `Back to “${stepTitles(beats)[next] ?? ''}”` : title}
     </Button>
   );

@@ -17,7 +17,7 @@ async function openBeats() {
   vi.stubGlobal('matchMedia', () => ({ matches: true }));
   const page = await openPage();
   const store = await import('./store');
-  const { playBeat, recogniseBeat } = await import('./player');
+  const { playBeat, takeUpBeat } = await import('./player');
   const { undo, redo } = await import('../run/log-changes');
   const { loadParts } = await import('../../scenario/parts');
   const { PARTS } = await import('../../worker/parts');
@@ -42,7 +42,7 @@ async function openBeats() {
   const line = (): string => textOf(store.beatTold(page.state()) ?? { parts: [] });
   const seek = (us: number) => page.done(page.controller.seek(us));
   const index = () => store.beatOn(page.state())?.index;
-  return { ...page, store, enter, press, line, seek, index, playBeat, recogniseBeat, undo, redo };
+  return { ...page, store, enter, press, line, seek, index, playBeat, takeUpBeat, undo, redo };
 }
 
 it('every lab is on exactly one route, and leads to the next', () => {
@@ -151,28 +151,16 @@ describe('a visitor', () => {
     expect((await press(0)).now.atUs).toBe(11_000_000);
   });
 
-  it('gets the beats from a link with the opening knobs, and not from one with the released knobs', async () => {
-    const { enter, controller, done, recogniseBeat, store } = await openBeats();
-    const { lab, beats } = await enter('retries');
-    const offered = [];
-    for (const knobs of [{}, beats.opening]) {
-      store.enterBeats(lab, beats, false);
-      await done(controller.openLab('retries', lab, null, knobs));
-      await done(recogniseBeat());
-      offered.push(store.useBeats.getState().isOffered);
-    }
-    expect(offered).toEqual([false, true]);
-  });
-
-  it('finds the beat again in a link', async () => {
-    const { enter, press, controller, done, index, recogniseBeat } = await openBeats();
-    await enter('retries');
-    await press(1);
-    const place = structuredClone(controller.place());
+  it.each([0, 1, 2])('finds beat %i again in a link, also where two beats have one run', async (pressed) => {
+    const { enter, press, controller, done, index, takeUpBeat, store } = await openBeats();
+    const { lab, beats } = await enter('backpressure');
+    await press(pressed);
+    const [place, number] = [structuredClone(controller.place()), store.beatNumber()];
+    store.enterBeats(lab, beats, false);
     if (place) await done(controller.open({ spec: place.spec, at: place.position, playing: false }));
-    expect(index()).toBeUndefined();
-    void recogniseBeat();
+    expect([index(), store.beatNumber()]).toEqual([undefined, null]);
+    void takeUpBeat(number ?? 0);
     await settle();
-    expect(index()).toBe(1);
+    expect(index()).toBe(pressed);
   });
 });

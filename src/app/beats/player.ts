@@ -7,7 +7,7 @@ import { controller } from '../run/controller';
 import { remember } from '../run/history';
 import { OPENS_AT_SEC } from '../run/place';
 import { select, useLab, type RunPlace } from '../run/store';
-import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, sameKnobs, useBeats } from './store';
+import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, useBeats } from './store';
 
 const US_PER_S = 1_000_000;
 const RUNS_BACK_MS = 600;
@@ -86,29 +86,16 @@ async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): P
   }
 }
 
-/** Finds out whether a link or a draft is the run of a beat, so that it has its line and its ghost again. */
-export async function recogniseBeat(): Promise<void> {
+/** Gives an opened moment its beat again, with line and ghost. @param number as `beatNumber` gave it */
+export async function takeUpBeat(number: number): Promise<void> {
   const state = useLab.getState();
   const [beats, { spec }] = [beatsFor(state), state];
-  const first = spec && currentBranch(spec.log).inputs.at(0);
-  // A run with the released knobs stays as its link has always opened.
-  if (!beats || !spec || sameKnobs(spec.knobs, {})) return;
-  if (isCalm(state)) useBeats.setState({ isOffered: true });
-  if (!first) return;
-  const press = { seed: spec.seed, atSec: (first.atUs - 1) / US_PER_S };
+  if (!beats || !spec) return;
+  useBeats.setState({ isOffered: true });
+  const first = currentBranch(spec.log).inputs.at(0);
+  if (number === 0 || !first) return;
+  const press = { seed: spec.seed, atSec: Math.max(0, first.atUs - 1) / US_PER_S };
   if (press.atSec > LATEST_SEC) return;
-  const count = currentBranch(spec.log).inputs.length;
-  for (const [index, { now }] of beatsOf(beats).entries()) {
-    if (
-      !sameKnobs(now.knobs, spec.knobs) ||
-      now.inputs.length + Object.keys(now.turned ?? {}).length !== count
-    )
-      continue;
-    const staged = await controller.look('beat', { beats, index, press });
-    if (useLab.getState().spec !== spec) return;
-    if (staged && isRunOf(staged, useLab.getState())) {
-      noteBeat(spec, staged);
-      return;
-    }
-  }
+  const staged = await controller.look('beat', { beats, index: number - 1, press });
+  if (useLab.getState().spec === spec && staged && isRunOf(staged, useLab.getState())) noteBeat(spec, staged);
 }

@@ -82,6 +82,13 @@ export function beatOn(state: LabState): StagedBeat | null {
   return staged && beatsFor(state) && isRunOf(staged, state) ? staged : null;
 }
 
+/** The beat on screen as a moment stores it: from 1, or 0 for none. Null where the beats are not offered. */
+export function beatNumber(): number | null {
+  const state = useLab.getState();
+  if (!useBeats.getState().isOffered || !beatsFor(state)) return null;
+  return (beatOn(state)?.index ?? -1) + 1;
+}
+
 /** Tells whether the run has the opening knobs, and nothing has been done to it. */
 export function isCalm(state: LabState): boolean {
   const { spec, log, trial } = state;

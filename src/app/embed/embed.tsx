@@ -1,6 +1,8 @@
 import { ExternalLink, Pause, Play } from 'lucide-react';
 import { useEffect, useLayoutEffect } from 'react';
 import { Button, IconButton } from '../../ui/button';
+import { BeatButton } from '../beats/beat-button';
+import { useBeatPlace, useInvitation } from '../beats/store';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
 import { formatSince } from '../format';
@@ -19,6 +21,7 @@ import { useShare } from '../share/state';
 import { LiveRegion } from '../shell/live-region';
 import { Notices } from '../shell/notices';
 import { BarePicture } from '../views/bare-picture';
+import { ReplayPlace } from '../why/replay-places';
 import { WhySection } from '../why/why-section';
 import styles from './embed.module.css';
 import { talkToParent } from './messages';
@@ -30,30 +33,32 @@ export function Embed({ options }: { options: readonly string[] }) {
   const isLocked = options.includes('locked');
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const told = useHeldLine(({ held }) => held?.told && textOf(held.told));
-  const lab = useLab((state) => state.lab);
+  const title = useLab(({ lab }) => lab?.scenario.title);
+  const invitation = useInvitation()?.is;
   return (
     <main className={styles.embed}>
       <div inert={isLocked} className={styles.picture}>
         <BarePicture />
       </div>
-      <h1 className={styles.line}>
-        {stop?.caption ?? told ?? lab?.invitation?.is ?? lab?.scenario.title ?? 'Loading…'}
-      </h1>
-      <div className={styles.buttons}>
-        <Time />
-        {!isLocked && <Breaking />}
-        <Button
-          look="ghost"
-          className={styles.reset}
-          onClick={() => {
-            location.reload();
-          }}
-        >
-          Reset
-        </Button>
-        <a href={withForm(location.href, [])} target="_blank" rel="noopener">
-          Open in Faultline <ExternalLink size={14} aria-hidden="true" />
-        </a>
+      <div className={styles.below}>
+        <h1 className={styles.line}>{stop?.caption ?? told ?? invitation ?? title ?? 'Loading…'}</h1>
+        <div className={styles.buttons}>
+          <Time />
+          {!isLocked && <Breaking />}
+          <Button
+            look="ghost"
+            className={styles.reset}
+            onClick={() => {
+              location.reload();
+            }}
+          >
+            Reset
+          </Button>
+          <a href={withForm(location.href, [])} target="_blank" rel="noopener">
+            Open in Faultline <ExternalLink size={14} aria-hidden="true" />
+          </a>
+        </div>
+        {!stop && <ReplayPlace />}
       </div>
       <div className={styles.over}>
         <Notices />
@@ -122,6 +127,7 @@ function Time() {
 
 function Breaking() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
+  const { isOffered } = useBeatPlace();
   const isHealed = useLab((state) => healRefusal(state) !== null);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
@@ -132,5 +138,11 @@ function Breaking() {
       </div>
     );
   if (hasGuide) return null;
+  if (isOffered)
+    return (
+      <span className={styles.break}>
+        <BeatButton staysInLab />
+      </span>
+    );
   return <span className={styles.break}>{isHealed ? <BreakButton /> : <CureButton />}</span>;
 }

@@ -19,7 +19,7 @@ const NAMED = new Map([
 ]);
 
 /** The parts after the lab that choose another form of the page: `/embed/dark/paused`. */
-const FORM = /^\/(?:stage|interview|embed(?:\/(?:dark|light|paused|locked|speed-[\d.]+))*)(?![\w-])/;
+const FORM = /^\/(?:stage|interview|embed(?:\/(?:dark|light|paused|locked|beats|speed-[\d.]+))*)(?![\w-])/;
 
 /** The path in the fragment of an address, such as `/raft/m/1.abc`. Other text of a sentence may follow it. */
 export function pathOf(fragment: string): string {

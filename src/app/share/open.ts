@@ -6,7 +6,7 @@ import type { Beats } from '../../scenario/beats';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
 import type { Lab } from '../../scenario/types';
-import { recogniseBeat } from '../beats/player';
+import { takeUpBeat } from '../beats/player';
 import { enterBeats } from '../beats/store';
 import { GuideCard } from '../guide/lazy-card';
 import { withGuides } from '../guide/with-guides';
@@ -18,6 +18,7 @@ import type { Placed } from '../run/place';
 import { notify, select, useLab } from '../run/store';
 import { untilThere } from '../run/until-there';
 import { setOpenViews } from '../views/open-views';
+import { replayRequest } from '../why/why-store';
 import { formOf, pathOf } from './address';
 import { codeOf, readLink } from './link';
 import { startOf, type MomentStart } from './start';
@@ -50,7 +51,9 @@ export async function enterLab(
   const home = { id, lab, revision: labRevision(lab) };
   const awaitsGuide = namesGuide(id);
   useShare.setState({ home, awaitsGuide, offer: null, arrival: null, shared: null });
-  const isBare = !moment && formOf(location.hash).length === 0 && /^\/[\w-]+\/?$/.test(pathOf(location.hash));
+  const form = formOf(location.hash);
+  const isBare =
+    !moment && (form.length === 0 || form.includes('beats')) && /^\/[\w-]+\/?$/.test(pathOf(location.hash));
   enterBeats(lab, beats, isBare);
   const whole = brought && useShare.getState().whole;
   useShare.setState({ whole: whole?.moment.lab === id ? null : whole });
@@ -159,7 +162,8 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
         known && there && isSameRun(moment, { ...there.position, hash: there.hash }) ? null : OTHER_VERSION,
     },
   });
-  void recogniseBeat();
+  if (moment.beat !== undefined) void takeUpBeat(moment.beat);
+  if (moment.why !== undefined) void replayRequest(moment.why);
 }
 
 /** The selection of the moment, as far as its elements exist. */

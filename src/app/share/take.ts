@@ -3,9 +3,11 @@ import { releasedRevision } from '../../labs/index';
 import { checkMoment, writeMoment, type Moment } from '../../scenario/moment';
 import { ENGINE_REVISION } from '../../scenario/revision';
 import type { Checked } from '../../scenario/schema';
+import { beatNumber } from '../beats/store';
 import { controller } from '../run/controller';
 import { useLab, type RunPlace } from '../run/store';
 import { openViews } from '../views/open-views';
+import { replayRequest, useWhy } from '../why/why-store';
 import { useShare } from './state';
 
 /** The moment for a position of a run; null before a lab is open. */
@@ -13,6 +15,7 @@ export function momentAt({ spec, position, speed }: RunPlace, hash: string | nul
   const { home } = useShare.getState();
   if (!home) return null;
   const { scenario, knobs, seed, log } = spec;
+  const beat = beatNumber();
   const revision = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
   return {
     lab: home.id,
@@ -28,16 +31,21 @@ export function momentAt({ spec, position, speed }: RunPlace, hash: string | nul
     views: openViews(home.id),
     speed,
     hash,
+    ...(beat !== null && { beat }),
   };
 }
 
 /** The current moment with its hash from the worker. If it cannot be shared, one sentence gives the reason. */
 export async function takeMoment(): Promise<Checked<Moment> | null> {
+  // A replay stands before its request has ended. The moment is the one at which it was asked for.
+  const { request: why } = useWhy.getState();
+  await controller.comeBack?.();
   const place = controller.place();
   const facts = place ? await controller.ask('moment', {}) : null;
+  if (why !== null) void replayRequest(why);
   if (!place || !facts) return null;
   const { log, position, hash } = facts;
   const moment = momentAt({ ...place, spec: { ...place.spec, log }, position }, hash);
   // The moment is read again as a check, so that only a valid moment is shared.
-  return moment && checkMoment(writeMoment(moment));
+  return moment && checkMoment(writeMoment({ ...moment, why: why ?? undefined }));
 }

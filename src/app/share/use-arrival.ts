@@ -29,7 +29,7 @@ export function useArrival(labId: string, keepsRuns: boolean): string | null {
     const load = async () => {
       const loading = loadLab(labId);
       if (loading) controller.prepare();
-      return Promise.all([loading, keepsRuns ? loadBeats(labId) : null]);
+      return Promise.all([loading, loadBeats(labId)]);
     };
     untilThere('The lab', load, alive)
       .then(async ([lab, beats]) => {

@@ -9,17 +9,19 @@ import type { Draft } from './drafts';
 const DONE_TOLD = 3;
 
 /** The parts of a moment that its words describe. */
-export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario'>;
+export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat'>;
 
 /** The content of a moment besides its lab, part by part. Missing parts are not named. */
-export function momentParts({ us, seed, knobs, log, scenario }: Told): string[] {
+export function momentParts({ us, seed, knobs, log, scenario, beat }: Told): string[] {
+  // The knobs and inputs of a beat are not the visitor's own.
+  if (beat) return [`at ${formatMoment(us)}`, `step ${String(beat)} of 3`];
   const turned = Object.keys(knobs).length;
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
     `at ${formatMoment(us)}`,
     ...(scenario ? ['a scenario of its own'] : []),
     `seed ${String(seed)}`,
-    ...(turned > 0 ? [`${counted(turned, 'knob')} turned`] : []),
+    ...(turned > 0 && beat === undefined ? [`${counted(turned, 'knob')} turned`] : []),
     inputs > 0 ? counted(inputs, 'input') : 'no inputs',
     ...(log.branches.length > 1 ? [counted(log.branches.length, 'branch', 'branches')] : []),
     ...(log.bookmarks?.length ? [counted(log.bookmarks.length, 'bookmark')] : []),
