@@ -11,12 +11,13 @@ export function useBeatAbout(): readonly string[] {
   });
 }
 
-/** The trouble of the beat on screen in a few words, once it has hit one of these nodes or groups first; else empty. */
+/** The trouble of the beat on screen in a few words, once it has hit one of these nodes and nothing else; or empty. */
 export function useBeatTrouble(ids: readonly string[]): string {
   return useLab((state) => {
     const [beats, staged] = [beatsFor(state), beatOn(state)];
-    const first = staged?.now.inputs.at(0);
-    if (!beats || !staged || !first || state.position.us < first.atUs) return '';
-    return ids.includes(/^[\w-]+(?=$|\.)/.exec(first.target)?.[0] ?? '') ? troubleOf(beats, staged) : '';
+    if (!beats || !staged || state.position.us < staged.now.atUs) return '';
+    const { inputs } = staged.now;
+    const isHit = inputs.length > 0 && inputs.every(({ target }) => ids.includes(target.split('.')[0] ?? ''));
+    return isHit ? troubleOf(beats, staged) : '';
   });
 }

@@ -67,6 +67,7 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
       className={styles.total}
       style={{ top: heights.axis + 1 }}
       data-some={total > 0 && subject.beat !== 'cure' && (!isOwn || harm.sinceUs <= playheadUs)}
+      data-beat={subject.beat}
       role="group"
       aria-label="Harm"
     >

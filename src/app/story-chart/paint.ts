@@ -53,7 +53,10 @@ export function paint(to: CanvasRenderingContext2D, picture: Picture, ink: Ink):
   paintAnswer(to, picture, ink);
   for (const [i, { spec, now: lane, ahead: later, ghost: other }] of lanes.entries()) {
     const box = laneBox(i, lanes.length, heights);
-    const top = Math.max(lane.top, later?.top ?? 0, other?.top ?? 0);
+    // A line that hardly moves stays beside its name.
+    const least =
+      lane.unit === '%' ? 0 : Math.min(lane.top, ...lane.line.map(({ value }) => value || Infinity));
+    const top = Math.max(lane.top, later?.top ?? 0, other?.top ?? 0, 2 * least);
     if (other) dashed(to, linePath(other.line, placeIn(box, top, picture), other.steps), ink.ink2);
     const colour = spec === FAILED ? ink.bad : ink.acc;
     paintLane(to, { ...lane, top }, box, picture, colour, 1);

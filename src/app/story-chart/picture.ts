@@ -73,7 +73,9 @@ export function pictureOf({ shot, isGuided, ...around }: Around): Picture {
     toUs: Math.min(staged.endUs, Math.max(staged.toldUs, shot.atUs)),
   };
   const isLevel = isOwn && counted?.stat !== 'count';
-  const ghost = ghostSpan ? between(shot.ghost, isLevel ? 0 : ghostSpan.fromUs, ghostSpan.toUs) : [];
+  const ghost = ghostSpan
+    ? between(shot.ghost, isLevel ? 0 : ghostSpan.fromUs, ghostSpan.toUs - axis.columnUs / 2)
+    : [];
   const all = [...now, ...ahead];
   const share = isOwn ? 0 : 1 / 2;
   const most = {
@@ -91,7 +93,7 @@ export function pictureOf({ shot, isGuided, ...around }: Around): Picture {
     stack: stackFor(isLevel ? { ...most, down: 0 } : most, pitch, around.heights, isOwn),
     subject,
     isOwn,
-    level: isLevel ? { top: most.down, usual: usualOf(calm, most.down) } : null,
+    level: isLevel ? levelOf(calm, most.down, sinceUs <= shot.atUs) : null,
     sinceUs,
     now,
     ahead,
@@ -102,10 +104,11 @@ export function pictureOf({ shot, isGuided, ...around }: Around): Picture {
   };
 }
 
-/** A level that few of the calm columns exceed. Without such columns all is usual. */
-function usualOf(calm: readonly Bar[], highest: number): number {
+/** The usual level is one that few of the calm columns exceed. It takes a small part of the room. */
+function levelOf(calm: readonly Bar[], highest: number, isTroubled: boolean): Picture['level'] {
   const levels = calm.map(({ down }) => down).sort((a, b) => a - b);
-  return levels[Math.floor(levels.length * 0.9)] ?? highest;
+  const usual = levels[Math.floor(levels.length * 0.9)] ?? highest;
+  return { top: isTroubled ? Math.max(highest, 2 * usual) : 6 * highest, usual };
 }
 
 interface LaneNeeds extends Pick<Around, 'isGuided'>, Pick<Picture, 'isOwn'> {
