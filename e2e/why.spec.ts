@@ -7,7 +7,7 @@ test('Why? tells a lost request in four captions, and Esc returns', async ({ pag
   await page.keyboard.press('w');
   const replay = page.getByRole('region', { name: 'Replay' });
   const captions = replay.getByRole('listitem');
-  await expect(captions.first()).toContainText('clients sends a read to lb.');
+  await expect(captions.first()).toContainText('One of the clients sends a read to lb.');
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
   await expect(captions).toHaveCount(4);
   await expect(captions.nth(2)).toContainText('s1 is down and gets nothing: you crashed it.');

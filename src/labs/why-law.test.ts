@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { US_PER_S } from '../kernel/time';
+import { victimOf } from '../run/harm-columns';
 import { createLog } from '../run/log';
 import { entryInRing, replayTime } from '../run/past';
 import { play } from '../run/beats/play';
@@ -65,7 +66,10 @@ function checkClaims(session: Session, replay: Replay): void {
   const gauge = (name: string): number =>
     session.sim.world.metrics.gauges[session.model.catalog.places.get(name)?.index ?? -1];
   const claims: [RegExp, (found: string[], caption: Caption) => boolean][] = [
-    [/^\{(\S+)\} sends .* to \{(\S+)\}/, ([a, b]) => has('send', ({ from, to }) => from === a && to === b)],
+    [
+      /^(?:One of the )?\{(\S+)\} sends .* to \{(\S+)\}/,
+      ([a, b]) => has('send', ({ from, to }) => from === a && to === b),
+    ],
     [
       /^\{(\S+)\} (?:calls|passes it on to) \{(\S+)\}/,
       ([a, b]) => has('send', ({ from, to }) => from === a && to === b),
@@ -131,13 +135,22 @@ it.each(testedLabs)(
   'Why? tells the break of $id',
   async ({ id }) => {
     const session = await broken(id);
+    const beats = await loadBeats(id);
+    const harm = beats && 'harm' in beats ? { ...beats.harm, total: 0 } : undefined;
     const [untilUs, hash] = [session.playheadUs, session.sim.hashHex()];
-    const replay = replayOf(session, { about: null, untilUs });
+    const replay = replayOf(session, { about: null, untilUs, harm });
     expect([session.playheadUs, session.sim.hashHex()]).toEqual([untilUs, hash]);
     if (!replay) throw new Error('There is nothing to replay.');
     const { captions, request } = replay;
     expect(captions.length).toBeGreaterThanOrEqual(request ? 3 : 2);
     expect(captions.length).toBeLessThanOrEqual(4);
+    // Where the lab counts the failures of some clients, the request is one of theirs.
+    const victim = victimOf(harm?.metric);
+    if (
+      request?.fate === 'failed' &&
+      session.model.nodes.some((node) => node.id === victim && node.kind.isSource)
+    )
+      expect(captions[0].node).toBe(victim);
     const times = captions.map(({ atUs }) => atUs);
     expect([...times, untilUs]).toEqual([...times, untilUs].sort((a, b) => a - b));
     for (const { says } of captions) {

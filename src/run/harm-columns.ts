@@ -35,9 +35,14 @@ export interface HarmColumns {
 
 const FAILURES = /^(.+)\.requests\.\{failed,rejected,timedOut,dropped\}$/;
 
+/** The node whose failed requests a metric counts; empty for any other metric. */
+export function victimOf(metric = ''): string {
+  return FAILURES.exec(metric)?.[1] ?? '';
+}
+
 /** The clients whose failed requests are the harm; null when it is something else, or those of all. */
 export function clientsOf({ model, sim }: Session, counted: HarmAsk['counted']): number[] | null {
-  const index = model.nodeIndex.get(FAILURES.exec(counted?.metric ?? '')?.[1] ?? '');
+  const index = model.nodeIndex.get(victimOf(counted?.metric));
   return index !== undefined && sim.world.metrics.asked[index] !== null ? [index] : null;
 }
 

@@ -88,7 +88,8 @@ function Telling({ told }: { told: Told }) {
   // The line of a beat names the beat, so the deed is that of the run's own line.
   const ofRun = useLab((state) => (told.rule === 'beat' ? state.told : told));
   const { isOffered, staged } = useBeatPlace();
-  const why = ofRun && whyOf(ofRun);
+  // A beat asks about its own harm. A beat without a trouble has nothing to ask about.
+  const why = staged ? staged.now.inputs.length > 0 && (() => void askWhy(null)) : ofRun && whyOf(ofRun);
   return (
     <>
       <p className={styles.words}>

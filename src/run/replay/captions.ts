@@ -10,7 +10,7 @@ import type { Crowd } from './crowd';
 import type { Followed, Scan } from './scan';
 import type { Caption, Fate } from './story';
 import { wentWell, type Trouble } from './trouble';
-import { caption, inOrder, tookWords } from './wording';
+import { caption, inOrder, senderWords, tookWords } from './wording';
 import { isStale, WRONGS } from './wrongs';
 
 /** All that is known of the request. */
@@ -63,8 +63,8 @@ function nounOf(model: Model, { from, to, type }: Hop): string {
 function wanted({ model, one, trouble: { hops } }: Case): Caption {
   const first = hops.at(0);
   const { node } = one.start;
-  const sends = first && `{${node}} sends ${nounOf(model, first)} to {${first.to}}.`;
-  return caption(one.start, 'asks', sends, `{${node}} begins a request.`);
+  const sends = first && `${senderWords(node)} sends ${nounOf(model, first)} to {${first.to}}.`;
+  return caption(one.start, 'asks', sends, `${senderWords(node)} begins a request.`);
 }
 
 const REFUSES: Readonly<Partial<Record<string, string>>> = {
@@ -104,7 +104,7 @@ function turned(told: Case): Caption {
     return caption(answered, 'done', `${me} does the work and sends its answer.`);
   if (!arrival) {
     const passes = hop.parent >= 0 && `{${hop.from}} calls ${me} for it, and waits.`;
-    return caption(sent, 'sent', passes, `{${hop.from}} waits for the answer of ${me}.`);
+    return caption(sent, 'sent', passes, `It waits for the answer of ${me}.`);
   }
   const isAtOnce = hop.answeredUs === arrival.atUs;
   const misses = missed !== null && `It misses in {${missed}}`;
@@ -143,10 +143,15 @@ function turned(told: Case): Caption {
 
 function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Case): Caption {
   const { start, end, wrong, unpaid } = one;
-  const me = `{${start.node}}`;
+  const me = senderWords(start.node);
   if (wrong) {
     const { label, ends } = WRONGS[wrong.name];
-    return caption(wrong, label, ends.replace('{me}', `{${wrong.node}}`));
+    return caption(
+      wrong,
+      label,
+      ends.replace('{me}', senderWords(wrong.node)),
+      ends.replace('{me}', `{${wrong.node}}`),
+    );
   }
   const tries = hops.filter(({ parent, type }) => parent < 0 && type === hops[0].type);
   // Calls that follow a good one are further steps, and no retries.

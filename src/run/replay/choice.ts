@@ -1,5 +1,6 @@
 /** Judges the fate of requests, and chooses the one that is told. */
 import { US_PER_MS } from '../../kernel/time';
+import { victimOf } from '../harm-columns';
 import type { Clip } from '../log';
 import { messageOf, type Followed, type Scan } from './scan';
 import type { Fate, ReplayAsk } from './story';
@@ -67,7 +68,7 @@ export class Choice {
     return before.length > 0 && before.every((one) => this.fateOf(one) !== fate);
   }
 
-  of({ about, isAnswered, not = [] }: ReplayAsk): Followed | undefined {
+  of({ about, isAnswered, not = [], harm }: ReplayAsk): Followed | undefined {
     if (about?.about === 'request') {
       const asked = this.all.find(({ number }) => number === about.request);
       return asked && (asked.end || !this.hasSourceEnded(asked)) ? asked : undefined;
@@ -86,7 +87,8 @@ export class Choice {
     const ranks = this.ranked(fitting);
     // The words that were clicked count failed requests.
     if (about?.about === 'lost' && ranks[1].length > 0) return this.best([ranks[1]]);
-    return this.best(ranks);
+    const victim = victimOf(harm?.metric);
+    return this.best([ranks[1].filter(({ start }) => start.node === victim)]) ?? this.best(ranks);
   }
 
   /** The harmed requests since the acts, the worst harm first. */

@@ -43,7 +43,7 @@ export function replayOf(traced: Traced, ask: ReplayAsk): Replay | null {
   if (one) return storyOf(scan, acts, choice, one);
   if (about?.about === 'request' || isAnswered || not.length > 0) return null;
   const act = acts.at(-1);
-  const captions = act && act.input.atUs >= fromUs ? sequenceOf(scan, act) : null;
+  const captions = act && act.input.atUs >= fromUs ? sequenceOf(scan, act, ask.harm) : null;
   if (act && captions)
     return {
       request: null,

@@ -7,11 +7,11 @@ import { countWords } from '../telling/quantities';
 import { spell } from '../words';
 import { actWords } from './acts';
 import type { Scan } from './scan';
-import type { Caption } from './story';
+import type { Caption, ReplayAsk } from './story';
 import { caption, fits, inOrder } from './wording';
 
 /** @returns null when nothing that can be told has followed */
-export function sequenceOf(scan: Scan, act: Clip): Caption[] | null {
+export function sequenceOf(scan: Scan, act: Clip, harm: ReplayAsk['harm']): Caption[] | null {
   const { model } = scan.traced;
   const { atUs, target } = act.input;
   const hit = parseLinkTarget(target)?.to ?? parseParamTarget(target)?.node ?? target;
@@ -22,7 +22,15 @@ export function sequenceOf(scan: Scan, act: Clip): Caption[] | null {
     `You ${actWords(model, act.input)}.`,
     'You changed the system.',
   );
-  const last = brokenOf(scan, atUs) ?? harmOf(scan, atUs);
+  const counted =
+    harm && harm.total > 0
+      ? caption(
+          { node: '', atUs: scan.untilUs },
+          'harm',
+          `The result: ${countWords(Math.round(harm.total), '', '').trim()} ${harm.says}.`,
+        )
+      : null;
+  const last = brokenOf(scan, atUs) ?? harmOf(scan, atUs) ?? counted;
   const untilUs = last?.atUs ?? scan.untilUs;
   const news = newsOf(scan, atUs, untilUs);
   // The answers of the system say more than a lost message.

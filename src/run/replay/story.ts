@@ -10,6 +10,8 @@ export interface ReplayAsk {
   isAnswered?: boolean;
   /** Requests that were shown already. */
   not?: readonly number[];
+  /** What the chart counts in a beat, and its total. */
+  harm?: { metric: string; says: string; total: number };
 }
 
 export interface Caption {

@@ -17,7 +17,8 @@ export function caption(
   ...wordings: (string | false | undefined)[]
 ): Caption {
   const all = wordings.filter((one) => typeof one === 'string');
-  return { says: all.find(fits) ?? all[all.length - 1], label, node, atUs, event };
+  const says = (all.find(fits) ?? all[all.length - 1]).replace(/^one of/, 'One of');
+  return { says, label, node, atUs, event };
 }
 
 /** A caption that would come before the one above it comes with that one. */
@@ -40,6 +41,11 @@ export function namesWords(ids: readonly string[]): string {
   if (ids.length > 3) return `${String(ids.length)} other nodes`;
   const names = ids.map((id) => `{${id}}`);
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names[names.length - 1]}` : names[0];
+}
+
+/** The sender of a request. A name such as `clients` stands for many. */
+export function senderWords(id: string): string {
+  return /[^s]s$/.test(id) ? `one of the {${id}}` : `{${id}}`;
 }
 
 export function withoutBraces(says: string): string {

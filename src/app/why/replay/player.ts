@@ -1,8 +1,10 @@
 /** Plays a replay: moves the paused run from caption to caption, and returns to the moment that was left. */
 import { create } from 'zustand';
-import type { Position, Replay, WhyAsk } from '../../../protocol/messages';
+import type { Position, Replay, ReplayAsk, WhyAsk } from '../../../protocol/messages';
+import { numberAt } from '../../beats/line';
 import { controller } from '../../run/controller';
 import { notify, select, useLab, type Selection } from '../../run/store';
+import { useStoryChart } from '../../story-chart/shot';
 import { leaveWhy, showChain, useWhy } from '../why-store';
 import { HOLD_MS, moveMs, timeAt } from './pace';
 
@@ -11,6 +13,7 @@ interface Left {
   position: Position;
   wasPlaying: boolean;
   selection: Selection | null;
+  harm: ReplayAsk['harm'];
 }
 
 interface PlayerState {
@@ -46,7 +49,7 @@ export async function begin(about: WhyAsk | null): Promise<void> {
   isAsking = true;
   const left = usePlayer.getState().left ?? (await leave());
   const { opened } = useLab.getState();
-  const replay = await controller.ask('replay', { about, untilUs: left.position.us });
+  const replay = await controller.ask('replay', { about, untilUs: left.position.us, harm: left.harm });
   isAsking = false;
   if (useLab.getState().opened !== opened) return;
   if (!replay) {
@@ -73,7 +76,15 @@ async function leave(): Promise<Left> {
   // Its answer comes after the frames of all ticks that are under way.
   await controller.look('stop', {});
   const { selection, position } = useLab.getState();
-  return { position: controller.frames.latest?.position ?? position, wasPlaying, selection };
+  const at = controller.frames.latest?.position ?? position;
+  return { position: at, wasPlaying, selection, harm: harmAt(at.us) };
+}
+
+/** The harm of the beat on screen. */
+function harmAt(us: number): ReplayAsk['harm'] {
+  const { counted, staged } = useStoryChart.getState().shot?.subject ?? {};
+  if (!counted || !staged) return undefined;
+  return { metric: counted.metric, says: counted.says, total: numberAt(staged, staged.now, 'total', us) };
 }
 
 function show(replay: Replay): void {
@@ -92,6 +103,7 @@ export async function another(isAnswered: boolean): Promise<void> {
     untilUs: left.position.us,
     isAnswered,
     not: shown,
+    harm: left.harm,
   });
   if (usePlayer.getState().left !== left) return;
   if (replay) show(replay);
