@@ -1,11 +1,11 @@
 /** Traces in the waterfall of the lab on observability. */
-import { barriers, expect, openAt, test } from './support';
+import { barriers, expect, openAt, openView, test } from './support';
 
 test('observability: two clicks lead from a percentile to one of its requests, and to its slow span', async ({
   page,
 }) => {
   await openAt(page, 'observability', 20, [8_000_000, 'slow', 'pay', 0, [10]]);
-  const view = page.getByRole('region', { name: 'Waterfall' });
+  const view = await openView(page, 'Waterfall');
   const rows = view.getByRole('group', { name: 'Calls made for the request' }).getByRole('button');
   // A usual request does not reach pay.
   await view.getByRole('button', { name: /^p50 \d+ ms$/ }).click();
@@ -23,7 +23,7 @@ test('observability: a failed request leads to the log line of the service that 
   page,
 }) => {
   await openAt(page, 'observability', 20, [8_000_000, 'crash', 'pay']);
-  const view = page.getByRole('region', { name: 'Waterfall' });
+  const view = await openView(page, 'Waterfall');
   await expect(view.getByText(/^Alert: front fails \d+ times/)).toBeVisible();
   await view.getByRole('button', { name: 'Failed', exact: true }).click();
   await expect(view.getByText(/The error began at pay\. pay sent no span\.$/)).toBeVisible();

@@ -155,7 +155,7 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
     for (const { look = {}, question } of stops) {
       const clicked = question?.answers.flatMap(({ node }) => node ?? []) ?? [];
       for (const node of [...(look.nodes ?? []), ...clicked]) expect(nodes).toContain(node);
-      for (const view of look.views ?? []) expect(lab.views).toContain(view);
+      for (const view of look.views ?? []) expect([...lab.views, 'topology']).toContain(view);
       if (look.link) expect(links).toContainEqual(look.link.toSorted());
       expect([undefined, ...lab.charts.map((chart) => chart.id)]).toContain(look.chart);
     }

@@ -9,8 +9,8 @@ export async function insidesOf(
   ask: InsidesAsk,
   say: (loading: boolean) => void,
 ): Promise<ShownInsides> {
-  const opened = session.sim.world.nodes.filter((node) => ask.cards.some(({ id }) => id === node.id));
-  const code = loadInsides(opened.map(({ kind }) => kind));
+  const opened = ask.cards.flatMap(({ id }) => session.model.groups.get(id) ?? []);
+  const code = loadInsides(opened.map((index) => session.sim.world.nodes[index].kind));
   if (code) await loading(code, say);
   return showInsides(session, ask);
 }

@@ -69,7 +69,7 @@ it('the sentences of every lab name nodes and numbers that it has', async () => 
 });
 
 /** A short run of all tests plays one lab of each form: a second trouble, a protocol, a wait, a rival, a pitfall. */
-const FORMS = ['retries', 'raft', 'work-queue', 'sync-vs-async', 'graphql-n-plus-one'];
+const FORMS = ['retries', 'raft', 'work-queue', 'cap', 'graphql-n-plus-one'];
 const isSample = !isLong && testedLabs.length === labEntries.length;
 
 it('the page shows the very runs that are judged, and tells them in whole words', async () => {

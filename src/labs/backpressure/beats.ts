@@ -1,7 +1,12 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'reader.policy': 'unbounded', 'inner.policy': 'unbounded' },
+  opening: {
+    'reader.policy': 'unbounded',
+    'inner.policy': 'unbounded',
+    'reader.bound': 36,
+    'inner.bound': 12,
+  },
   invitation: {
     is: 'Items pass through reader, parser and writer. Each takes all that comes: no buffer has a limit.',
     try: 'Slow writer. Where do the items go?',
@@ -9,15 +14,14 @@ export const beats: CureBeats = {
   chart: { says: 'piled up at writer' },
   break: {
     button: 'Slow the writer',
-    inputs: ['0s slow writer 5'],
+    inputs: ['0s slow writer 10'],
     words: {
-      trouble: 'writer is five times slower',
+      trouble: 'writer is ten times slower',
       during: '{writer} is slow, but {parser} keeps sending. Piled up at {writer}: {#total item|items}.',
-      outcome:
-        'Nobody tells {parser} to slow down, and {clients} notice nothing. {#total items} pile up in the memory of {writer}.',
+      outcome: 'Nobody tells {parser} to slow down. So {#total items} pile up in the memory of {writer}.',
     },
   },
-  harm: { says: 'items piled up at the writer', metric: 'writer.buffered', stat: 'max' },
+  harm: { says: 'items piled up at the writer', metric: 'writer.buffered', stat: 'last', toSec: 5 },
   cure: {
     button: 'Push back',
     knobs: { 'reader.policy': 'shed', 'inner.policy': 'credits' },
@@ -26,12 +30,12 @@ export const beats: CureBeats = {
       during:
         'Now a stage sends only what the next asks for. At {writer}: {#total.before without backpressure}, {#total with it}.',
       outcome:
-        'The buffers fill backwards, up to {reader}. Items at {writer}: {#total.before without backpressure}, {#total with it}.',
+        'A full stage makes the one before it wait. Items at {writer}: {#total.before without backpressure}, {#total with it}.',
     },
   },
   price: {
     button: 'What does it cost?',
-    figure: { says: 'items refused at the door', metric: 'reader.refused', stat: 'count' },
+    figure: { says: 'items refused', metric: 'reader.refused', stat: 'count', toSec: 9 },
     words: {
       during:
         'The pressure ends at the door: a full {reader} refuses. Refused: {#total.before without backpressure}, {#total with it}.',

@@ -159,7 +159,7 @@ export const lab: Lab = {
     },
   ],
   mainKnobs: ['reader.policy', 'inner.policy', 'clients.ratePerSec', 'clients.arrivals'],
-  figure: { chart: 'age', series: 'p50', title: 'Time until written' },
+  figure: { chart: 'memory', series: 'writer', title: 'Memory of writer' },
   views: ['space-time'],
   invariants: ['bounded-buffer', 'no-more-than-requested'],
   outcomes: [

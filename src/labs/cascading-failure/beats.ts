@@ -1,6 +1,7 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  opening: { 'shop.bulkheadPermits': 8, 'backends.showsRate': true, 'gateway.showsRate': true },
   invitation: {
     is: 'Buyers need stock, and readers need reviews. Both share the 16 threads of shop.',
     try: 'Make reviews slow. Buyers never use it: are they safe?',
@@ -28,9 +29,9 @@ export const beats: CureBeats = {
     setting: 'bulkheads',
     words: {
       during:
-        'Now at most ten threads may wait for {reviews}. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
+        'Now at most eight threads may wait for {reviews}. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
       outcome:
-        'Readers fill their ten threads, and six stay for buyers. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
+        'Readers fill their eight threads, and eight stay for buyers. Buyers failed: {#total.before without bulkheads}, {#total with them}.',
       now: 'with them',
       atSec: 6,
     },
@@ -48,7 +49,7 @@ export const beats: CureBeats = {
       during:
         'Now {reviews} is well, and three times as many readers come. Failed: {#total.before without bulkheads}, {#total with them}.',
       outcome:
-        'The price: the wall refuses readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
+        'The price: the bulkhead refuses readers while other threads are free. Failed: {#total.before without bulkheads}, {#total with them}.',
     },
   },
 };

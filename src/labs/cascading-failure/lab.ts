@@ -9,9 +9,9 @@ export const lab: Lab = {
     try: 'Make reviews slow and see what buyers get.',
   },
   opening: {
-    cards: ['buyers', 'readers', 'gateway', 'shop', 'backends'],
-    columns: [2, 1, 1, 1],
-    opened: [{ id: 'shop' }],
+    cards: ['readers', 'buyers', 'gateway', 'shop', 'reviews', 'stock'],
+    columns: [2, 1, 1, 2],
+    opened: [{ id: 'shop', shows: ['load'] }],
   },
   scenario: {
     version: 1,
@@ -118,6 +118,8 @@ export const lab: Lab = {
     },
     { target: 'buyers.ratePerSec', title: 'Buyers', range: [0, 200], section: 'Traffic' },
     { target: 'readers.ratePerSec', title: 'Readers', range: [0, 200], section: 'Traffic' },
+    { target: 'backends.showsRate', title: 'stock and reviews show their rate', section: 'Traffic' },
+    { target: 'gateway.showsRate', title: 'gateway shows its rate', section: 'Traffic' },
   ],
   presets: [
     {
@@ -221,7 +223,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'threads', series: 'shop', title: 'Busy threads of shop' },
+  figure: { chart: 'inside', series: 'waiting', title: 'Queue of shop' },
   mainKnobs: ['shop.bulkhead', 'shop.downstreamTimeoutMs', 'gateway.workers', 'buyers.ratePerSec'],
   views: ['space-time'],
   invariants: ['bulkhead-permits', 'pools-conserved', 'least-important-first'],

@@ -9,8 +9,7 @@ export const lab: Lab = {
   opening: {
     cards: ['clients', 'caller', 'dependency'],
     columns: [1, 1, 1],
-    opened: [{ id: 'caller', shows: ['seats', 'breaker'] }],
-    view: { id: 'breaker', share: 0.22 },
+    opened: [{ id: 'caller', shows: ['load', 'breaker'] }],
   },
   scenario: {
     version: 1,
@@ -91,6 +90,7 @@ export const lab: Lab = {
     { target: 'dependency.serviceShape', section: 'Dependency' },
     { target: 'dependency.workers', section: 'Dependency' },
     { target: 'dependency.queueCapacity', range: [0, 10_000], section: 'Dependency' },
+    { target: 'dependency.showsRate', section: 'Dependency' },
     { target: 'clients.ratePerSec', range: [1, 400], section: 'Traffic' },
     { target: 'clients.timeoutMs', section: 'Traffic' },
   ],

@@ -3,7 +3,7 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'ops.keepsUnready': true, 'ops.restarts': false },
   invitation: {
-    is: 'ops probes four servers, but nobody acts on the answers. lb sends requests to all four.',
+    is: 'lb sends requests to four servers. ops probes them, but nobody acts on it.',
     try: 'Let one server get stuck. Who notices?',
   },
   break: {
@@ -26,26 +26,26 @@ export const beats: CureBeats = {
   },
   cure: {
     button: 'Act on the probes',
-    knobs: { 'ops.keepsUnready': false, 'ops.restarts': true },
+    knobs: { 'ops.keepsUnready': false },
     words: {
       before: 'when nobody acts',
       now: 'when ops acts',
       during:
-        'Now {ops} takes out a server that fails its probes, and restarts it. Failed: {#total.before when nobody acts}, {#total now}.',
+        'Now {ops} takes out a server that fails its probes. Failed: {#total.before when nobody acts}, {#total now}.',
       outcome:
-        '{ops} took {s2} out and restarted it, and the errors ended. Failed: {#total.before when nobody acts}, {#total now}.',
+        '{s2} is still stuck, but {ops} took it out, and {lb} avoids it. Failed: {#total.before when nobody acts}, {#total now}.',
     },
   },
   price: {
     button: 'Cut off the probes',
     inputs: ['s1', 's2', 's3', 's4'].map((id) => `0s cut ops<->${id}`),
-    figure: { says: 'requests failed, with healthy servers', metric: 'errorsPerSec', stat: 'count' },
+    figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
     words: {
       trouble: 'probes are cut off',
       during:
         'Now all servers are well, but no probe reaches them. Failed: {#total.before when nobody acts}, {#total when ops acts}.',
       outcome:
-        'The price: {ops} believes its lost probes, and takes out healthy servers. Failed: {#total.before when nobody acts}, {#total now}.',
+        'The price: when probes are lost, {ops} takes out servers that work. Failed: {#total.before when nobody acts}, {#total now}.',
     },
   },
 };

@@ -16,7 +16,8 @@ export const guide: Guide = {
     {
       atSec: 18,
       caption: 'ops noticed the crash and restarted s2. All four servers are ready again.',
-      look: { nodes: ['s2'] },
+      text: 'This is the whole system. The servers need db, and can do without recs.',
+      look: { views: ['topology'], nodes: ['s2'] },
       pace: 0.05,
       task: { says: 'Crash db, which all servers need.', does: 'crash db' },
       shows: [
@@ -50,6 +51,7 @@ export const guide: Guide = {
           },
         ],
       },
+      look: { views: ['topology'] },
       shows: [{ node: 'db', up: false }],
     },
     {
@@ -66,6 +68,7 @@ export const guide: Guide = {
       run: { knobs: { 'servers.deepLiveness': true }, inputs: ['5s crash db'] },
       atSec: 5.2,
       caption: 'db crashes again. This time the check for being alive also asks db.',
+      look: { views: ['topology'] },
       shows: [{ node: 'db', up: false }],
     },
     {

@@ -17,13 +17,16 @@ const LOSSY = servers.map(({ id }) => `5s loss ops<->${id} 5%`);
 
 export const lab: Lab = {
   invitation: {
-    is: 'ops probes four servers and restarts dead ones. They need db, and can do without recs.',
+    is: 'ops probes four servers and restarts dead ones. lb sends requests to those that are ready.',
     try: 'Crash a server and see how long the restart takes.',
   },
   opening: {
-    cards: ['clients', 'lb', 'ops', 'servers', 'db', 'recs'],
-    columns: [1, 2, 1, 2],
-    opened: [{ id: 'ops' }],
+    cards: ['clients', 'lb', 'servers', 'ops'],
+    columns: [1, 1, 1, 1],
+    opened: [
+      { id: 'lb', isSpare: true },
+      { id: 'ops', wide: 1.5 },
+    ],
   },
   scenario: {
     version: 1,
@@ -160,7 +163,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'servers', title: 'Ready' },
+  figure: { chart: 'servers', series: 'get requests', title: 'Servers in use' },
   mainKnobs: ['ops.readinessFailures', 'ops.readinessSuccesses', 'servers.allCritical', 'ops.keepsUnready'],
   views: ['statechart', 'space-time'],
   invariants: [

@@ -1,9 +1,16 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'clients.timeoutMs': 0, 'lb.serverTimeoutMs': 0, 'servers.queueCapacity': 1000 },
+  opening: {
+    'clients.timeoutMs': 0,
+    'lb.serverTimeoutMs': 0,
+    'servers.queueCapacity': 1000,
+    'servers.workers': 6,
+    'servers.serviceTimeMs': 300,
+    'servers.serviceShape': 'erlang4',
+  },
   invitation: {
-    is: 'lb hands forty requests a second to four servers, each in turn: round robin.',
+    is: 'The load balancer lb hands requests to four servers, each in turn.',
     try: 'Make one server slow. Does lb notice?',
   },
   chart: { says: 'queued at s3' },
@@ -29,19 +36,19 @@ export const beats: CureBeats = {
       during:
         'Now {lb} picks the server with the fewest unanswered requests. Queue of {s3}: {#total.before with round robin}, {#total now}.',
       outcome:
-        '{lb} keeps the unanswered requests even, so the slow {s3} gets few. Its queue: {#total.before with round robin}, {#total now}.',
+        '{lb} picks the least busy server, so the slow {s3} gets few. Its queue: {#total.before with round robin}, {#total now}.',
     },
   },
   price: {
-    button: 'Let s2 fail at once in a rush',
-    inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1', '0s spike clients 2x'],
+    button: 'Let s2 fail at once',
+    inputs: ['0s set s2.failsFast true', '0s set s2.failureRatio 1'],
     figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
     words: {
-      trouble: 's2 fails at once, in a rush',
+      trouble: 's2 fails at once',
       during:
-        'Traffic doubles, and {s2} fails every request at once. Failed: {#total.before with round robin}, {#total with least connections}.',
+        'Now {s2} fails every request at once. Failed: {#total.before with round robin}, {#total with least connections}.',
       outcome:
-        'The price: {s2} fails so fast that {lb} sends it more. Failed: {#total.before with round robin}, {#total with least connections}.',
+        'The price: {s2} fails so fast that it looks idle. Failed: {#total.before with round robin}, {#total with least connections}.',
     },
   },
 };

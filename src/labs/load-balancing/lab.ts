@@ -36,7 +36,7 @@ export const lab: Lab = {
   opening: {
     opened: [
       { id: 'lb', isSpare: true },
-      { id: 'servers', wide: 1.5, isSpare: true },
+      { id: 'servers', shows: ['load'], wide: 1.3, isSpare: true },
     ],
   },
   scenario: {
@@ -178,7 +178,7 @@ export const lab: Lab = {
       series: [{ label: '', metric: ['busyWorkers', 'queueLength'], of: 'servers', stat: 'mean' }],
     },
   ],
-  figure: { chart: 'in-flight', title: 'Busiest server' },
+  figure: { chart: 'throughput', series: 'errors', title: 'Errors' },
   views: ['statechart', 'space-time'],
   invariants: ['no-request-to-removed', 'sticky-clients', 'spares-the-busiest'],
   outcomes: [

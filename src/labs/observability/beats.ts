@@ -1,22 +1,20 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'front.sampleRatio': 0.1, 'clients.ratePerSec': 40 },
+  opening: { 'front.sampleRatio': 0.1, 'clients.ratePerSec': 20, 'collector.waitMs': 1500 },
   invitation: {
-    is: 'A trace shows where one request has spent its time. front decides at the start to trace one request in ten.',
-    try: 'Let pay fail, and look for the traces of the errors.',
+    is: 'A trace shows where a request spent its time. front traces one request in ten.',
+    try: 'Let pay fail. Will the errors have traces?',
   },
   break: {
-    button: 'Let pay fail for 3 s',
-    inputs: ['0s..3s set pay.failureRatio 1'],
+    button: 'Let pay fail',
+    inputs: ['0s set pay.failureRatio 1'],
     words: {
-      atSec: 4,
-      about: ['collector'],
       trouble: 'pay fails',
       during:
-        '{pay} fails for 3 s. {front} chose what to trace before it knew that: {#total error has|errors have} no trace so far.',
+        '{pay} fails. {front} chooses what to trace before it knows that: {#total error has|errors have} no trace so far.',
       outcome:
-        '{front} chose what to trace before anything had failed. So {#total errors} have no trace to look at.',
+        '{front} chooses what to trace before it knows what will fail. So {#total errors} have no trace.',
     },
   },
   harm: { says: 'errors without a trace', metric: '{front,collector}.untracedErrors', stat: 'count' },
@@ -25,24 +23,24 @@ export const beats: CureBeats = {
     knobs: { 'front.sampleRatio': 1, 'collector.samplesTail': true },
     setting: 'tail sampling',
     words: {
-      atSec: 4,
-      about: ['collector'],
+      before: 'with head sampling',
+      now: 'with tail sampling',
       during:
-        'Same errors, but a trace is chosen when it has ended. Errors without one: {#total.before chosen first}, {#total chosen last}.',
+        'Now {collector} chooses when a trace has ended. Errors without a trace: {#total.before with head sampling}, {#total now}.',
       outcome:
-        'A trace is now chosen at its end, when its error is known. Errors without one: {#total.before chosen first}, {#total chosen last}.',
-      before: 'chosen first',
-      now: 'chosen last',
+        '{collector} chooses at the end, and keeps every error. Without a trace: {#total.before with head sampling}, {#total now}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'traces that the collector takes in', metric: 'collector.traces', stat: 'count' },
+    button: 'Send five times the traffic',
+    inputs: ['0s spike clients 5x'],
+    figure: { says: 'traces in memory', metric: 'collector.undecided', stat: 'last', toSec: 5 },
     words: {
+      trouble: 'five times the traffic',
       during:
-        'To choose at the end, all traces must be collected. So far: {#total.before when chosen first}, {#total when chosen last}.',
+        'Nothing fails, but traffic grows. Traces in memory: {#total.before with head sampling}, {#total with tail sampling}.',
       outcome:
-        'The price: every trace must be sent and held until it ends. Traces collected: {#total.before chosen first}, {#total chosen last}.',
+        'The price: {collector} must hold every trace until it ends. In memory: {#total.before with head sampling}, {#total now}.',
     },
   },
 };

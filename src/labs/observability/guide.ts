@@ -10,6 +10,7 @@ export const guide: Guide = {
       text: 'front calls auth and catalog, and catalog calls stock. One request in four is an order, and also needs orders and pay.',
       task: { says: 'Make pay ten times slower.', does: 'slow pay 10' },
       pace: 0.1,
+      look: { views: ['waterfall'] },
       shows: [
         { metric: 'collector.kept', stat: 'count', atLeast: 80 },
         { metric: 'metrics.p50Ms', stat: 'now', atMost: 450 },
@@ -20,7 +21,7 @@ export const guide: Guide = {
       atSec: 12.3,
       caption: 'pay is slow now.',
       text: 'Half of all requests take longer than p50. One in a hundred takes longer than p99.',
-      look: { nodes: ['pay'] },
+      look: { views: ['waterfall'], nodes: ['pay'] },
       pace: 2,
       question: {
         asks: 'Which of the two rises much?',
@@ -42,6 +43,7 @@ export const guide: Guide = {
       atSec: 23,
       caption: 'p99 says that something is slow. Its trace says who: pay.',
       text: 'Most requests do not need pay, so p50 stays. Click the amber row to read its span.',
+      look: { views: ['waterfall'] },
       shows: [
         { metric: 'metrics.p99Ms', stat: 'now', atLeast: 1200 },
         { metric: 'pay.responseTimeMs', stat: 'mean', fromSec: 13, atLeast: 400 },
@@ -52,7 +54,7 @@ export const guide: Guide = {
       atSec: 21,
       caption: 'We start again and crash pay. Orders fail, and an alert fires.',
       text: 'One request in a thousand may fail: the error budget. The alert says how many times more do.',
-      look: { nodes: ['pay'] },
+      look: { views: ['waterfall'], nodes: ['pay'] },
       shows: [
         { metric: 'metrics.burnAlerts', stat: 'count', atLeast: 1 },
         { metric: 'metrics.burnAlertsEnded', stat: 'count', atMost: 0 },
@@ -66,6 +68,7 @@ export const guide: Guide = {
       atSec: 21,
       caption: 'We start again. The same orders fail, but no alert fires.',
       text: 'This monitoring finds the services in a registry, which crashed first. So it asks nobody. Roblox was blind in this way in 2021.',
+      look: { views: ['waterfall'] },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atLeast: 10 },
         { metric: 'metrics.alerts', stat: 'count', atMost: 0 },

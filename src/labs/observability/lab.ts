@@ -34,7 +34,7 @@ const link = (a: string, b: string): ScenarioLink => ({ between: [a, b], latency
 export const lab: Lab = {
   invitation: {
     is: 'Requests pass up to six services. A trace shows where one request has spent its time.',
-    try: 'Make pay slow, and see which percentile notices and whom its trace blames.',
+    try: 'Make pay slow, and see where the traces of orders spend their time.',
   },
   firstBreak: 'slow pay 10',
   scenario: {
@@ -152,8 +152,15 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'alerts', title: 'Alerts that fire' },
-  opening: { cards: ['clients', 'services'], view: { id: 'waterfall', share: 0.44 } },
+  figure: { chart: 'traces', series: 'traces kept', title: 'Traces kept' },
+  opening: {
+    cards: ['front', 'orders', 'pay', 'collector'],
+    columns: [3, 1],
+    opened: [
+      { id: 'front', shows: ['sampling'], isSpare: true },
+      { id: 'collector', wide: 3 },
+    ],
+  },
   views: ['waterfall', 'matrix', 'space-time'],
   invariants: ['errors-are-kept', 'alert-in-time'],
   experiments,

@@ -1,21 +1,26 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'gateways.limiter': false },
+  opening: {
+    'gateways.limiter': false,
+    'clients.clients': 2,
+    'clients.ratePerSec': 6,
+    'api.serviceTimeMs': 64,
+  },
   invitation: {
-    is: 'Twenty clients and one bot share api. The gateways let every request through.',
+    is: 'Two clients and one bot share api. The gateways let every request through.',
     try: 'Let the bot flood. Who pays for it?',
   },
-  chart: { says: 'clients’ requests lost' },
+  chart: { says: 'requests of clients failed' },
   break: {
     button: 'Let the bot flood',
-    inputs: ['0s spike bot 50x'],
+    inputs: ['0s spike bot 30x'],
     words: {
-      trouble: 'bot sends 50 times as much',
+      trouble: 'bot sends 30 times as much',
       during:
-        '{bot} sends a hundred requests a second, and nothing stops it. Other {clients} have lost {#total request|requests}.',
+        '{bot} sends sixty requests a second, and nothing stops it. Of {clients}, {#total request|requests} failed.',
       outcome:
-        '{bot} fills the queue of {api}, which refuses whoever comes next. Other {clients} lost {#total requests}.',
+        '{bot} fills the queue of {api}, which refuses whoever comes next. {#total requests} of {clients} failed.',
     },
   },
   harm: {
@@ -29,21 +34,25 @@ export const beats: CureBeats = {
     setting: 'a limit',
     words: {
       during:
-        'Now each request costs a token from its sender’s bucket. Others lost {#total.before without a limit}, {#total with it}.',
+        'Now each request costs a token from its sender’s bucket. Failed for {clients}: {#total.before without a limit}, {#total with it}.',
       outcome:
-        '{bot} has emptied its own bucket, and only its own. Other {clients} lost {#total.before without a limit}, {#total with it}.',
+        '{bot} has emptied its own bucket, and only its own. Failed for {clients}: {#total.before without a limit}, {#total with it}.',
     },
   },
   price: {
-    button: 'Crash the store of the counts',
-    inputs: ['0s crash store'],
-    figure: { says: 'ms for an answer', metric: 'responseTimeMs', stat: 'mean' },
+    button: 'Send a rush of honest clients',
+    inputs: ['0s spike clients 4x'],
+    figure: {
+      says: 'requests of clients failed',
+      metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
+      stat: 'count',
+    },
     words: {
-      trouble: 'store is down',
+      trouble: 'clients send four times as much',
       during:
-        'Every request asks {store} for a token first. Now it is down, and the gateways wait for it in vain.',
+        'Now {bot} is quiet, and {clients} send four times as much. Failed: {#total.before without a limit}, {#total with it}.',
       outcome:
-        'The price: each request waits for {store}, which is down. An answer takes {#figure.before ms without a limit}, {#figure ms with it}.',
+        'The price: the limit refuses {clients} although {api} has room. Failed: {#total.before without a limit}, {#total with it}.',
     },
   },
 };

@@ -28,7 +28,7 @@ export const lab: Lab = {
     cards: ['clients', 'bot', 'lb', 'gateways', 'store', 'api'],
     columns: [2, 1, 1, 2],
     folded: ['gateways'],
-    opened: [{ id: 'store', high: 1.3 }, { id: 'api' }],
+    opened: [{ id: 'store' }, { id: 'api', shows: ['load'], high: 1.25 }],
   },
   scenario: {
     version: 1,
@@ -193,7 +193,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'clients', series: 'answered', title: 'Answers to clients' },
+  figure: { chart: 'bot', series: 'answered', title: 'Answers to bot' },
   mainKnobs: ['gateways.limiter', 'gateways.limiterAlgorithm', 'gateways.limiterBurst', 'gateways.storeDown'],
   views: ['space-time'],
   invariants: ['limit-holds', 'no-needless-refusal', 'no-crowded-window'],

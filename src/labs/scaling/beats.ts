@@ -8,7 +8,7 @@ export const beats: CureBeats = {
     'autoscaler.on': false,
   },
   invitation: {
-    is: 'lb sends each user to one of four small servers. That server keeps the user’s login in its memory.',
+    is: 'lb sends each user to one of four servers, which keeps the login in its memory.',
     try: 'Add a fifth server. What can go wrong?',
   },
   break: {
@@ -31,7 +31,7 @@ export const beats: CureBeats = {
       during:
         'Now all servers ask {sessions} for the login. Logged out: {#total.before without a store}, {#total with it}.',
       outcome:
-        'Any server can serve any user, also the new {s5}. Logged out: {#total.before without a store}, {#total with it}.',
+        'The logins are in {sessions}, so the new {s5} finds them too. Logged out: {#total.before without a store}, {#total with it}.',
     },
   },
   price: {
@@ -39,7 +39,7 @@ export const beats: CureBeats = {
     inputs: ['0s crash sessions'],
     figure: {
       says: 'requests failed',
-      metric: 'clients.requests.{failed,rejected,timedOut,dropped}',
+      metric: 'clients.errors',
       stat: 'count',
     },
     words: {

@@ -9,7 +9,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'One big server and four small ones get the same requests.',
       text: 'Buying a bigger machine is scaling up. Adding machines is scaling out. The big one answers faster.',
-      look: { chart: 'response-time' },
+      look: { views: ['topology'], chart: 'response-time' },
       pace: 0.05,
       task: { says: 'Crash big. To compare, we crash the small s2 too.', does: 'crash big' },
       shows: [
@@ -20,7 +20,7 @@ export const guide: Guide = {
     {
       atSec: 10.4,
       caption: 'Each system has lost one machine.',
-      look: { nodes: ['big', 's2'] },
+      look: { views: ['topology'], nodes: ['big', 's2'] },
       question: {
         asks: 'After a few seconds, how many requests do the small servers answer?',
         answers: [
@@ -50,7 +50,7 @@ export const guide: Guide = {
       atSec: 20,
       caption: 'The other small servers took over. Nothing can take over for big.',
       text: 'This works because logins are kept in a shared store, so any server can serve any client.',
-      look: { chart: 'answers' },
+      look: { views: ['topology'], chart: 'answers' },
       shows: [
         { metric: 'clients.errors', stat: 'count', fromSec: 15, atMost: 0 },
         { metric: 'clients.otherAnswers', stat: 'count', fromSec: 11, atMost: 0 },

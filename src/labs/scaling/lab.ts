@@ -16,13 +16,18 @@ const servers: ScenarioNode[] = Array.from({ length: 8 }, (_, i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'Each request is sent twice, to compare: to one big server, and to four small ones behind lb.',
-    try: 'Crash the big one, later a small one, and compare the losses.',
+    is: 'lb shares the requests among four servers. The logins of the users are in sessions.',
+    try: 'Crash a server and see whether its users stay logged in.',
   },
+  firstBreak: 'crash s2',
   opening: {
-    cards: ['clients', 'big', 'lb', 'servers', 'sessions'],
-    columns: [1, 2, 1, 1],
-    opened: [{ id: 'servers', shows: ['logins'], isSpare: true }],
+    cards: ['clients', 'lb', 'servers', 'sessions'],
+    columns: [1, 1, 1, 1],
+    opened: [
+      { id: 'clients', wide: 0.6 },
+      { id: 'servers', shows: ['logins'], isSpare: true },
+      { id: 'sessions', shows: ['logins'], isSpare: true },
+    ],
   },
   scenario: {
     version: 1,
@@ -241,7 +246,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'answers', series: 'big', title: 'Answered by big' },
+  figure: { chart: 'fleet', series: 'present', title: 'Servers' },
   mainKnobs: ['clients.ratePerSec', 'lb.strategy', 'servers.inMemory', 'autoscaler.on'],
   views: ['space-time'],
   invariants: ['sessions-kept', 'parts-in-order'],

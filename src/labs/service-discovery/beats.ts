@@ -1,9 +1,10 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  opening: { 'registry.leaseMs': 12_000 },
   invitation: {
-    is: 'The registry lists three instances. balancer and app each call them from a copy of that list.',
-    try: 'Crash s2 and see how long it stays in the lists.',
+    is: 'registry lists the servers that send it heartbeats, and balancer calls them.',
+    try: 'Crash s2. How long does it stay listed?',
   },
   break: {
     button: 'Crash s2',
@@ -13,7 +14,7 @@ export const beats: CureBeats = {
       during:
         '{s2} crashed. Callers ask it as long as it stands in their copy of the list: {#total request|requests} failed so far.',
       outcome:
-        '{s2} is dead, but the news must pass its lease, {registry} and each copy of the list. Meanwhile {#total requests} failed.',
+        '{s2} is dead, but {registry} lists it until its lease ends. So it is still called, and {#total requests} failed.',
     },
   },
   harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
@@ -33,20 +34,19 @@ export const beats: CureBeats = {
       during:
         'Same crash, with short leases and fresh lists. Requests failed: {#total.before with long leases}, {#total with short ones}.',
       outcome:
-        'The lease of {s2} ran out soon, and callers fetched the list at once. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'The short lease of {s2} ran out, and it left the list. Failed: {#total.before with long leases}, {#total with short ones}.',
     },
   },
   price: {
-    button: 'Lose heartbeats for 3 s',
-    inputs: ['0s..3s partition registry | s1,s2,s3'],
-    figure: { says: 'requests failed, with healthy instances', metric: 'errorsPerSec', stat: 'count' },
+    button: 'Lose the heartbeats',
+    inputs: ['s1', 's2', 's3'].map((id) => `0s cut ${id}<->registry`),
+    figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 4 },
     words: {
-      atSec: 2.8,
       trouble: 'heartbeats are lost',
       during:
-        'All instances are well, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',
+        'All servers are well, but {registry} misses their heartbeats. Failed: {#total.before with long leases}, {#total with short ones}.',
       outcome:
-        'The price: lost heartbeats now drop healthy instances. Requests failed: {#total.before with long leases}, {#total with short ones}.',
+        'The price: a short loss of heartbeats drops healthy servers. Failed: {#total.before with long leases}, {#total with short ones}.',
     },
   },
 };

@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 5,
-      caption: 'Three instances send heartbeats to the registry. balancer and app copy its list.',
+      caption: 'Three instances send heartbeats to the registry. balancer copies its list.',
       text: 'Each heartbeat renews a lease: the time for which the instance stays listed.',
       look: { nodes: ['registry'] },
       task: { says: 'Crash s2.', does: 'crash s2' },
@@ -37,8 +37,8 @@ export const guide: Guide = {
     {
       atSec: 15.6,
       caption: 'The registry has removed s2. Its cached answer and both copies still list it.',
-      text: 'So requests go on failing.',
-      look: { nodes: ['balancer', 'app'] },
+      text: 'The table also has app, a second caller. Requests go on failing.',
+      look: { views: ['beliefs'], nodes: ['balancer', 'app'] },
       pace: 2,
       shows: [
         { metric: 'registry.listed', stat: 'now', atMost: 2 },
@@ -51,6 +51,7 @@ export const guide: Guide = {
       atSec: 30,
       caption: 'Now s2 is in no list, and every request is answered.',
       text: 'Four waits add up: the lease, the search for ended leases, the cached answer, and the next copy.',
+      look: { views: ['beliefs'] },
       shows: [
         { metric: 'balancer.listed', stat: 'now', atMost: 2 },
         { metric: 'app.listed', stat: 'now', atMost: 2 },
@@ -79,9 +80,9 @@ export const guide: Guide = {
     },
     {
       atSec: 25,
-      caption: 'Every request is still answered: balancer and app use their copies.',
+      caption: 'Every request is still answered: callers use their copies of the list.',
       text: 'The copies that kept a dead instance now keep the system alive. But they learn of no change.',
-      look: { nodes: ['balancer', 'app'] },
+      look: { nodes: ['balancer'] },
       shows: [
         { node: 'registry', up: false },
         { metric: 'errorsPerSec', stat: 'count', atMost: 0 },

@@ -22,8 +22,8 @@ const link = (a: string, b: string) => ({ between: [a, b] as const, latencyMs: L
 
 export const lab: Lab = {
   invitation: {
-    is: 'The registry lists three instances. balancer and app each call them from a copy of that list.',
-    try: 'Crash s2 and see how long it stays in the lists.',
+    is: 'registry lists the servers that send it heartbeats, and balancer calls them.',
+    try: 'Crash s2 and see how long it stays listed.',
   },
   firstBreak: 'crash s2',
   scenario: {
@@ -138,8 +138,15 @@ export const lab: Lab = {
       series: [{ label: 'requests', metric: 'requests.arrived', of: 'instances', stat: 'rate' }],
     },
   ],
-  figure: { chart: 'lists', series: 'app', title: 'Listed at app' },
-  opening: { view: { id: 'beliefs', share: 0.31 } },
+  figure: { chart: 'lists', series: 'balancer', title: 'In the list of balancer' },
+  opening: {
+    cards: ['users', 'balancer', 'instances', 'registry'],
+    columns: [1, 1, 1, 1],
+    opened: [
+      { id: 'balancer', isSpare: true },
+      { id: 'registry', wide: 1.5 },
+    ],
+  },
   views: ['beliefs', 'space-time'],
   invariants: ['gone-is-forgotten-in-time', 'healthy-stay-listed'],
   experiments: [

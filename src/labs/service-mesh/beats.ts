@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'users.ratePerSec': 12 },
   invitation: {
-    is: 'A request goes from web to orders, to pay and to bank. Each has a sidecar proxy, and no sidecar retries.',
-    try: 'Let one of the three bank servers fail.',
+    is: 'A request goes from web to orders, pay and bank. A sidecar proxy makes each call.',
+    try: 'Let one bank server fail.',
   },
   break: {
     button: 'Let one bank server fail',
@@ -28,7 +28,7 @@ export const beats: CureBeats = {
     words: {
       now: 'with them',
       during:
-        '{control} tells all sidecars to retry, and no code changes. Failed: {#total.before without retries}, {#total with them}.',
+        'Now all sidecars retry, and no code has changed. Failed: {#total.before without retries}, {#total with them}.',
       outcome:
         'When {bank1} fails, a sidecar asks another server. Failed: {#total.before without retries}, {#total with them}.',
     },

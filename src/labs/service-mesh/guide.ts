@@ -8,7 +8,7 @@ export const guide: Guide = {
       atSec: 6,
       caption: 'Each instance has a sidecar: a proxy for its calls. control gives it routes.',
       text: 'canary is a new version of orders, and gets a tenth of the requests. pay and bank stand behind orders.',
-      look: { nodes: ['control', 'canary'] },
+      look: { views: ['topology'], nodes: ['control', 'canary'] },
       pace: 1.5,
       task: { says: 'Let canary fail every fifth request.', does: 'set canary.failureRatio 0.2' },
       shows: [{ metric: 'control.canaryPercent', stat: 'now', atLeast: 10, atMost: 10 }],
@@ -16,7 +16,7 @@ export const guide: Guide = {
     {
       atSec: 18,
       caption: 'control found errors in three checks. Its new routes give canary no requests.',
-      look: { nodes: ['canary'] },
+      look: { views: ['topology'], nodes: ['canary'] },
       shows: [
         { metric: 'control.badChecks', stat: 'count', atLeast: 3, atMost: 3 },
         { metric: 'canary.requests.arrived', stat: 'count', fromSec: 15.5, atMost: 0 },
@@ -27,7 +27,7 @@ export const guide: Guide = {
       atSec: 5.2,
       caption: 'We start again, and crash control. It is not on the path of the requests.',
       text: 'It also renews the certificates, with which sidecars prove who they are.',
-      look: { nodes: ['control'] },
+      look: { views: ['topology'], nodes: ['control'] },
       pace: 3.5,
       question: {
         asks: 'When do requests fail?',
@@ -50,6 +50,7 @@ export const guide: Guide = {
       caption: 'Calls went on until the certificates ran out. Now every request fails.',
       pace: 3,
       task: { says: 'Restart control.', does: 'restart control' },
+      look: { views: ['topology'] },
       shows: [
         { metric: 'throughputPerSec', stat: 'count', fromSec: 23, atMost: 0 },
         { metric: 'web.certificateLeftSec', stat: 'now', atMost: 0 },
@@ -58,13 +59,14 @@ export const guide: Guide = {
     {
       atSec: 45,
       caption: 'control has renewed the certificates. Every request is answered again.',
+      look: { views: ['topology'] },
       shows: [{ metric: 'errorsPerSec', stat: 'count', fromSec: 35, atMost: 0 }],
     },
     {
       run: { knobs: { 'control.loadsUnchecked': true } },
       atSec: 5,
       caption: 'We start again. Sidecars need a file of rules, and now load it unchecked.',
-      look: { nodes: ['control'] },
+      look: { views: ['topology'], nodes: ['control'] },
       pace: 3,
       task: { says: 'Push an oversized file.', does: 'do control pushDoubled' },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
@@ -73,6 +75,7 @@ export const guide: Guide = {
       atSec: 16,
       caption: 'One push broke every sidecar at once. Every request fails.',
       text: 'The remedy: check each file, and send it to one instance first.',
+      look: { views: ['topology'] },
       shows: [{ metric: 'throughputPerSec', stat: 'count', fromSec: 6, atMost: 0 }],
     },
   ],

@@ -26,14 +26,14 @@ function links(
 
 export const lab: Lab = {
   invitation: {
-    is: 'control gives routes and certificates to each instance’s sidecar proxy. canary is a new version.',
-    try: 'Crash control and see how long calls go on.',
+    is: 'A request goes from web to orders, pay and bank. A sidecar proxy makes each call.',
+    try: 'Crash bank1 and see how long calls go to it.',
   },
-  firstBreak: 'crash control',
+  firstBreak: 'crash bank1',
   opening: {
-    cards: ['users', 'control', 'web', 'orders', 'pay', 'bank'],
-    columns: [1, 2, 1, 1, 1],
-    folded: ['pay'],
+    cards: ['users', 'web', 'orders', 'pay', 'bank'],
+    columns: [1, 1, 1, 1, 1],
+    folded: ['orders', 'pay'],
     opened: [{ id: 'web', shows: ['hops'] }],
   },
   scenario: {
@@ -153,7 +153,7 @@ export const lab: Lab = {
       })),
     },
   ],
-  figure: { chart: 'certificates', series: 'web', title: 'Certificate of web' },
+  figure: { chart: 'calls', series: 'bank', title: 'Load on the bank' },
   views: ['beliefs', 'statechart', 'space-time'],
   invariants: ['last-good-kept', 'only-known-peers'],
   experiments: [

@@ -1,44 +1,44 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  opening: { 'async.ratePerSec': 0, 'chain.workers': 36, 'stock.showsRate': true },
   invitation: {
-    is: 'Orders from sync wait in chain until they are done. Orders from async are only put into a queue.',
-    try: 'Both need stock. Crash it and see whose orders fail.',
+    is: 'For each order, chain calls stock while the customer waits. The queue is not used.',
+    try: 'Crash stock. What happens to the orders?',
   },
   break: {
-    button: 'Crash stock for 4 s',
-    inputs: ['0s..4s crash stock'],
+    button: 'Crash stock',
+    inputs: ['0s crash stock'],
     words: {
       trouble: 'stock is down',
-      atSec: 3.9,
-      during:
-        '{stock} is down, and each order from {sync} waits for it. Failed so far: {#total order|orders}.',
-      outcome:
-        'A call needs every service at the same moment. Without {stock}, {#total orders} from {sync} failed.',
+      during: '{stock} is down, and each call of {chain} waits for it. Failed so far: {#total order|orders}.',
+      outcome: 'A call works only while the other side is up. Without {stock}, {#total orders} failed.',
     },
   },
-  harm: { says: 'orders by call failed', metric: 'sync.failures', stat: 'count' },
+  harm: { says: 'orders failed', metric: '{sync,async}.failures', stat: 'count' },
   cure: {
-    button: 'Look at the queue',
-    rival: { says: 'orders by queue failed', metric: 'async.failures', stat: 'count' },
+    button: 'Send the orders through a queue',
+    knobs: { 'sync.ratePerSec': 0, 'async.ratePerSec': 10 },
+    setting: 'a queue',
     words: {
-      atSec: 5.4,
-      before: 'by call',
-      now: 'by queue',
+      before: 'with calls',
+      now: 'with a queue',
       during:
-        'Orders from {async} wait in {queue} until {stock} is back. Failed: {#total.before by call}, {#total by queue}.',
+        'Now {desk} puts each order into {queue}, and answers at once. Failed: {#total.before with calls}, {#total with a queue}.',
       outcome:
-        '{queue} kept the orders from {async}, and {worker} now does them. Failed: {#total.before by call}, {#total by queue}.',
+        '{stock} is still down, but {queue} keeps the orders for later. Failed: {#total.before with calls}, {#total with a queue}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'ms until done, by call', metric: 'sync.doneMs', stat: 'mean' },
-    rival: { says: 'ms until done, by queue', metric: 'async.doneMs', stat: 'mean' },
+    button: 'Let stock sell out',
+    inputs: ['0s set stock.declineRatio 1'],
+    figure: { says: 'orders declined later', metric: '{sync,async}.declinedLater', stat: 'count' },
     words: {
-      during: 'An order in {queue} is accepted, but not done. Its customer does not know yet how it ends.',
+      trouble: 'stock is sold out',
+      during:
+        '{stock} declines every order, but {desk} still accepts them. Taken back: {#total.before with calls}, {#total with a queue}.',
       outcome:
-        'The price: accepted is not done. An order took {#figure.before ms by call}, and {#figure ms by queue}.',
+        'The price: accepted is not done. Orders accepted, then declined: {#total.before with calls}, {#total with a queue}.',
     },
   },
 };

@@ -1,23 +1,22 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'leaves.slowRatio': 0, 'leaves.workers': 16 },
+  opening: { 'leaves.slowRatio': 0, 'leaves.workers': 16, 'clients.timeoutMs': 600 },
   invitation: {
-    is: 'Each answer of root needs four parts. Two servers have each part, and root asks one of them.',
-    try: 'Slow one server of eight. How many answers get slow?',
+    is: 'Each answer of root needs four parts, a to d. Two servers have each part.',
+    try: 'Slow one server of eight. How many requests fail?',
   },
-  chart: { says: 'ms at root, p95' },
   break: {
     button: 'Slow one server of eight',
-    inputs: ['0s slow a1 28'],
+    inputs: ['0s slow a1 30'],
     words: {
-      trouble: 'a1 is 28 times slower',
-      during: 'Only {a1} is slow. But {root} waits for the last part, however fast the other three are.',
+      trouble: 'a1 is 30 times slower',
+      during: 'Only a1 is slow. But {root} waits for the last part, however fast the other three are.',
       outcome:
-        'One server of eight is slow, yet about every second answer needs it. One answer in twenty takes {#figure ms} or more.',
+        'One server of eight is slow, but every second answer needs it. {#total requests} took too long and failed.',
     },
   },
-  harm: { says: 'ms for the slowest answers', metric: 'root.responseTimeMs', stat: 'p95' },
+  harm: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count' },
   cure: {
     button: 'Ask a second server',
     knobs: { 'root.hedge': true },
@@ -25,18 +24,19 @@ export const beats: CureBeats = {
     words: {
       during: 'Now {root} sends a copy to the other server when a part is late. The first answer wins.',
       outcome:
-        'When {a1} is late, {a2} answers the copy. 95 % of the answers come within {#figure.before ms without hedging}, {#figure ms with it}.',
+        'When a1 is late, {root} sends a copy to a2. Failed: {#total.before without hedging}, {#total with it}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'parts sent twice', metric: 'root.copies', stat: 'count' },
+    button: 'Slow all servers',
+    inputs: ['a1', 'a2', 'b1', 'b2', 'c1', 'c2', 'd1', 'd2'].map((id) => `0s slow ${id} 5`),
+    figure: { says: 'copies sent', metric: 'root.copies', stat: 'count' },
     words: {
-      atSec: 7,
+      trouble: 'all are 5 times slower',
       during:
-        'Each copy is work that two servers do. Parts sent twice: {#total.before without hedging}, {#total with it}.',
+        'Now all servers are slow, so most parts are late. Copies: {#total.before without hedging}, {#total with it}.',
       outcome:
-        'The price is more load: each copy is work for a second server. Parts sent twice: {#total.before without hedging}, {#total with it}.',
+        'The price: when all are slow, copies only add work. Copies: {#total.before without hedging}, {#total with it}.',
     },
   },
 };

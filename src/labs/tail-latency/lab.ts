@@ -44,9 +44,12 @@ export const lab: Lab = {
     try: 'Make one slow for good and see how many answers come too late.',
   },
   opening: {
-    cards: ['clients', 'root', 'leaves', ...leaves.map(({ id }) => id)],
-    columns: [1, 1, 1 + leaves.length],
-    opened: [{ id: 'root' }],
+    cards: ['clients', 'root', 'leaves'],
+    columns: [1, 1, 1],
+    opened: [
+      { id: 'root', wide: 2.6 },
+      { id: 'leaves', asOne: true },
+    ],
   },
   scenario: {
     version: 1,
@@ -90,6 +93,7 @@ export const lab: Lab = {
     { target: 'leaves.workers', range: [1, 200], section: 'Leaves' },
     { target: 'root.workShape', section: 'Leaves' },
     { target: 'clients.ratePerSec', range: [0, 100], section: 'Traffic' },
+    { target: 'clients.timeoutMs', range: [0, 60_000], section: 'Traffic' },
     { target: 'leaves.ignoresCancel', section: 'Break a rule' },
     { target: 'root.countsErrors', section: 'Break a rule' },
   ],
@@ -175,7 +179,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'whole', series: 'part p99', title: 'Time of a part, p99' },
+  figure: { chart: 'twice', series: 'twice', title: 'Copies sent' },
   mainKnobs: ['root.hedge', 'root.hedgeDelayMs', 'leaves.slowRatio', 'leaves.serviceTimeMs'],
   views: ['waterfall', 'space-time'],
   invariants: ['answers-have-their-parts', 'no-work-for-nobody'],

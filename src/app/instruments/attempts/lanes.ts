@@ -1,116 +1,143 @@
-/** Attempts as lanes: a row for each callee, with a sign for each call. *Now* is at the right. */
+/** Attempts as lanes: a row for each server, with its signs of life over time, and the lease that they have earned. */
 import type { Point } from '../../canvas/geometry';
-import { formatSpan } from '../../format';
 import type { Size } from '../../charts/use-size';
+import { formatSpan } from '../../format';
 import type { Named } from '../drawers';
-import { around, box, disc, group, line, text, type Mark } from '../marks';
+import { around, box, group, outline, text, type Leg, type Mark, type Paint } from '../marks';
+import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
 import { cross, tick } from '../signs';
-import { fitted, saidMarks, saidWidth, saidWords, widthOf } from '../type';
+import { fitted, widthOf } from '../type';
 
 export type Lanes = Extract<Named<'attempts'>, { form: 'lanes' }>;
 type Row = Lanes['rows'][number];
 
 const NAME = { size: 15, ink: 'ink', isBold: true } as const;
+const PLATE = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
 const AXIS = 18;
 /** From this height on a row has its words above its signs. */
-const TWO_LINES = 46;
-const LEAST = 18;
+const TWO_LINES = 42;
+const LEAST = 16;
 
-function signOf({ end }: Row['calls'][number], at: Point, word: Lanes['word'], reach: number): Mark[] {
-  if (end === undefined) return [disc(at, reach, { fill: word === 'probe' ? 'link' : 'acc' })];
-  if (end !== 'answer' && end !== 'cancelled') return cross(at, reach - 1);
+interface Band {
+  xOf: (us: number) => number;
+  left: number;
+  right: number;
+  y: number;
+  high: number;
+}
+
+function heart({ x, y }: Point, r: number): Mark {
+  const legs: Leg[] = [
+    [x, y + r],
+    [x - 1.9 * r, y - 0.3 * r, x - 0.6 * r, y - 1.5 * r, x, y - 0.5 * r],
+    [x + 0.6 * r, y - 1.5 * r, x + 1.9 * r, y - 0.3 * r, x, y + r],
+  ];
+  return outline(legs, { fill: 'ok' });
+}
+
+function leaseMarks({ lease, note }: Row, { xOf, left, right, y, high }: Band): Mark[] {
+  if (!lease) return [];
+  const [x, end] = [Math.max(left, xOf(lease.fromUs)), Math.min(right, xOf(lease.untilUs))];
+  if (end <= x) return [];
+  const paint: Paint =
+    note.stress === 'hurts'
+      ? { fill: 'bad2', stroke: 'bad' }
+      : note.stress === 'warns'
+        ? { fill: 'warn2', stroke: 'warn' }
+        : { fill: 'acc2', stroke: 'acc' };
+  const at = { x: x + 12, y };
+  const says = `lease of ${formatSpan(lease.untilUs - lease.fromUs)}`;
+  const within = fitted([says, 'lease'], at, end - at.x - 2, NAME);
   return [
-    word === 'probe' && reach >= 5 ? tick(at) : disc(at, reach - 0.5, { stroke: 'acc', fill: 'raised' }),
+    box({ x, y: y - high / 2, width: end - x, height: high }, 6, paint),
+    ...(high < 15
+      ? []
+      : within.length > 0
+        ? within
+        : fitted([says, 'lease'], { x: end + 5, y }, right - end - 7, { ink: 'ink' })),
   ];
 }
 
-/** The words of a row from the right to the left, as many as fit. @returns them and their left edge */
-function wordsOf({ said }: Row, right: number, least: number, y: number, size: number): [Mark[], number] {
-  const marks: Mark[] = [];
-  let x = right;
-  for (const one of said) {
-    const short = { ...one, says: one.says.split(/[:,]/)[0] ?? '' };
-    const shown = [one, short].find((words) => x - saidWidth(words, size) >= least);
-    if (!shown) break;
-    marks.push(...saidMarks(shown, { x, y }, size, 'end'));
-    x -=
-      Math.max(saidWidth(shown, size), saidWidth({ ...shown, value: shown.value === '' ? '' : '00' }, size)) +
-      14;
-  }
-  return [marks, x];
-}
-
-function rowMarks(row: Row, { spanUs, word }: Lanes, width: number, pitch: number, nowUs: number): Mark[] {
-  const isHigh = pitch >= TWO_LINES;
-  const nameEnd = widthOf(row.name, NAME) + 10;
-  const band = isHigh ? Math.min(30, pitch - 28) : pitch - 4;
-  const [wordsY, y] = isHigh ? [pitch / 2 - band / 2 - 3, pitch / 2 + 11] : [pitch / 2, pitch / 2];
-  const [left, right] = isHigh ? [0, width] : [Math.max(30, nameEnd), width - 112];
-  const [words] = wordsOf(row, width, isHigh ? nameEnd : right + 4, wordsY, isHigh ? 18 : 15);
-  const xOf = (us: number): number => right - 8 - ((right - left - 16) * (nowUs - us)) / spanUs;
-  const reach = Math.max(
-    3,
-    Math.min(5.5, band / 2 - 2, word === 'probe' ? (right - left) / row.calls.length / 2 : 6),
-  );
-  const marks = [
-    ...fitted([row.name], { x: 0, y: wordsY }, width / 3, NAME),
-    ...words,
-    box({ x: left, y: y - band / 2, width: right - left, height: band }, 8, { fill: 'hover', tint: 0.7 }),
-    ...row.calls.flatMap((call) => signOf(call, { x: xOf(call.fromUs), y }, word, reach)),
-  ];
-  if (!row.deed) return marks;
-  const type = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
-  const wide = widthOf(row.deed.says, type) + 12;
-  const at = { x: Math.max(left + wide / 2, Math.min(right - wide / 2, xOf(row.deed.atUs) + wide / 2)), y };
+function bandMarks(row: Row, { word }: Lanes, band: Band): Mark[] {
+  const { xOf, left, right, y, high } = band;
+  const { deed, signs } = row;
+  const wide = widthOf(deed?.says ?? '', PLATE) + 12;
+  const at = { x: Math.max(left + wide / 2, Math.min(right - wide / 2, xOf(deed?.atUs ?? 0) + wide / 2)), y };
+  const gap =
+    signs.length > 1 ? (xOf(signs.at(-1)?.atUs ?? 0) - xOf(signs[0]?.atUs ?? 0)) / (signs.length - 1) : 20;
+  const reach = Math.max(2, Math.min(7, high / 3, gap / 2.4));
+  const drawn = signs.flatMap(({ atUs, hasFailed }) => {
+    const point = { x: xOf(atUs), y };
+    if (deed && Math.abs(point.x - at.x) < wide / 2 + 6) return [];
+    if (hasFailed) return cross(point, Math.min(5, reach));
+    return word === 'probe' ? tick(point) : heart(point, reach);
+  });
   return [
-    ...marks,
-    box(around(at, wide, Math.min(22, band)), 6, { fill: 'warn' }),
-    text(row.deed.says, at, type),
-  ];
-}
-
-/** The place of a defence that is off, above the rows. */
-export function lackingMarks(words: string, width: number): Mark[] {
-  return [
-    box({ x: 1, y: 1, width: width - 2, height: 28 }, 8, { stroke: 'you', thick: 2, dash: [6, 6] }),
-    ...fitted([words], { x: width / 2, y: 15 }, width - 12, { ...NAME, ink: 'you', align: 'middle' }),
+    box({ x: left, y: y - high / 2, width: right - left, height: high }, 8, { fill: 'hover', tint: 0.7 }),
+    ...leaseMarks(row, band),
+    ...drawn,
+    ...(deed
+      ? [box(around(at, wide, Math.min(24, high)), 6, { fill: 'warn' }), text(deed.says, at, PLATE)]
+      : []),
   ];
 }
 
 export function drawLanes(data: Lanes, { width, height }: Size, nowUs: number): Mark[] {
-  const { rows, spanUs, word, lacks } = data;
-  const top = lacks !== undefined && height >= 130 ? 34 : 0;
+  const { rows, spanUs, aheadUs = 0, word, defence } = data;
+  const top = defence && height >= rows.length * TWO_LINES + DEFENCE_HEIGHT ? DEFENCE_HEIGHT : 0;
   const hasAxis = height - top >= rows.length * TWO_LINES + AXIS;
   const room = height - top - (hasAxis ? AXIS : 0);
   const shown = rows.slice(0, Math.max(1, Math.floor(room / LEAST)));
-  const pitch = Math.min(96, room / Math.max(1, shown.length));
-  const [y, small] = [height - 7, { size: 12 }];
+  const pitch = room / Math.max(1, shown.length);
+  const isHigh = pitch >= TWO_LINES;
+  const nameEnd = Math.max(...shown.map(({ name }) => widthOf(name, NAME)), 0) + 10;
+  const left = isHigh ? 0 : Math.min(nameEnd, width / 3);
+  const xOf = (us: number): number =>
+    left + 14 + ((width - left - 28) * (us - nowUs + spanUs)) / (spanUs + aheadUs);
+  const high = isHigh ? Math.min(38, pitch - 26) : Math.min(30, pitch - 3);
+  const band = { xOf, left, right: width, high, y: pitch / 2 + (isHigh ? 11 : 0) };
+  const [wordsY, nowX] = [isHigh ? band.y - high / 2 - 14 : band.y, xOf(nowUs)];
+  const tip = band.y + high / 2;
+  const now = outline(
+    [
+      [nowX, tip - 5],
+      [nowX + 5, tip + 3],
+      [nowX - 5, tip + 3],
+    ],
+    { fill: 'ink' },
+  );
+  const drawn = shown.map((row, i) =>
+    group(row.name, { x: 0, y: top + i * pitch }, [
+      ...fitted([row.name], { x: 0, y: wordsY }, isHigh ? width / 3 : left, NAME),
+      ...(isHigh
+        ? noteMarks(
+            row.note,
+            { x: nameEnd, y: wordsY },
+            width - nameEnd,
+            1,
+            row.note.stress === 'calm' ? { ink: 'ink2', isBold: false } : {},
+          )
+        : []),
+      ...bandMarks(row, data, band),
+      ...(aheadUs > 0 && pitch >= 56 ? [now] : []),
+    ]),
+  );
+  const y = height - 7;
   const axis = [
-    ...fitted([`${word}s of the last ${formatSpan(spanUs)}`], { x: 0, y }, width - 56, small),
-    line(
-      [
-        [width - 50, y],
-        [width - 32, y],
-      ],
-      { stroke: 'ink3', thick: 1 },
-    ),
-    text('now', { x: width, y }, { ...small, align: 'end' }),
+    ...fitted([`${word}s of the last ${formatSpan(spanUs)}`, `${word}s`], { x: 0, y }, nowX - 20, {
+      ink: word === 'probe' ? 'ink2' : 'ok',
+    }),
+    text('now', { x: nowX, y }, { align: 'middle' }),
   ];
-  return [
-    ...(top > 0 ? lackingMarks(lacks ?? '', width) : []),
-    ...(hasAxis ? axis : []),
-    ...shown.map((row, i) =>
-      group(row.name, { x: 0, y: top + i * pitch }, rowMarks(row, data, width, pitch, nowUs)),
-    ),
-  ];
+  return [...(defence && top > 0 ? defenceMarks(defence, width) : []), ...(hasAxis ? axis : []), ...drawn];
 }
 
-export function sayLanes({ rows, word, spanUs, lacks }: Lanes): string[] {
+export function sayLanes({ rows, word, spanUs, defence }: Lanes): string[] {
   return [
-    `The ${word}s of the last ${formatSpan(spanUs)}${lacks === undefined ? '' : `; ${lacks}`}.`,
-    ...rows.map(({ name, calls, said }) => {
-      const bad = calls.filter(({ end }) => end !== undefined && end !== 'answer' && end !== 'cancelled');
-      return `${name}: ${String(calls.length)} sent, ${String(bad.length)} failed; ${said.map(saidWords).join(', ')}.`;
+    `The ${word}s of the last ${formatSpan(spanUs)}${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
+    ...rows.map(({ name, signs, note }) => {
+      const failed = signs.filter(({ hasFailed }) => hasFailed).length;
+      return `${name}: ${String(signs.length - failed)} good, ${String(failed)} failed; ${note.words[0] ?? ''}.`;
     }),
   ];
 }

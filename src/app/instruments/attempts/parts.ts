@@ -1,37 +1,34 @@
-/** Attempts by their parts: all requests begin at the left, so that the part that decides is the longest bar. */
-import type { Said } from '../../../protocol/messages';
+/** Attempts by their parts: a few requests that all begin at the left, so that the part that decides is the longest bar. */
 import type { Size } from '../../charts/use-size';
 import { formatNumber, formatSpan } from '../../format';
 import type { Named } from '../drawers';
 import { box, group, line, text, type Ink, type Mark, type Type } from '../marks';
-import { fitted, saidMarks, saidWidth, saidWords, widthOf } from '../type';
-import { lackingMarks } from './lanes';
+import { DEFENCE_HEIGHT, defenceMarks, noteMarks } from '../note';
+import { broken, fitted, paragraph, saidMarks, saidWords, widthOf } from '../type';
 
 export type Parts = Extract<Named<'attempts'>, { form: 'parts' }>;
 type Row = Parts['rows'][number];
 type Lane = Row['lanes'][number];
 
-const LANE = { least: 13, counted: 16 };
+const LANE = { least: 13, good: 18, most: 52 };
+/** The words above the lanes of a row, and the room below them. */
+const HEADING = 24;
 const GAP = 12;
-const AXIS = 18;
-const SMALL: Type = { size: 12 };
-/** The room for the time of an answer, behind the longest bar. */
-const TIME = 78;
+const MOST_ROWS = 3;
+const NAME: Type = { isBold: true, align: 'end' };
+const BOLD = { size: 15, isBold: true } as const;
 
 interface Scale {
+  xOf: (us: number) => number;
   left: number;
-  /** The end of the longest bar, and of the room. */
-  right: number;
   width: number;
   lane: number;
-  spanUs: number;
-  /** Words begin behind the line of the moment. */
-  momentUs: number;
   nowUs: number;
 }
 
-const along = ({ left, right, spanUs }: Scale, us: number): number =>
-  left + (right - left) * Math.min(1, us / spanUs);
+/** In a narrower place a lane has only the last word of its name. */
+const NARROW = 400;
+const shortName = ({ name }: Lane): string => name.split(' ').at(-1) ?? name;
 
 function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): Ink {
   if (isLate === true || end === 'error' || end === 'timeout' || end === 'refused') return 'bad';
@@ -39,134 +36,131 @@ function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): In
   return end === 'cancelled' ? 'link' : 'acc';
 }
 
-function timeOf({ fromUs, untilUs, hasFailed, lanes }: Row, nowUs: number): Said {
-  if (hasFailed) return { value: '', says: 'failed', stress: 'hurts' };
-  const ms = Math.round(((untilUs ?? nowUs) - fromUs) / 1000);
-  const stress = lanes.some(({ isLate }) => isLate) ? 'hurts' : 'calm';
-  return ms < 1000 ? { value: ms, says: 'ms', stress } : { value: (ms / 1000).toFixed(1), says: 's', stress };
-}
-
-function rowMarks(row: Row, scale: Scale): Mark[] {
-  const { left, width, lane, nowUs } = scale;
-  const endUs = row.untilUs ?? nowUs;
-  const xOf = (us: number): number => along(scale, us - row.fromUs);
-  const [end, height] = [xOf(endUs), row.lanes.length * lane];
-  const late = row.lanes.findIndex(({ isLate }) => isLate);
-  const marks: Mark[] =
-    late < 0 ? [] : [box({ x: left, y: 0, width: end - left, height }, 3, { fill: 'bad', tint: 0.12 })];
-  for (const [i, one] of row.lanes.entries()) {
-    const y = (i + 0.5) * lane;
-    const name: Type = one.isLate ? { ...SMALL, ink: 'bad', isBold: true } : SMALL;
-    marks.push(text(one.name, { x: left - 6, y }, { ...name, align: 'end' }));
-    for (const bar of one.bars) {
-      const [x, to] = [xOf(bar.fromUs), xOf(bar.untilUs ?? endUs)];
-      const size = { width: Math.max(2, to - x - 1.5), height: lane - 4 };
-      marks.push(box({ x, y: y - size.height / 2, ...size }, 3, { fill: inkOf(bar, one) }));
-    }
-    if (one.said && one.said.stress !== 'calm')
-      marks.push(...saidMarks(one.said, { x: width, y }, 15, 'end'));
-  }
-  const time = timeOf(row, nowUs);
-  marks.push(
-    line(
-      [
-        [end + 1, 0],
-        [end + 1, height],
-      ],
-      { stroke: late < 0 ? 'ink3' : 'bad' },
-    ),
-  );
-  const last = width - (row.lanes.some(({ said }) => said) ? 62 : 0);
-  const clear = along(scale, scale.momentUs);
-  const timeX = Math.max(end, clear) + 8;
-  const timeEnd = timeX + saidWidth(time, 17);
-  if (timeEnd <= last) marks.push(...saidMarks(time, { x: timeX, y: height / 2 }, 17));
-  const type: Type = { ink: 'ink', size: 15 };
-  const ready = Math.max(
-    clear,
-    ...row.lanes.flatMap(({ bars, isLate }) =>
-      isLate ? [] : bars.map(({ untilUs = endUs }) => xOf(untilUs)),
-    ),
-  );
-  const y = late < row.lanes.length / 2 ? height - lane : lane;
-  const within =
-    late >= 0 && row.lanes.length > 2 ? fitted(row.notes, { x: ready + 10, y }, end - ready - 14, type) : [];
-  const behind = fitted(row.notes, { x: timeEnd + 12, y: height / 2 }, last - timeEnd - 12, type);
-  return [...marks, ...(within.length > 0 ? within : behind)];
-}
-
-function momentMarks({ moment }: Parts, scale: Scale, bottom: number): Mark[] {
-  if (!moment) return [];
-  const [x, ink] = [along(scale, moment.afterUs), moment.isOff ? 'you' : 'warn'] as const;
+/** How a request has ended, and why. */
+function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): string[] {
+  const tookUs = Math.round(((untilUs ?? 0) - fromUs) / 1000) * 1000;
+  const end = hasFailed
+    ? 'failed'
+    : untilUs === undefined
+      ? 'still waits'
+      : `answered${isTimed ? ` in ${formatSpan(tookUs)}` : ''}`;
+  const short = hasFailed || untilUs === undefined ? end : 'answered';
   return [
-    line(
-      [
-        [x, 2],
-        [x, bottom],
-      ],
-      { stroke: ink, dash: [5, 5] },
-    ),
-    ...fitted(moment.says, { x: x + 8, y: 9 }, scale.width - x - 8, { ink, isBold: true, size: 15 }),
+    ...notes.flatMap((note) => [`Request ${end}: ${note}`, `Request ${short}: ${note}`]),
+    ...notes,
+    `Request ${end}`,
+    end,
   ];
 }
 
-export function drawParts(data: Parts, { width, height }: Size, nowUs: number): Mark[] {
-  const { rows, spanUs } = data;
-  const lanes = rows.flatMap((row) => row.lanes);
-  const isCounted = lanes.some(({ said }) => said);
-  const lane = isCounted ? LANE.counted : LANE.least;
-  const left = Math.max(16, ...lanes.map(({ name }) => widthOf(name, { ...SMALL, isBold: true }))) + 8;
-  const scale = {
-    left,
-    right: width - TIME - (isCounted ? 44 : 0),
-    width,
-    lane,
-    spanUs,
-    momentUs: data.moment?.afterUs ?? 0,
-    nowUs,
-  };
-  const [top, bottom] = [
-    data.moment ? 22 : data.lacks !== undefined && height >= 200 ? 34 : 0,
-    height - AXIS,
-  ];
-  const least = Math.max(1, ...rows.map((row) => row.lanes.length)) * lane + GAP;
-  const places = Math.floor((bottom - top + GAP / 2) / least);
-  const pitch = (bottom - top + GAP / 2) / Math.max(1, places);
-  const axis = [0, 0.5, 1].flatMap((share) => {
-    const x = along(scale, share * spanUs);
-    const label = text(
-      share === 0 ? '0' : formatSpan(share * spanUs),
-      { x, y: height - 7 },
-      { ...SMALL, align: 'middle' },
-    );
+function laneMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale, y: number): Mark[] {
+  const high = lane - Math.max(3, lane / 5);
+  const bars = one.bars.flatMap((bar, i, { length }) => {
+    const [x, to] = [xOf(bar.fromUs - row.fromUs), xOf((bar.untilUs ?? row.untilUs ?? nowUs) - row.fromUs)];
+    const ink = inkOf(bar, one);
+    const words = high >= 13 && bar.says !== undefined ? [bar.says] : [];
+    const type = { ink: ink === 'link' ? 'ink' : 'on-acc', isBold: true, align: 'middle' } as const;
+    const within = fitted(words, { x: (x + to - 1.5) / 2, y }, to - x - 4, type);
+    // Words that are too long stand beside the bar: left of the first of two, and else right.
+    const beside =
+      i < length - 1
+        ? fitted(words, { x: x - 6, y }, x - left - 6, { ...BOLD, ink, align: 'end' })
+        : fitted(words, { x: to + 5, y }, width - to - 86, { ...BOLD, ink });
     return [
-      line(
-        [
-          [x, top],
-          [x, bottom],
-        ],
-        { stroke: 'line', thick: 1 },
-      ),
-      ...(share === 0.5 && width < 280 ? [] : [label]),
+      box({ x, y: y - high / 2, width: Math.max(2, to - x - 1.5), height: high }, 4, { fill: ink }),
+      ...(within.length > 0 || length > 2 || high < 15 ? within : beside),
     ];
   });
-  // The newest request has hardly begun, so it is the first to be left out.
-  const shown = (rows.length > places ? rows.slice(0, -1) : rows).slice(-places);
-  const drawn = (places > 0 ? shown : []).map((row, i) => ({
-    ...group(row.request, { x: 0, y: top + 2 + i * pitch }, rowMarks(row, scale)),
-    request: row.request,
-  }));
-  const place = top > 22 ? lackingMarks(data.lacks ?? '', width) : [];
-  return [...place, ...axis, ...momentMarks(data, scale, bottom), ...drawn];
+  const size = lane >= 24 ? 15 : lane >= 15 ? 13 : 12;
+  return [
+    ...fitted([one.name, shortName(one)], { x: left - 8, y }, left - 8, {
+      ...NAME,
+      size,
+      ink: one.isLate ? 'bad' : 'ink2',
+    }),
+    ...bars,
+    ...(one.said && lane >= 16 ? saidMarks(one.said, { x: width, y }, lane >= 24 ? 20 : 15, 'end') : []),
+  ];
 }
 
-export function sayParts({ rows }: Parts, nowUs: number): string[] {
+function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
+  const bottom = HEADING + row.lanes.length * scale.lane;
+  const x = scale.xOf(limitUs ?? 0);
+  const limit = line(
+    [
+      [x, HEADING - 2],
+      [x, bottom + 2],
+    ],
+    { stroke: 'ink2', dash: [4, 4] },
+  );
+  const stress = row.hasFailed ? 'hurts' : 'calm';
   return [
-    'A sample of the last requests, with their parts.',
+    ...noteMarks({ words: headingOf(row, limitUs !== undefined), stress }, { x: 0, y: 10 }, scale.width),
+    ...(limitUs === undefined ? [] : [limit]),
+    ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING + (i + 0.5) * scale.lane)),
+  ];
+}
+
+function missingMarks(words: string, { width, height }: Size): Mark[] {
+  const type = { size: 17, isBold: true, ink: 'bad', align: 'middle' } as const;
+  const y = height / 2 - 10 * (broken(words, width - 32, type).length - 1);
+  return [
+    box({ x: 1, y: 1, width: width - 2, height: height - 2 }, 12, { stroke: 'bad', thick: 2, dash: [6, 6] }),
+    ...paragraph(words, { x: width / 2, y }, width - 32, Math.floor(height / 21), type),
+  ];
+}
+
+/** The words below the rows: at the time at which the user gives up, or else at the end of the scale. */
+function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number): Mark[] {
+  const span = formatSpan(limitUs ?? spanUs);
+  const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
+  const x = xOf(limitUs ?? spanUs);
+  return [text('0', { x: left, y }), ...fitted(words, { x, y }, x - left - 16, { align: 'end' })];
+}
+
+export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
+  const { rows, spanUs, defence, missing } = data;
+  const { width, height } = size;
+  if (missing !== undefined) return missingMarks(missing, size);
+  const top = defence && height >= 170 ? DEFENCE_HEIGHT : 0;
+  const bottom = height - (height >= 130 ? 16 : 0);
+  const laneOf = (some: readonly Row[]): number =>
+    (bottom - top - some.length * (HEADING + GAP) + GAP / 2) /
+    some.reduce((sum, row) => sum + row.lanes.length, 0);
+  let shown = rows.slice(-MOST_ROWS);
+  while (shown.length > 1 && laneOf(shown) < LANE.good) shown = shown.slice(1);
+  const lane = Math.max(LANE.least, Math.min(LANE.most, laneOf(shown)));
+  const most = Math.floor((bottom - top - HEADING - 2) / lane + 0.01);
+  const lanes = shown.flatMap((row) => row.lanes);
+  const left = Math.min(
+    width / 2,
+    Math.max(16, ...lanes.map((one) => widthOf(width < NARROW ? shortName(one) : one.name, BOLD))) + 10,
+  );
+  const right = width - (lanes.some(({ said }) => said) ? 76 : 3);
+  const xOf = (us: number): number => left + (right - left) * Math.max(0, Math.min(1, us / spanUs));
+  const scale = { xOf, left, width, lane, nowUs };
+  const spare = Math.max(0, ((laneOf(shown) - lane) * lanes.length) / shown.length);
+  let y = top + spare / 2;
+  const drawn = (most > 0 ? shown : []).map((row) => {
+    const marks = rowMarks({ ...row, lanes: row.lanes.slice(0, most) }, data, scale);
+    const placed = { ...group(row.request, { x: 0, y }, marks), request: row.request };
+    y += HEADING + GAP + row.lanes.length * lane + spare;
+    return placed;
+  });
+  return [
+    ...(defence && top > 0 ? defenceMarks(defence, width) : []),
+    ...(bottom < height && drawn.length > 0 ? axisMarks(data, scale, height - 7) : []),
+    ...drawn,
+  ];
+}
+
+export function sayParts({ rows, missing, defence }: Parts): string[] {
+  return [
+    missing ??
+      `A sample of the last requests, with their parts${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map((row) => {
       const counts = row.lanes.flatMap(({ name, said }) => (said ? `${saidWords(said)} to ${name}` : []));
-      const facts = [saidWords(timeOf(row, nowUs)), ...counts, ...row.notes.slice(0, 1)];
-      return `Request ${formatNumber(row.request)}: ${facts.join('; ')}.`;
+      return `${[headingOf(row)[0], ...counts].join('; ')} (number ${formatNumber(row.request)}).`;
     }),
   ];
 }

@@ -2,14 +2,17 @@
 import { formatNumber, formatSince } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import type { Mark } from '../marks';
+import { noteMarks } from '../note';
 import { fitted, NO_BREAK, paragraph, saidMarks, saidWidth } from '../type';
 import { gridOf, NEARLY } from './grid';
-import { queueMarks, queueWords } from './queue';
+import { heapMarks, queueMarks, queueWords } from './queue';
 
 type Seats = Named<'seats'>;
 
 /** In a lower place the queue is one row. */
 const LOW = 100;
+/** The room of a note below the seats. */
+const NOTE = 28;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
 function titlesOf({ word, count, taken, seats }: Seats): string[] {
@@ -33,13 +36,16 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
   const grid = gridOf(
     data,
     {
-      width: hasQueue(data) ? Math.max(width * 0.3, Math.min(width * 0.62, width - 120)) : width,
+      width: hasQueue(data)
+        ? Math.max(width * 0.3, Math.min(width * (data.note ? 0.3 : 0.62), width - 120))
+        : width,
       height: Math.min(50, height - top),
     },
     nowUs,
   );
   const [x, y] = [hasQueue(data) ? width - grid.width : 0, top + (height - top - grid.height) / 2];
-  const isLong = queue.oldest.some(({ look }) => look === 'wrong' || look === 'gone');
+  const isLong =
+    queue.length > data.count && queue.oldest.some(({ look }) => look === 'wrong' || look === 'gone');
   const isFull = queue.length > 0 && queue.length === queue.limit;
   const stress = isLong ? 'hurts' : isFull ? 'warns' : 'calm';
   const said = {
@@ -56,21 +62,28 @@ function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
       : [];
   const left = top > 0 ? 0 : words;
   if (!hasQueue(data) || x < words) return [...title, ...grid.at(x, y)];
+  const room = { x: left + 4, y, width: x - left - 14, height: grid.height };
+  const heap = { x: left, y: top, width: x - left - 6, height: height - top };
+  const middle = { x: left + heap.width / 2, y: top + heap.height / 2 };
+  const waiting = data.note
+    ? [
+        ...heapMarks(queue, heap, isLong),
+        ...(queue.length === 0 ? noteMarks(data.note, middle, heap.width - 8, 1, { align: 'middle' }) : []),
+      ]
+    : queueMarks(queue, room, x - 20);
   return [
     ...saidMarks(said, { x: 0, y: top > 0 ? 9 : height / 2 }, 17),
-    ...(x - left < 44
-      ? []
-      : queueMarks(queue, { x: left + 4, y, width: x - left - 14, height: grid.height }, x - 20)),
+    ...(x - left < 44 ? [] : waiting),
     ...title,
     ...grid.at(x, y),
   ];
 }
 
-function draw(data: Seats, place: Place<Seats>): Mark[] {
+function drawAll(data: Seats, place: Place<Seats>): Mark[] {
   const { width, height, nowUs } = place;
   if (height < LOW) return drawRow(data, place);
   const { seats, queue } = data;
-  const lines = height >= 200 ? 2 : 1;
+  const lines = height >= 200 && !data.note ? 2 : 1;
   const top = lines * 24 + 6;
   const share = !hasQueue(data) ? 1 : seats.length > 8 ? 0.56 : 0.3;
   const grid = gridOf(data, { width: width * share - 2, height: height - top }, nowUs);
@@ -101,12 +114,25 @@ function draw(data: Seats, place: Place<Seats>): Mark[] {
   ];
 }
 
+function draw(data: Seats, place: Place<Seats>): Mark[] {
+  const { width, height } = place;
+  if (!data.note || height < (hasQueue(data) ? LOW : 54) + NOTE) return drawAll(data, place);
+  return [
+    ...drawAll(data, { ...place, height: height - NOTE }),
+    ...noteMarks(data.note, { x: width / 2, y: height - 10 }, width, 1, {
+      align: 'middle',
+      size: width >= 400 ? 17 : 15,
+    }),
+  ];
+}
+
 export const drawer: Drawer<Seats> = {
   wants: (data) => ({ least: hasQueue(data) ? 190 : 140, grows: 1 }),
   draw,
   say: (data, nowUs) => [
     `${formatNumber(data.taken)} of ${formatNumber(data.count)} ${data.word}s are busy. ` +
       `In the queue: ${formatNumber(data.queue.length)}, of which ${formatNumber(data.queue.gone)} have no caller any more.`,
+    ...(data.note?.words.slice(0, 1) ?? []),
     ...data.seats.flatMap((seat, i) => {
       if (!seat) return [];
       const does = seat.waitsFor === undefined ? 'has worked' : `has waited for ${seat.waitsFor}`;

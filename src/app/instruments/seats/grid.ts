@@ -52,7 +52,12 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): 
 /** The seats within the wall, and those outside. The wall has fewer seats while the others need them. */
 function blocksOf({ seats, wall }: Seats): (readonly Seat[])[] {
   if (typeof wall !== 'object' || wall.seats >= seats.length) return [seats];
-  const within = seats.filter((seat) => seat?.waitsFor === wall.around).slice(0, wall.seats);
+  const waiting = seats.filter((seat) => seat?.waitsFor === wall.around);
+  // A request of the same sender is about to wait too, or has just done so.
+  const alike = seats.filter(
+    (seat) => seat?.who !== undefined && seat.who === waiting[0]?.who && !waiting.includes(seat),
+  );
+  const within = [...waiting, ...alike].slice(0, wall.seats);
   const others = seats.filter((seat) => seat !== null && !within.includes(seat));
   const size = Math.min(wall.seats, seats.length - others.length);
   const filled = (some: readonly Seat[], length: number): Seat[] =>
@@ -100,8 +105,10 @@ export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
       (room.width - 2 * pad) / across,
       (room.height - extra) / rowsOf(across),
     );
+  const scoreOf = (across: number): number =>
+    pitchOf(across) * (rowsOf(across) * across === length ? 1.15 : 1);
   const across = Array.from({ length }, (_, i) => i + 1).reduce(
-    (best, one) => (pitchOf(one) > pitchOf(best) ? one : best),
+    (best, one) => (scoreOf(one) > scoreOf(best) ? one : best),
     1,
   );
   const pitch = pitchOf(across);

@@ -4,7 +4,7 @@ import type { Box, Point } from '../../canvas/geometry';
 import { formatNumber } from '../../format';
 import type { Named } from '../drawers';
 import { around, box, disc, group, line, ORIGIN, text, type Leg, type Mark } from '../marks';
-import { pieceMarks, pieceWidth } from '../signs';
+import { inkOf, pieceMarks, pieceWidth } from '../signs';
 import { saidMarks, saidWidth, widthOf } from '../type';
 
 type Queue = Named<'seats'>['queue'];
@@ -32,15 +32,24 @@ export function queueWords({ length, gone, limit }: Queue, { x, y, width }: Box,
 }
 
 /** @param exitX where the band leaves for the seats */
-export function queueMarks({ length, limit, oldest, newest }: Queue, room: Box, exitX: number): Mark[] {
+export function queueMarks(
+  { length, limit, oldest, newest, longest = '' }: Queue,
+  room: Box,
+  exitX: number,
+): Mark[] {
   const isRow = room.height < 56;
-  const hasWords = oldest.some((piece) => piece.text.length > 2);
+  const hasWords = longest !== '' || oldest.some((piece) => piece.text.length > 2);
   const roomy = room.height >= 280 ? 32 : room.height >= 150 ? 28 : 22;
   const size = isRow ? Math.min(24, room.height - 6) : hasWords ? 22 : roomy;
-  const widest = Math.max(size, ...[...oldest, ...newest].map((piece) => pieceWidth(piece, size)));
+  const widest = Math.max(
+    size,
+    ...[...oldest, ...newest, { text: longest, look: 'asks' } as const].map((piece) =>
+      pieceWidth(piece, size),
+    ),
+  );
   const pitch = {
-    x: Math.min(room.width, widest + (isRow ? 3 : hasWords ? 8 : 14)),
-    y: isRow ? room.height : size + (size > 28 ? 14 : 10),
+    x: Math.min(room.width, widest + (isRow ? 3 : hasWords ? 6 : 14)),
+    y: isRow ? room.height : size + (size > 28 ? 14 : longest === '' ? 10 : 8),
   };
   const down = Math.max(1, Math.min(hasWords ? 10 : 6, Math.floor(room.height / pitch.y), limit ?? Infinity));
   const wanted = Math.ceil(Math.min(MOST_PLACES, Math.max(length, limit ?? Infinity)) / down);
@@ -83,4 +92,20 @@ export function queueMarks({ length, limit, oldest, newest }: Queue, room: Box, 
       ? [box(sign, 8, { fill: 'panel' }), text(`${formatNumber(length - shown.length)} more`, middle, type)]
       : [];
   return [band, { is: 'dots', places: free, radius: 1.5, fill: 'link' }, ...pieces, ...more];
+}
+
+/** A low queue as a heap of dots, as small as they must be. What does not fit is only counted. */
+export function heapMarks({ length, oldest }: Queue, room: Box, isHarm: boolean): Mark[] {
+  const placesAt = (pitch: number): number =>
+    Math.floor(room.width / pitch) * Math.floor(room.height / pitch);
+  const pitch = [18, 14, 12, 10].find((one) => placesAt(one) >= length) ?? 8;
+  const down = Math.floor(room.height / pitch);
+  const dots = Array.from({ length: Math.min(length, placesAt(pitch)) }, (_, i) => {
+    const at = {
+      x: room.x + room.width - (Math.floor(i / down) + 0.5) * pitch,
+      y: room.y + room.height / 2 + ((i % down) + 0.5 - down / 2) * pitch,
+    };
+    return disc(at, pitch * 0.4, { fill: isHarm ? 'bad' : inkOf({ look: 'asks', who: oldest[i]?.who }) });
+  });
+  return [box(room, 8, { fill: 'hover', tint: 0.7 }), ...dots];
 }

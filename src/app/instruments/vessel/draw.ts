@@ -4,6 +4,7 @@ import type { Size } from '../../charts/use-size';
 import { formatNumber } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import { box, disc, group, line, ORIGIN, type Leg, type Mark } from '../marks';
+import { noteMarks } from '../note';
 import { fitted, paragraph, saidMarks, saidWidth, saidWords, widthOf } from '../type';
 import { drawPile } from './pile';
 import { lacking, wall } from './wall';
@@ -103,7 +104,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   ];
 }
 
-const BUCKET = { least: 84, most: 118, small: 26 };
+const BUCKET = { least: 84, most: 160, small: 26 };
 
 /** Small vessels with their levels, for the clients that have no large one. */
 function smallOnes(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {
@@ -137,7 +138,7 @@ function drawMany(
   { width, height }: Size,
 ): Mark[] {
   const top = data.refill !== undefined && height >= 130 ? 24 : 0;
-  const small = width >= 3 * BUCKET.least ? Math.min(5 * BUCKET.small, width / 4) : 0;
+  const small = width >= 3 * BUCKET.least && count > 3 ? Math.min(5 * BUCKET.small, width / 4) : 0;
   const large = [data, ...first].slice(
     0,
     Math.max(1, Math.min(4, Math.floor((width - small) / BUCKET.least))),
@@ -147,7 +148,11 @@ function drawMany(
   const others =
     small > 0 && rest > 0 ? smallOnes(first.slice(large.length - 1), rest, { ...size, width: small }) : [];
   return [
-    ...(top > 0 ? fitted([data.refill ?? ''], { x: 0, y: 9 }, width) : []),
+    ...(top > 0
+      ? data.note
+        ? noteMarks(data.note, { x: 0, y: 9 }, width)
+        : fitted([data.refill ?? ''], { x: 0, y: 9 }, width)
+      : []),
     ...large.map((one, i) => group(one.name, { x: i * pitch, y: top }, drawTokens(one, size))),
     group('others', { x: large.length * pitch, y: top }, others),
   ];
@@ -161,7 +166,7 @@ function draw(data: Vessel, place: Place<Vessel>): Mark[] {
   return data.others ? drawMany(data, data.others, place) : drawTokens(data, place);
 }
 
-function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers }: Vessel): string {
+function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers, note }: Vessel): string {
   if (isOff) return `No ${name}.`;
   const count = `${formatNumber(Math.floor(level))}${limit === null ? '' : ` of ${formatNumber(limit)}`}`;
   const facts = {
@@ -169,13 +174,13 @@ function sayOne({ name, isOff, level, limit, holds, calls = 0, state, workers }:
     items: `${count} ${name}`,
     calls: `${name}: ${formatNumber(level)} of the last ${formatNumber(calls)} calls failed`,
   };
-  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? saidWords(said) : []))].join('; ')}.`;
+  return `${[facts[holds], ...[state, workers?.said].flatMap((said) => (said ? saidWords(said) : [])), ...(note?.words.slice(0, 1) ?? [])].join('; ')}.`;
 }
 
 export const drawer: Drawer<Vessel> = {
   wants: ({ holds, others }, height) => {
     if (holds === 'items') return { least: 56, grows: 1 };
-    if (holds === 'calls') return { least: height >= 250 ? 170 : 150, grows: 0 };
+    if (holds === 'calls') return { least: 170, grows: 0.7 };
     return { least: height >= 250 ? 112 : 86, grows: others ? 1 : 0 };
   },
   draw,

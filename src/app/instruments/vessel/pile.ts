@@ -1,11 +1,12 @@
-/** A vessel of items. The more there are, the smaller they get; without a limit they grow over its rim. */
+/** A vessel of items. The more there are, the smaller they get; its limit gives its height. */
 import type { Said } from '../../../protocol/messages';
 import { formatNumber } from '../../format';
 import type { Named, Place } from '../drawers';
-import { around, box, disc, group, line, ORIGIN, text, type Mark } from '../marks';
+import { around, box, disc, group, ORIGIN, type Mark } from '../marks';
+import { noteMarks } from '../note';
 import { inkOf, pieceMarks, pieceWidth } from '../signs';
-import { fitted, paragraph, saidMarks, saidWidth, widthOf } from '../type';
-import { lacking, LACKING, wall } from './wall';
+import { fitted, paragraph, saidMarks, saidWidth } from '../type';
+import { lacking, wall } from './wall';
 
 type Vessel = Named<'vessel'>;
 
@@ -37,9 +38,10 @@ function countOf(data: Vessel): Said {
 function drawRow(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
   const { items = [], state } = data;
   const said = [state ?? countOf(data), countOf(data)].find((one) => saidWidth(one, 17) <= width);
-  const top = height >= 46 && said ? 22 : 0;
-  const size = Math.min(24, height - top - 2);
-  const pitch = Math.max(size, ...items.map((item) => pieceWidth(item, size))) + 3;
+  const top = height >= 46 && said && !data.isCounted ? 22 : 0;
+  const isPlain = items.every(({ text: words }) => words === '');
+  const size = Math.min(isPlain ? 13 : 24, height - top - 2);
+  const pitch = Math.max(size, ...items.map((item) => (isPlain ? 0 : pieceWidth(item, size)))) + 3;
   const rows = Math.max(1, Math.floor((height - top) / (size + 3)));
   const hasWords = items.length <= rows * Math.floor(width / pitch);
   const [step, small] = hasWords ? [pitch, size] : [Math.min(size, 16) + 3, Math.min(size, 16)];
@@ -49,7 +51,13 @@ function drawRow(data: Vessel, { width, height }: Place<Vessel>): Mark[] {
       x: ((i % across) + 0.5) * step,
       y: top + (Math.floor(i / across) + 0.5) * ((height - top) / rows),
     };
-    return group(item.id, at, pieceMarks(item, small, hasWords ? step : 0));
+    return group(
+      item.id,
+      at,
+      isPlain
+        ? [disc(ORIGIN, small / 2, { fill: inkOf(item) })]
+        : pieceMarks(item, small, hasWords ? step : 0),
+    );
   });
   return [...(top > 0 && said ? saidMarks(said, { x: 0, y: 9 }, 17) : []), ...pieces];
 }
@@ -78,6 +86,14 @@ function headOf(data: Vessel, width: number, isNarrow: boolean): [Mark[], number
   return [[...saidMarks({ ...said, says: '' }, { x: x + 2, y: 13 }, 24, 'middle'), ...words], 62];
 }
 
+/** The items in a row: so many that a full vessel has only full rows, where these fit. */
+function acrossOf(most: number, limit: number | null, rows: number): number {
+  const even = [0, 1, 2]
+    .map((less) => most - less)
+    .find((one) => one > 0 && (limit ?? 0) % one === 0 && (limit ?? 0) / one <= rows);
+  return even ?? most;
+}
+
 export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
   const { width, height } = place;
   if (height < LOW)
@@ -85,16 +101,24 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
       ? lacking(data.name, { x: 1, y: 1, width: width - 2, height: height - 2 })
       : drawRow(data, place);
   const { level, limit, mark, items = [], state } = data;
-  const [head, top] = headOf(data, width, width < 150);
+  const [head, below] = headOf(data, width, width < 150 || saidWidth(countOf(data), 24) > width);
+  const note = height >= 200 && !data.isOff ? data.note : undefined;
+  const top = below + (note ? 42 : 0);
   const hasWorkers = data.workers !== undefined && height >= 190;
   const floor = height - (hasWorkers ? 58 : data.workers ? 2 : 24);
   const inner = Math.min(width - 12, WIDEST);
   const most = Math.max(level, limit ?? 0);
   const placesIn = (one: (typeof CELLS)[number]): number =>
     Math.floor(inner / one.width) * Math.floor((floor - top - 4) / one.height);
-  const cell = CELLS.find((one) => placesIn(one) >= most) ?? CELLS[3];
-  const across = Math.max(1, Math.floor(inner / cell.width));
-  const rim = limit ?? mark?.level ?? Infinity;
+  const cell =
+    CELLS.slice(items.some(({ text: words }) => words !== '') ? 0 : 1).find((one) => placesIn(one) >= most) ??
+    CELLS[3];
+  const across = acrossOf(
+    Math.max(1, Math.floor(inner / cell.width)),
+    limit,
+    (floor - top - 4) / cell.height,
+  );
+  const rim = limit ?? Infinity;
   const high = Math.min(floor - top, Math.ceil(rim / across) * cell.height + 6);
   const body = { x: (width - inner) / 2 - 4, y: floor - high, width: inner + 8, height: high };
   if (data.isOff) return lacking(data.name, body);
@@ -117,6 +141,7 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
   );
   const marks: Mark[] = [
     ...head,
+    ...noteMarks(note, { x: width / 2, y: below + 10 }, width, 2, { align: 'middle' }),
     wall(body, { stroke: isFull(data) ? 'warn' : 'ink3', thick: 2.5 }),
     { is: 'dots', places: free.flatMap(({ x, y }) => [x, y]), radius: 1.5, fill: 'link' },
     ...pieces,
@@ -127,14 +152,7 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
   ];
   if (limit !== null || !mark) return marks;
   const type = { ink: 'you', isBold: true, size: 15, align: 'middle' } as const;
-  const y = Math.min(body.y, placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2) - 12;
-  const lid = line(
-    [
-      [body.x, body.y],
-      [body.x + body.width, body.y],
-    ],
-    LACKING,
-  );
-  const fits = y >= top + 6 && widthOf(mark.says, type) <= width;
-  return [...marks, lid, ...(fits ? [text(mark.says, { x: width / 2, y }, type)] : [])];
+  const y = body.y + 14;
+  const isFree = placeOf(Math.max(0, shown.length - 1)).y - cell.height / 2 >= y + 10;
+  return [...marks, ...(isFree ? fitted([mark.says], { x: width / 2, y }, inner, type) : [])];
 }

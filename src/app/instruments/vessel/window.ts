@@ -1,19 +1,31 @@
-/** The window of a circuit breaker: its failed calls lie at the floor, and rise towards the line at which it opens. */
+/** A circuit breaker: a switch in the way of the calls, and below it the last calls, by which it decides. */
 import type { Piece } from '../../../protocol/messages';
 import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../charts/use-size';
 import { formatNumber } from '../../format';
 import type { Named } from '../drawers';
-import { box, disc, line, type Mark } from '../marks';
+import { box, disc, group, line, text, type Ink, type Mark } from '../marks';
+import { noteMarks } from '../note';
 import { cross, tick } from '../signs';
-import { fitted, paragraph, saidMarks, saidWidth } from '../type';
-import { lacking, wall } from './wall';
+import { fitted, STRESS } from '../type';
+import { LACKING } from './wall';
 
 type Vessel = Named<'vessel'>;
 
-const MOST = 40;
-/** The room for the words at the line. */
-const BESIDE = 62;
+const ACROSS = 10;
+const CENTRED = { align: 'middle' } as const;
+const TITLE = { ...CENTRED, size: 17, isBold: true } as const;
+/** The angle of the lever by the stress of the state, in degrees. */
+const TURNS = { calm: 0, warns: -10, hurts: -30 };
+
+const wire = (from: number, to: number, y: number, stroke: Ink): Mark =>
+  line(
+    [
+      [from, y],
+      [to, y],
+    ],
+    { stroke, thick: 5 },
+  );
 
 function callMarks(look: Piece['look'] | undefined, at: Point, cell: number): Mark[] {
   if (look === undefined) return [disc(at, 1.5, { fill: 'link' })];
@@ -21,69 +33,87 @@ function callMarks(look: Piece['look'] | undefined, at: Point, cell: number): Ma
   return [tick(at, look === 'repeat' ? 'warn' : 'acc')];
 }
 
-function thresholdMarks(says: string, body: Box, y: number): Mark[] {
-  const right = body.x + body.width;
-  const at = { x: right + 7, y: Math.max(body.y + 8, y - 16) };
-  return [
-    line(
-      [
-        [body.x, y],
-        [right + 4, y],
-      ],
-      { stroke: 'warn', thick: 2 },
+function windowMarks(
+  { level, limit, items = [], calls = 0, mark }: Vessel,
+  { x, y, width, height }: Box,
+): Mark[] {
+  const [places, middle] = [limit ?? 0, x + width / 2];
+  const rows = Math.ceil(places / ACROSS);
+  const cell = Math.min(24, width / ACROSS, (height - 40) / rows);
+  const signs = Array.from({ length: cell >= 13 && rows <= 4 ? places : 0 }, (_, i) =>
+    callMarks(
+      items[i]?.look,
+      { x: middle + ((i % ACROSS) + 0.5 - ACROSS / 2) * cell, y: y + (Math.floor(i / ACROSS) + 0.5) * cell },
+      cell,
     ),
-    ...paragraph(says, at, BESIDE - 5, Math.floor(body.height / 26), { ink: 'warn', isBold: true }),
+  );
+  const [failed, all] = [formatNumber(level), formatNumber(calls)];
+  return [
+    ...signs.flat(),
+    ...fitted(
+      [...(calls > 1 ? [`${failed} of the last ${all} calls failed`] : []), `${failed} of ${all} failed`],
+      { x: middle, y: y + height - 28 },
+      width,
+      { ...CENTRED, ink: 'ink' },
+    ),
+    ...fitted([mark?.says ?? ''], { x: middle, y: y + height - 10 }, width, CENTRED),
+  ];
+}
+
+function switchMarks(stress: keyof typeof TURNS, width: number, y: number, length: number): Mark[] {
+  const [from, to] = [(width - length) / 2, (width + length) / 2];
+  const ink = stress === 'calm' ? 'acc' : 'warn';
+  return [
+    wire(0, from, y, 'acc'),
+    wire(to, width, y, stress === 'hurts' ? 'link' : 'acc'),
+    { ...group('lever', { x: from, y }, [wire(0, length, 0, ink)]), turn: TURNS[stress] },
+    ...[from, to].map((x) => disc({ x, y }, 7, { fill: 'panel', stroke: ink, thick: 3 })),
   ];
 }
 
 export function drawWindow(data: Vessel, { width, height }: Size): Mark[] {
-  const { name, level, items = [], calls = 0, mark, state } = data;
-  const limit = data.limit ?? 1;
-  const isHigh = height >= 190;
-  const [above, below] = isHigh ? [56, 46] : [24, 20];
-  const size = {
-    width: Math.min(120, width - BESIDE - 4),
-    height: Math.max(8, Math.min(250, height - above - below)),
-  };
-  const body = { x: 2, y: above + (height - above - below - size.height) / 2, ...size };
-  if (data.isOff) return lacking(name, { ...body, width: Math.min(width - 4, size.width + BESIDE / 2) });
-  const [middle, floor] = [body.x + body.width / 2, body.y + body.height - 4];
-  const cellOf = (across: number): number =>
-    Math.min(30, (body.width - 8) / across, (body.height - 6) / Math.ceil(limit / across));
-  // The line runs between two rows.
-  const across = [2, 3, 4, 5, 6, 8, 10]
-    .filter((one) => (mark?.level ?? 0) % one === 0)
-    .reduce((best, one) => (cellOf(one) > cellOf(best) ? one : best), 1);
-  const [cell, hasPieces] = [cellOf(across), limit <= MOST && cellOf(across) >= 11];
-  const full = hasPieces ? (limit / across) * cell : body.height - 6;
-  const yOf = (count: number): number => floor - (full * Math.min(count, limit)) / limit;
-  const pieces = Array.from({ length: hasPieces ? limit : 0 }, (_, i): Mark[] => {
-    const at = {
-      x: middle + ((i % across) + 0.5 - across / 2) * ((body.width - 8) / across),
-      y: floor - (Math.floor(i / across) + 0.5) * cell,
-    };
-    return callMarks(items[i]?.look, at, cell);
-  }).flat();
-  const filled = box({ x: body.x + 4, y: yOf(level), width: body.width - 8, height: floor - yOf(level) }, 6, {
-    fill: 'bad',
-  });
-  const said = {
-    value: level,
-    says: `of ${formatNumber(calls)} failed`,
-    stress: level > 0 ? 'hurts' : 'calm',
-  } as const;
-  const centre = (room: number): number => Math.max(middle, room / 2);
+  const { name, state, note, isOff } = data;
+  const isHigh = height >= 250;
+  const [x, y] = [width / 2, isHigh ? height * 0.46 : Math.max(height / 2, Math.min(height - 10, 62))];
+  const frame = { x: 10, y: 1, width: width - 20, height: height - 2 };
+  const told = noteMarks(
+    note,
+    { x, y: y + 26 },
+    frame.width - 16,
+    Math.min(3, Math.floor((height - y - 20) / 18)),
+    CENTRED,
+  );
+  if (isOff)
+    return [
+      box(frame, 14, LACKING),
+      wire(0, width, y, 'acc'),
+      ...fitted([`no ${name}`, 'no breaker'], { x, y: y - 24 }, frame.width - 8, { ...TITLE, ink: 'you' }),
+      ...told,
+    ];
+  const [mode, stress] = [String(state?.value ?? ''), state?.stress ?? 'calm'];
+  const ink = STRESS[stress === 'calm' ? stress : 'warns'];
+  const titles = isHigh
+    ? [
+        ...fitted([name], { x, y: 24 }, frame.width, { ...TITLE, ink: 'ink' }),
+        text(mode, { x, y: 52 }, { ...TITLE, size: 24, ink }),
+      ]
+    : fitted([`${name}: ${mode}`, `breaker: ${mode}`, mode], { x, y: 16 }, frame.width - 8, {
+        ...TITLE,
+        size: 15,
+        ink,
+      });
   return [
+    box(frame, 14, { stroke: 'ink', thick: 2 }),
+    ...titles,
+    ...switchMarks(stress, width, y, isHigh ? 84 : 52),
+    ...told,
     ...(isHigh
-      ? fitted([name], { x: body.x, y: body.y - 44 }, width, { ink: 'ink', isBold: true, size: 15 })
-      : []),
-    ...(state ? saidMarks(state, { x: body.x, y: body.y - (isHigh ? 20 : 13) }, isHigh ? 24 : 17) : []),
-    wall(body, { stroke: 'ink3', thick: 2.5 }),
-    ...(hasPieces ? pieces : [filled]),
-    ...(mark ? thresholdMarks(mark.says, body, yOf(mark.level)) : []),
-    ...saidMarks(said, { x: centre(saidWidth(said, 17)), y: floor + 16 }, 17, 'middle'),
-    ...(isHigh
-      ? fitted(['its last calls'], { x: middle, y: floor + 36 }, body.width, { align: 'middle' })
+      ? windowMarks(data, {
+          x: 18,
+          y: Math.max(y + 76, height - 98),
+          width: width - 36,
+          height: Math.min(92, height - y - 82),
+        })
       : []),
   ];
 }

@@ -1,9 +1,10 @@
 /** The inside of a stage: the items in its buffer, and its workers. */
+import { stateOf } from '../../../kernel/kinds';
 import type { Message } from '../../../kernel/message';
 import { buffered } from '../../../patterns/backpressure/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside, Piece, Said, Wire } from '../../serving/insides/instruments';
-import { lookOf } from '../../serving/insides/pieces';
+import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
@@ -20,13 +21,24 @@ const SETTINGS: Readonly<Record<StageContext['params']['policy'], string>> = {
   unbounded: 'takes all that comes',
 };
 
-const nameOf = (request: number): string => String(request % 1000);
-
-function head({ params, rate }: Stage): Pick<Inside, 'setting' | 'said'> {
-  return { setting: SETTINGS[params.policy], said: { value: Math.round(rate('worked')), says: '/s' } };
+function head({ params }: Stage): Pick<Inside, 'setting' | 'said'> {
+  return { setting: SETTINGS[params.policy], said: NO_NUMBER };
 }
 
-function buffer({ state, params }: Stage): Vessel {
+function noteOf({ state, params, count, secondUs }: Stage): Remark {
+  const level = buffered(state.buffer);
+  const danger =
+    params.itemKb > 0 && params.memoryMb > 0 ? 'they fill its memory, until it crashes' : 'nobody slows down';
+  if (params.policy === 'unbounded') return level > params.bound ? remark('hurts', danger) : remark('calm');
+  if (count('refused', secondUs) > 0) return remark('hurts', 'no room left: new items are refused');
+  const pushesBack = params.policy === 'credits' || params.policy === 'block';
+  return pushesBack && level >= 0.7 * params.bound
+    ? remark('warns', 'backpressure: its sender must wait')
+    : remark('calm');
+}
+
+function buffer(seen: Stage): Vessel {
+  const { state, params } = seen;
   const { items, head: first } = state.buffer;
   const { workers, busy, blocked } = state;
   const isBounded = params.policy !== 'unbounded';
@@ -45,9 +57,10 @@ function buffer({ state, params }: Stage): Vessel {
     level: buffered(state.buffer),
     limit: isBounded ? params.bound : null,
     ...(!isBounded && { mark: { level: params.bound, says: 'no limit' } }),
+    note: noteOf(seen),
     items: waiting.map(({ request }, i): Piece => {
-      const look = !isBounded && i >= params.bound ? 'wrong' : 'asks';
-      return { id: `${String(request)} ${String(first + i)}`, text: nameOf(request), look };
+      const look = !isBounded && waiting.length > params.bound ? 'wrong' : 'asks';
+      return { id: `${String(request)} ${String(first + i)}`, text: '', look };
     }),
     workers: {
       said,
@@ -58,25 +71,32 @@ function buffer({ state, params }: Stage): Vessel {
   };
 }
 
-function piece(
-  message: Message,
-  { params }: Watched<StageContext['params']>,
-): Pick<Piece, 'text' | 'look'> | null {
-  const { role, type, request, status } = message;
-  if (type === 'demand') return params.policy === 'unbounded' ? null : { text: 'send more', look: 'note' };
-  if (role === 'request') return { text: nameOf(request), look: 'asks' };
-  return role === 'reply' && status === 'rejected' ? { text: '', look: lookOf(message) } : null;
-}
-
-function saidOf({ from, pieces }: Wire, { node, rate }: Watched): Wire['said'] {
-  const isRefusing = from === node.id && pieces.some(({ look }) => look === 'refused');
-  return isRefusing ? { value: Math.round(rate('refused')), says: 'refused/s', stress: 'warns' } : undefined;
+/** Items go forwards. Backwards go a refusal, or the word that a stage has no room. */
+function wires(
+  _: readonly Wire[],
+  { node, world, params, count, secondUs, recent }: Watched<StageContext['params']>,
+): Wire[] {
+  const entry = recent().findLast(
+    ({ kind, subject }) =>
+      kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).role === 'request',
+  );
+  if (!entry) return [];
+  const { from } = entry.subject as Message;
+  const back = { from: node.id, to: from };
+  const item: Wire = { from, to: node.id, pieces: [{ id: 'item', text: 'items', look: 'asks' }] };
+  if (count('refused', secondUs) > 0)
+    return [item, { ...back, pieces: [{ id: 'back', text: 'refused', look: 'wrong' }] }];
+  const isHeld = world.nodes.some(
+    (one) => one.id === from && (stateOf(one, STAGE)?.outgoing.length ?? 0) > 0,
+  );
+  return isHeld && params.policy !== 'unbounded'
+    ? [item, { ...back, pieces: [{ id: 'back', text: 'wait', look: 'repeat' }] }]
+    : [item];
 }
 
 export const inside = defineInside<StageState, StageContext['params']>({
   kind: STAGE,
   head,
   parts: { buffer },
-  piece,
-  wires: (sampled, seen) => sampled.map((wire) => ({ ...wire, said: saidOf(wire, seen) })),
+  wires,
 });

@@ -2,7 +2,7 @@
 import { US_PER_MS } from '../../../kernel/time';
 import { doubtsItself, type SupervisionMode } from '../../../patterns/health-checks/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Said } from '../../serving/insides/instruments';
+import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import { triesOf, type Lanes } from '../../serving/insides/tries';
 import { lasting } from '../../serving/phrases';
 import { ORCHESTRATOR } from '../kinds';
@@ -10,13 +10,16 @@ import type { OrchestratorContext, OrchestratorState } from './index';
 
 type Orchestrator = Seen<OrchestratorState, OrchestratorContext['params']>;
 
-const SPAN_SEC = 8;
+const SPAN_SEC = 10;
 
-function saidOf(mode: SupervisionMode, isKept: boolean): Said {
-  if (mode === 'ready') return { value: '', says: 'ready: gets requests' };
-  if (isKept) return { value: '', says: 'not ready, but still gets requests', stress: 'hurts' };
-  const words = { unready: 'not ready', doomed: 'not alive', starting: 'starting' }[mode];
-  return { value: '', says: `${words}: gets no requests`, stress: 'warns' };
+function noteOf({ node, world }: Orchestrator, id: string, mode: SupervisionMode, isKept: boolean): Remark {
+  if (mode === 'ready') return remark('calm', 'answers its probes', 'ready');
+  if (isKept) return remark('hurts', 'fails its probes, but stays in use', 'stays in use');
+  const server = world.nodes.find((one) => one.id === id);
+  if (server?.up && hasFaultyLink(world, node, server))
+    return remark('hurts', 'works, but its probes are lost', 'probes are lost');
+  const words = { unready: 'fails its probes', doomed: 'not alive', starting: 'starting' }[mode];
+  return remark('warns', `${words}: gets no requests`, words);
 }
 
 function probes(seen: Orchestrator): Lanes {
@@ -25,20 +28,29 @@ function probes(seen: Orchestrator): Lanes {
   const sent = triesOf(seen, ({ from, sentAtUs }) => from === node.id && sentAtUs > nowUs - spanUs);
   const all = state.watched.map(({ known }) => known);
   const isKept = params.keepsUnready || doubtsItself(all, params.doubtsBelow);
-  const rows = state.watched.map(({ id, known: { mode, restarts, startedAtUs } }) => ({
-    name: id,
-    calls: sent.flatMap(({ bar: { to, fromUs, end } }) => (to === id ? [{ fromUs, end }] : [])),
-    said: [saidOf(mode, isKept)],
-    ...(restarts > 0 && startedAtUs > nowUs - spanUs && { deed: { atUs: startedAtUs, says: 'restart' } }),
-  }));
-  const isIdle = params.keepsUnready && !params.restarts;
+  const rows = state.watched.map(({ id, known: { mode, restarts, startedAtUs, sinceUs } }) => {
+    const deed = [
+      ...(restarts > 0 ? [{ atUs: startedAtUs, says: 'restart' }] : []),
+      ...(mode === 'unready' && !isKept ? [{ atUs: sinceUs, says: 'taken out' }] : []),
+    ].findLast(({ atUs }) => atUs > nowUs - spanUs);
+    const signs = sent.flatMap(({ bar: { to, fromUs, end } }) =>
+      to === id && end ? [{ atUs: fromUs, hasFailed: end !== 'answer' }] : [],
+    );
+    return { name: id, signs, note: noteOf(seen, id, mode, isKept), deed };
+  });
+  const deeds = [...(params.keepsUnready ? [] : ['take out']), ...(params.restarts ? ['restart'] : [])].join(
+    ' or ',
+  );
+  const says = deeds
+    ? [`health checks: ${deeds} a server that fails`, `${deeds} who fails`]
+    : ['nobody acts on failed probes', 'nobody acts'];
   return {
     is: 'attempts',
     form: 'lanes',
     word: 'probe',
     spanUs,
     rows,
-    ...(isIdle && { lacks: 'nobody acts on failed probes' }),
+    defence: { says, isOff: deeds === '' },
   };
 }
 
@@ -46,6 +58,10 @@ export const inside = defineInside<OrchestratorState, OrchestratorContext['param
   kind: ORCHESTRATOR,
   head: ({ params }) => ({
     setting: `probes each server every ${lasting((params.probeIntervalMs * US_PER_MS) / 2)}`,
+    said: NO_NUMBER,
   }),
   parts: { probes },
+  wires: (_, { node, params }) => [
+    { from: node.id, to: params.balancer, pieces: [{ id: 'ready', text: 'whom to use', look: 'note' }] },
+  ],
 });

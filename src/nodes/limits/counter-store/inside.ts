@@ -5,8 +5,9 @@ import { localTimeUs } from '../../../kernel/lifecycle';
 import { admit, type Limiters } from '../../../patterns/rate-limiting/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
+import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import type { Vessel } from '../../serving/insides/vessel';
-import { counted } from '../../serving/phrases';
+import { counted, listed } from '../../serving/phrases';
 import { senderOf } from '../../serving/senders';
 import { COUNTER_STORE, GATEWAY } from '../kinds';
 import { keyTitle, roomOf } from '../limiting';
@@ -26,14 +27,18 @@ function limitersOf({ node, state, world }: Store): Limiters | undefined {
   return isAsked ? state.rules.at(-1) : undefined;
 }
 
-/** Those that run low come first, and then the clients that have a name of their own. */
+/** Of many, those that run low come first, and then the clients that have a name of their own. */
 function bucketsOf({ byKey, settings }: Limiters, { node, nowUs, world }: Store): Vessel[] {
   const limit = roomOf(settings);
   const all = [...byKey].map(([key, limiter]) => {
     const { allowed, remaining } = admit(copyPlain(limiter), settings, localTimeUs(node, nowUs));
     const level = remaining + Number(allowed);
     const isNamed = senderOf({ client: key }, world.nodes)?.isAlone === true;
-    return { key, level, rank: level < limit / 2 ? level : limit + Number(!isNamed) };
+    return {
+      key,
+      level,
+      rank: level < limit / 2 && byKey.size > SHOWN.large ? level : limit + Number(!isNamed),
+    };
   });
   return all
     .sort((a, b) => a.rank - b.rank || a.key - b.key)
@@ -44,6 +49,19 @@ function bucketsOf({ byKey, settings }: Limiters, { node, nowUs, world }: Store)
       level,
       limit,
     }));
+}
+
+/** Whose requests are refused. It is a harm when those are ordinary clients. */
+function noteOf({ world }: Store, all: readonly Vessel[]): Remark | undefined {
+  const empty = all.filter(({ level, limit }) => level < (limit ?? 0) / 5).map(({ name }) => name);
+  if (empty.length === 0) return undefined;
+  if (empty.every((name) => world.nodes.some(({ id }) => id === name)))
+    return remark(
+      'warns',
+      `${listed(empty)} has used up its tokens: only it is refused`,
+      `${listed(empty)} is refused`,
+    );
+  return remark('hurts', 'clients run out of tokens, and are refused', 'clients are refused');
 }
 
 function buckets(seen: Store): Vessel {
@@ -63,16 +81,15 @@ function buckets(seen: Store): Vessel {
   return {
     ...all[0],
     ...(algorithm === 'tokenBucket' && { refill: `each gets ${counted(perSec, 'new token')} a second` }),
+    note: seen.rate('denied') > 0 ? noteOf(seen, all) : undefined,
     others: { count: all.length - 1, first: all.slice(1, SHOWN.large + SHOWN.small) },
   };
 }
 
 function head(seen: Store): Pick<Inside, 'setting' | 'said'> {
-  if (!limitersOf(seen)) return { setting: 'no gateway counts here' };
-  const value = Math.round(seen.rate('denied'));
   return {
-    setting: 'a request costs one token',
-    said: { value, says: 'refusals/s', stress: value > 0 ? 'warns' : 'calm' },
+    setting: limitersOf(seen) ? 'token buckets: a request costs one token' : 'not in use',
+    said: NO_NUMBER,
   };
 }
 

@@ -211,7 +211,7 @@ function face({ station, sessions }: SessionServerState, params: ServerContext['
       help: 'answers per second',
     },
     chip: params.inMemory
-      ? { text: counted(sessions.size, 'session'), tone: 'chosen' }
+      ? { text: counted(sessions.size, 'session'), tone: 'muted' }
       : { text: speed, tone: 'muted' },
     meters: [busyMeter(station, params.workers)],
     slots: params.queueCapacity > 0 ? queueSlots(station, params.queueCapacity) : undefined,

@@ -1,63 +1,48 @@
-/** The inside of a server with sessions: the logins that it has or has looked up, and its workers. */
+/** The inside of a server with sessions: the logins that it has, and its workers. */
 import { kindName } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
 import { clientFields } from '../../serving/client-fields';
-import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
-import type { Inside, Piece } from '../../serving/insides/instruments';
+import { defineInside, type Seen } from '../../serving/insides/contract';
+import type { Inside, Piece, Said } from '../../serving/insides/instruments';
+import { NO_NUMBER } from '../../serving/insides/notes';
 import { seatsOf, type Seats } from '../../serving/insides/seats';
-import { triesOf } from '../../serving/insides/tries';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
-import type { SessionAnswer } from '../messages';
+import { LATELY_SEC, visitsOf } from '../visits';
 import type { ServerContext, SessionServerState } from './index';
 
 type Server = Seen<SessionServerState, ServerContext['params']>;
 
-const RECENT_SEC = 4;
-
 const nameOf = (client: number): string => `u${String(client)}`;
 
-type Reply = Message<string, Partial<SessionAnswer> | null>;
-
-/** The clients to whom the server has lately sent such a reply, each once. */
-function clientsTold(seen: Watched, isSuch: (reply: Reply) => boolean): number[] {
-  const nameOfTry = (caller: string, { call, attempt }: Message): string => [caller, call, attempt].join();
-  const told = new Set(
-    seen.recent().flatMap(({ kind, subject }) => {
-      const sent = subject as Reply;
-      const isTold = kind === 'send' && sent.from === seen.node.id && sent.role === 'reply' && isSuch(sent);
-      return isTold ? nameOfTry(sent.to, sent) : [];
-    }),
+/** The users who had to log in again here, and those who had to elsewhere although their login is here. */
+function movedOf(seen: Server): { came: number[]; left: number[] } {
+  const { node, state, nowUs, secondUs } = seen;
+  const lost = visitsOf(seen).filter(
+    ({ session, fromUs }) => session === 'lost' && fromUs > nowUs - LATELY_SEC * secondUs,
   );
-  const asked = triesOf(seen, (sent) => sent.role === 'request' && told.has(nameOfTry(sent.from, sent)));
-  return [...new Set(asked.map(({ message }) => clientFields(message).client ?? 0))];
-}
-
-function pileOf(name: string, clients: readonly number[], lookOf: (id: number) => Piece['look']): Vessel {
-  const items = clients.slice(-MOST_ITEMS).map((id) => ({ id, text: nameOf(id), look: lookOf(id) }));
-  return { is: 'vessel', name, holds: 'items', level: clients.length, limit: null, items };
-}
-
-/** Without logins of its own, the users whom it has served or failed in the last seconds. */
-function served(seen: Server): Vessel {
-  const { store } = seen.params;
-  const isRecent = ({ sentAtUs }: Reply): boolean => sentAtUs > seen.nowUs - RECENT_SEC * seen.secondUs;
-  const failed = clientsTold(seen, (reply) => isRecent(reply) && reply.status === 'failed');
-  if (failed.length > 0)
-    return { ...pileOf(`users failed: no answer from ${store}`, failed, () => 'wrong'), isHarm: true };
-  const known = clientsTold(seen, (reply) => isRecent(reply) && reply.body?.session === 'known');
-  return pileOf(`logins found in ${store}`, known, () => 'answers');
+  const clientsOf = (isHere: boolean): number[] =>
+    lost
+      .filter(({ server, client }) => (server === node.id) === isHere && state.sessions.has(client))
+      .map(({ client }) => client);
+  return { came: clientsOf(true), left: clientsOf(false) };
 }
 
 function logins(seen: Server): Vessel | null {
-  const { state, params } = seen;
-  if (!params.inMemory) return params.store === '' ? null : served(seen);
-  const lost = clientsTold(seen, ({ body }) => body?.session === 'lost');
-  const pile = pileOf('logins in its memory', [...state.sessions], (id) =>
-    lost.includes(id) ? 'wrong' : 'asks',
-  );
-  return lost.length > 0
-    ? { ...pile, state: { value: lost.length, says: 'users had to log in again', stress: 'hurts' } }
-    : pile;
+  if (!seen.params.inMemory) return null;
+  const { came, left } = movedOf(seen);
+  const items = [...seen.state.sessions].slice(-MOST_ITEMS).map((id): Piece => ({
+    id,
+    text: '',
+    look: came.includes(id) ? 'wrong' : left.includes(id) ? 'repeat' : 'asks',
+  }));
+  return {
+    is: 'vessel',
+    name: 'logins in memory',
+    holds: 'items',
+    level: seen.state.sessions.size,
+    limit: null,
+    items,
+    isCounted: true,
+  };
 }
 
 function seats({ state, params, nowUs }: Server): Seats {
@@ -67,12 +52,20 @@ function seats({ state, params, nowUs }: Server): Seats {
   }));
 }
 
-function head({ state, params }: Server): Pick<Inside, 'setting' | 'said'> {
-  if (params.inMemory || params.store === '') return {};
-  const setting = 'keeps no logins';
-  return state.asking > 1
-    ? { setting, said: { value: state.asking, says: `wait for ${params.store}`, stress: 'warns' } }
-    : { setting };
+function loginsSaid(seen: Server): Said {
+  const { came, left } = movedOf(seen);
+  if (came.length > 0) return { value: came.length, says: 'users logged out', stress: 'hurts' };
+  if (left.length > 0) return { value: left.length, says: 'logins left behind', stress: 'warns' };
+  return { value: seen.state.sessions.size, says: 'logins in memory' };
+}
+
+function head(seen: Server): Pick<Inside, 'setting' | 'said'> {
+  const { inMemory, store } = seen.params;
+  if (inMemory) return { said: loginsSaid(seen) };
+  if (store === '') return {};
+  return seen.named(store).some(({ up }) => !up)
+    ? { said: { value: '', says: 'cannot look up any login', stress: 'hurts' } }
+    : { setting: `asks ${store} for logins`, said: NO_NUMBER };
 }
 
 export const inside = defineInside<SessionServerState, ServerContext['params']>({

@@ -16,6 +16,8 @@ import {
   type Slot,
   type Slots,
 } from '../insides/slots';
+import { NO_NUMBER } from '../insides/notes';
+import { logins } from './inside-logins';
 import { DATABASE } from '../kinds';
 import { grouped, lasting } from '../phrases';
 import { waitingCount } from '../station';
@@ -137,8 +139,8 @@ const piece: KindInside<DatabaseState, Params>['piece'] = (message, seen) => {
 
 export const inside = defineInside<DatabaseState, Params>({
   kind: DATABASE,
-  head,
+  head: (seen) => (seen.shows.includes('logins') ? { said: NO_NUMBER } : head(seen)),
   parts: { seats, funnel },
-  lasting: { values },
+  lasting: { values, logins },
   piece,
 });

@@ -9,6 +9,8 @@ export type Bar = {
   /** Both are left out while it goes on. */
   untilUs?: number;
   end?: 'answer' | 'error' | 'timeout' | 'refused' | 'cancelled';
+  /** It stands on the bar of a part: `copy`. */
+  says?: string;
 };
 
 export type AttemptRow = {

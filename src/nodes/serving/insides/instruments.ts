@@ -7,13 +7,13 @@ import type { Log } from './log';
 import type { Screen } from './screen';
 import type { Seats } from './seats';
 import type { Slots } from './slots';
-import type { Lanes, Parts } from './tries';
+import type { Lanes, Parts, Shares } from './tries';
 import type { Vessel } from './vessel';
 
 /** Each is drawn by the folder of its name in `app/instruments`. */
 export type Instrument =
   // One in a line, in the order of the alphabet.
-  Attempts | Crowd | Gates | Lanes | Lease | Log | Parts | Screen | Seats | Slots | Vessel;
+  Attempts | Crowd | Gates | Lanes | Lease | Log | Parts | Screen | Seats | Shares | Slots | Vessel;
 
 /** A request, message or item with an identity. It looks the same on a wire and in every instrument. */
 export type Piece = {

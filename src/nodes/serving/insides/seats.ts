@@ -2,6 +2,7 @@
 import type { Message } from '../../../kernel/message';
 import { waitingCount, type Job, type Station } from '../station';
 import type { Piece } from './instruments';
+import type { Remark } from './notes';
 import { isGone } from './pieces';
 
 export type Seat = Piece & {
@@ -23,11 +24,15 @@ export type Seats = {
   seats: readonly (Seat | null)[];
   /** A bulkhead: at most so many seats wait for this node. `none` is the place of one. */
   wall?: { around: string; seats: number } | 'none';
+  /** What the load means for the callers. */
+  note?: Remark;
   queue: {
     length: number;
     limit: number | null;
     /** The words after its length in a low card, where they are not `in the queue`. */
     says?: string;
+    /** The longest name that a request can have. It keeps the shape of the queue steady. */
+    longest?: string;
     /** So many wait for a caller who has given up. */
     gone: number;
     /** Both ends of the queue, each from old to new. They overlap when it is short. */

@@ -38,11 +38,43 @@ async function cardAt(
 }
 
 describe('the insides of the labs about traffic', () => {
-  it('give a balancer a sign for each request that it has forwarded', async () => {
+  it('give each server of a balancer its share, and mark the one that is behind', async () => {
     const { all, count } = await cardAt('load-balancing', 'break', 'lb', 6);
-    const rows = all('attempts').flatMap((one) => (one.form === 'lanes' ? one.rows : []));
-    expect(rows.flatMap(({ calls }) => calls)).toHaveLength(count('lb.requests.arrived', 2));
-    expect(rows.filter(({ said }) => said[0].stress === 'hurts').map(({ name }) => name)).toEqual(['s3']);
+    const rows = all('attempts').flatMap((one) => (one.form === 'shares' ? one.rows : []));
+    const sent = count('lb.requests.arrived', 4);
+    for (const { share } of rows) expect(Math.abs((share ?? 0) * sent - sent / 4)).toBeLessThan(1);
+    expect(rows.filter(({ note }) => note?.stress === 'hurts').map(({ name }) => name)).toEqual(['s3']);
+  });
+
+  it('keep a dead instance under its long lease, and drop it under a short one', async () => {
+    const noteIn = async (beat: 'break' | 'cure') =>
+      (await cardAt('service-discovery', beat, 'registry', 4))
+        .all('attempts')
+        .flatMap((one) => (one.form === 'lanes' ? one.rows : []))
+        .map(({ note }) => note.stress);
+    expect([await noteIn('break'), await noteIn('cure')]).toEqual([
+      ['calm', 'hurts', 'calm'],
+      ['calm', 'warns', 'calm'],
+    ]);
+  });
+
+  it('pile up the errors without a trace, and show the trace of an error with tail sampling', async () => {
+    const { all, count } = await cardAt('observability', 'break', 'collector', 6);
+    expect(all('vessel')[1].level).toBe(count('front.untracedErrors', 6));
+    expect(all('attempts')[0]).toHaveProperty('missing');
+    const cured = await cardAt('observability', 'cure', 'collector', 6);
+    expect(cured.all('attempts')[0]).toMatchObject({
+      rows: [{ hasFailed: true, notes: ['its trace blames pay'] }],
+    });
+  });
+
+  it.each([
+    ['break', 'sync', 'failed'],
+    ['cure', 'async', 'accepted'],
+    ['price', 'async', 'accepted, then declined'],
+  ] as const)('tell a customer in the %s what became of an order', async (beat, id, small) => {
+    const { all } = await cardAt('sync-vs-async', beat, id, 7);
+    expect(all('screen')[0].items).toMatchObject([{ small }]);
   });
 
   it('blame only the slow leaf for a late answer', async () => {
@@ -73,9 +105,9 @@ describe('the insides of the labs about traffic', () => {
 
   it('fill the seats within a bulkhead with those who need the slow service', async () => {
     const [{ seats, wall }] = (await cardAt('cascading-failure', 'cure', 'shop', 4)).all('seats');
-    expect(wall).toEqual({ around: 'reviews', seats: 10 });
+    expect(wall).toEqual({ around: 'reviews', seats: 8 });
     expect(seats.filter((seat) => seat?.waitsFor === 'reviews').map((seat) => seat?.text)).toEqual(
-      Array(10).fill('reader'),
+      Array(8).fill('reader'),
     );
   });
 
@@ -94,8 +126,7 @@ describe('the insides of the labs about traffic', () => {
   it('mark every user who was logged out', async () => {
     const { all, count } = await cardAt('scaling', 'break', 's5', 7);
     const marked = all('vessel')[0].items?.filter(({ look }) => look === 'wrong');
-    // The last answers may still be on their way.
     expect(count('clients.sessionsLost', 7)).toBeGreaterThan(0);
-    expect(marked?.length).toBeGreaterThanOrEqual(count('clients.sessionsLost', 7));
+    expect(marked?.length).toBe(count('clients.sessionsLost', 7));
   });
 });

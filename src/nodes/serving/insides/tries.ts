@@ -1,25 +1,45 @@
-/** The tries that nodes have sent lately, and two forms of the instrument *attempts* that are made of them. */
+/** The tries that nodes have sent lately, and three forms of the instrument *attempts* that are made of them. */
 import type { Message } from '../../../kernel/message';
 import { endOf, type Bar } from './attempts';
 import type { Watched } from './contract';
 import type { Said } from './instruments';
+import type { Remark } from './notes';
 
-/** A row for each callee, with a sign for each call at the time at which it was sent. */
+/** A row for each server that is watched, with its signs of life over time. */
 export type Lanes = {
   is: 'attempts';
   form: 'lanes';
+  /** The time that the rows cover before now, and after it. */
   spanUs: number;
-  /** What one sign is. A probe that is answered gets a tick. */
-  word: 'request' | 'probe';
-  /** The defence that is switched off: `nobody acts on the probes`. */
-  lacks?: string;
+  aheadUs?: number;
+  word: 'probe' | 'heartbeat';
+  /** The defence, or its place. */
+  defence?: Defence;
   rows: readonly {
     name: string;
-    calls: readonly Pick<Bar, 'fromUs' | 'end'>[];
-    /** The most important first. */
-    said: readonly Said[];
-    /** Something that was done to the callee: `restart`. */
+    signs: readonly { atUs: number; hasFailed: boolean }[];
+    note: Remark;
+    /** It began with the last sign. */
+    lease?: { fromUs: number; untilUs: number };
+    /** Something that was done to the server: `restart`. */
     deed?: { atUs: number; says: string };
+  }[];
+};
+
+/** Its wordings go from the longest to the shortest. */
+export type Defence = { says: readonly string[]; isOff: boolean };
+
+/** A stream to each callee, as thick as its share of the requests. */
+export type Shares = {
+  is: 'attempts';
+  form: 'shares';
+  rows: readonly {
+    name: string;
+    /** Null for a callee that is out of use. */
+    share: number | null;
+    /** How far its newest requests have come along the stream, from 0 to 1. */
+    dots: readonly number[];
+    note?: Remark;
   }[];
 };
 
@@ -29,11 +49,12 @@ export type Parts = {
   form: 'parts';
   /** The time that the width stands for. Longer bars end at the edge. */
   spanUs: number;
-  /** The time at which a defence acts, or would act. Its wordings go from the longest to the shortest. */
-  moment?: { afterUs: number; says: readonly string[]; isOff: boolean };
-  /** A defence that is switched off, and has no such time. */
-  lacks?: string;
-  /** The oldest first. */
+  defence?: Defence;
+  /** The time after which the user gives up. */
+  limitUs?: number;
+  /** It stands in place of the rows: why there is nothing to show. */
+  missing?: string;
+  /** The oldest first. Where room is short, the first ones are left out. */
   rows: readonly {
     request: number;
     fromUs: number;

@@ -1,5 +1,6 @@
 /** The instrument *vessel*: something that fills and drains. */
 import type { Piece, Said } from './instruments';
+import type { Remark } from './notes';
 
 export type Vessel = {
   is: 'vessel';
@@ -18,6 +19,8 @@ export type Vessel = {
   drain?: string;
   /** The oldest first. */
   items?: readonly Piece[];
+  /** The head of the card has its number. */
+  isCounted?: boolean;
   /** Each item in it is a harm. */
   isHarm?: boolean;
   /** The number of all calls in a window. */
@@ -26,6 +29,8 @@ export type Vessel = {
   mark?: { level: number; says: string };
   /** What is the matter with it now. */
   state?: Said;
+  /** What it is, or what its level means. */
+  note?: Remark;
   /** Those who take its items. */
   workers?: { states: readonly ('free' | 'busy' | 'blocked')[]; said: Said };
   /** More vessels like it, for other clients. */

@@ -63,7 +63,8 @@ function policyOf(policies: Policies, key: string, id: string): PolicyState | nu
 /** The settings that a user has made by hand. The text is short, because it stands next to the name. */
 function chipOf(state: ServiceState, params: Params): Face['chip'] {
   if (state.draining) return { text: 'draining', tone: 'chosen' };
-  const [word, ratio] = params.hangRatio > 0 ? ['hangs', params.hangRatio] : ['fails', params.failureRatio];
+  const troubles = { hangs: params.hangRatio, fails: params.failureRatio, declines: params.declineRatio };
+  const [word = '', ratio = 0] = Object.entries(troubles).find(([, share]) => share > 0) ?? [];
   if (ratio === 0) return undefined;
   return {
     text: ratio === 1 ? word : `${word} ${String(Math.max(1, Math.round(ratio * 100)))} %`,

@@ -5,25 +5,28 @@ import { US_PER_MS } from '../../../kernel/time';
 import { clientFields } from '../client-fields';
 import { defineInside, type Seen, type Watched } from '../insides/contract';
 import type { Inside, Piece, Said } from '../insides/instruments';
+import { NO_NUMBER } from '../insides/notes';
 import { lookOf, requestPiece } from '../insides/pieces';
 import { seatsOf, type Seats } from '../insides/seats';
 import { BULKHEAD, SERVICE } from '../kinds';
 import { lasting, listed } from '../phrases';
-import { senderOf } from '../senders';
+import { senderNames, senderOf } from '../senders';
 import { policyKey } from './dependencies';
 import { breaker, hops } from './inside-calls';
+import { loadNote } from './inside-load';
+import { sampling, samplingWords } from './inside-sampling';
 import type { ServiceContext, ServiceState } from './state';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-function settingOf({ params, state }: Service): string {
+function settingOf({ params, state, shows }: Service): string {
   if (params.hangRatio === 1) return 'hangs on every request';
   if (params.failureRatio === 1) return `fails every request${params.failsFast ? ' at once' : ''}`;
   if (state.sidecar && state.routes.length > 0) return `calls ${params.downstream} through its sidecar`;
   if (params.calls !== '' && state.dependencies.length <= 4) return `calls ${listed(state.dependencies)}`;
   if (state.routes.length > 0)
     return `calls ${state.routes.length > 2 ? params.downstream : state.routes.join(' or ')}`;
-  return `${lasting(params.serviceTimeMs * US_PER_MS)} of work a request`;
+  return shows.includes('load') ? '' : `${lasting(params.serviceTimeMs * US_PER_MS)} of work a request`;
 }
 
 /** What its guards refuse, or else the way in which most requests end. */
@@ -44,7 +47,12 @@ function saidOf({ rate }: Service): Said {
 }
 
 function head(seen: Service): Pick<Inside, 'setting' | 'said'> {
-  return { setting: settingOf(seen), said: saidOf(seen) };
+  const { shows } = seen;
+  const isTold = ['load', 'hops', 'sampling'].some((part) => shows.includes(part));
+  return {
+    setting: shows.includes('sampling') ? samplingWords(seen) : settingOf(seen),
+    said: isTold ? NO_NUMBER : saidOf(seen),
+  };
 }
 
 /** The bulkhead that is full, or else that of the dependency that the service can do without. */
@@ -72,9 +80,22 @@ function seats(seen: Service): Seats {
   return wall ? { ...all, wall } : all;
 }
 
+/** The seats with a remark in place of the number in the head. It is shown only on request. */
+function load(seen: Service): Seats | null {
+  if (!seen.shows.includes('load')) return null;
+  const all = seats(seen);
+  const longest = senderNames(seen.world.nodes)
+    .toSorted((a, b) => b.length - a.length)
+    .at(0);
+  return { ...all, queue: { ...all.queue, longest }, note: loadNote(seen, all) };
+}
+
 /** Requests by their sender, where several sources share the service. */
-function piece(message: Message, { world }: Watched): Pick<Piece, 'text' | 'look' | 'who'> | null {
-  const sender = message.role === 'request' ? senderOf(clientFields(message), world.nodes) : null;
+function piece(message: Message, { world, shows }: Watched): Pick<Piece, 'text' | 'look' | 'who'> | null {
+  const sender =
+    message.role === 'request' && !shows.includes('load')
+      ? senderOf(clientFields(message), world.nodes)
+      : null;
   return sender && { text: sender.name, who: sender.who, look: lookOf(message) };
 }
 
@@ -85,6 +106,8 @@ export const inside = defineInside<ServiceState, ServiceContext['params']>({
     seats,
     breaker,
     hops,
+    load,
+    sampling,
   },
   piece,
 });

@@ -62,7 +62,7 @@ export function answerScrape(ctx: ServiceContext, { telemetry }: ServiceState, m
 }
 
 /** [TM3] [TM4] The context that a request has brought, or that of a new trace. Link and number identify a message. */
-function contextOf({ params }: ServiceContext, message: Message): TraceContext {
+export function contextOf({ params }: Pick<ServiceContext, 'params'>, message: Message): TraceContext {
   const brought = parseTraceparent(clientFields(requestIn(message)).traceparent ?? '');
   if (brought) return brought;
   const traceId = idOf(32, message.link, message.number);

@@ -1,9 +1,10 @@
 /** The inside of a fan-out: a sample of its requests, each with the time that its parts took. */
 import { policyName, policyStateOf } from '../../../kernel/kinds';
-import { US_PER_MS } from '../../../kernel/time';
+import type { Bar } from '../../serving/insides/attempts';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import { endingOf, sampledRequests, type Parts, type Try } from '../../serving/insides/tries';
-import { counted, lasting } from '../../serving/phrases';
+import { NO_NUMBER } from '../../serving/insides/notes';
+import { sampledRequests, triesOf, type Parts, type Try } from '../../serving/insides/tries';
+import { counted } from '../../serving/phrases';
 import type { HedgePolicyState } from '../../serving/policies/hedge/index';
 import { FAN_OUT } from '../kinds';
 import type { FanOutContext, FanOutState } from './index';
@@ -17,60 +18,82 @@ const SPAN_SEC = 1.2;
 /** A part is late when it takes so many times as long as the middle one. */
 const LATE = 2.5;
 
-function rowOf(tries: readonly Try[], seen: FanOut): Row {
-  const { request, sentAtUs: fromUs } = tries[0].message;
-  const ending = endingOf(seen, request);
-  const endUs = ending.untilUs ?? seen.nowUs;
-  const parts = [...new Set(tries.map(({ message }) => message.call))].map((call) => {
-    const bars = tries.filter(({ message }) => message.call === call).map(({ bar }) => bar);
-    const tookUs = Math.max(...bars.map(({ untilUs = endUs }) => untilUs)) - fromUs;
-    return { name: bars[0].to, bars, tookUs };
-  });
-  const byTime = parts.toSorted((a, b) => a.tookUs - b.tookUs);
+function notesOf(parts: readonly Bar[][], last: readonly Bar[], isLate: boolean): string[] {
+  const copied = parts.filter(({ length }) => length > 1);
+  const wasted = copied.filter(([first]) => first.end === 'answer').length;
+  if (wasted > 0)
+    return [
+      `${counted(wasted, 'copy was', 'copies were')} work for nothing`,
+      counted(wasted, 'needless copy', 'needless copies'),
+    ];
+  const copy = last.find((bar) => bar.try > 1 && bar.end === 'answer');
+  if (copy) return [`${last[0].to} was late, ${copy.to} answered the copy`, `${copy.to} answered the copy`];
+  return isLate ? [`all parts wait for the one from ${last[0].to}`, `waits for ${last[0].to}`] : [];
+}
+
+/** @param asked the try of its user */
+function rowOf(tries: readonly Try[], asked: Bar, nowUs: number): Row {
+  const { fromUs, untilUs, end } = asked;
+  const tookUs = (bars: readonly Bar[]): number =>
+    Math.max(...bars.map((bar) => bar.untilUs ?? nowUs)) - bars[0].fromUs;
+  const parts = [...new Set(tries.map(({ message }) => message.call))].map((call) =>
+    tries.filter(({ message }) => message.call === call).map(({ bar }) => bar),
+  );
+  const byTime = parts.toSorted((a, b) => tookUs(a) - tookUs(b));
   const [last, middle] = [byTime[byTime.length - 1], byTime[Math.floor((byTime.length - 1) / 2)]];
-  const copy = last.bars.find((bar) => bar.try > 1 && bar.end === 'answer');
-  const isLate = !copy && last.tookUs > LATE * middle.tookUs;
+  const isLate = last.length === 1 && tookUs(last) > LATE * tookUs(middle);
   const first = parts.slice(0, LANES);
   const shown = first.includes(last) ? first : [...first.slice(0, -1), last];
-  const lanes = shown.map(({ name, bars }) => ({ name, bars, isLate: isLate && bars === last.bars }));
-  const others = counted(parts.length - 1, 'part waits', 'parts wait');
-  const notes = copy
-    ? [
-        `${last.name} was late, and ${copy.to} answered the copy`,
-        `${copy.to} answered the copy`,
-        `copy to ${copy.to}`,
-      ]
-    : isLate
-      ? [`${others} for the one from ${last.name}`, `waits for ${last.name}`]
-      : [];
-  return { request, fromUs, ...ending, lanes, notes };
+  const lanes = shown.flat().map((bar) => ({
+    name: bar.to,
+    bars: [
+      bar.try > 1 ? { ...bar, says: 'copy' } : bar.end === 'cancelled' ? { ...bar, says: 'too slow' } : bar,
+    ],
+    isLate: isLate && bar === last[0],
+  }));
+  const hasFailed = end !== undefined && end !== 'answer';
+  return {
+    request: tries[0].message.request,
+    fromUs,
+    untilUs,
+    hasFailed,
+    lanes,
+    notes: notesOf(parts, last, isLate),
+  };
 }
 
 function requests(seen: FanOut): Parts {
-  const { node, params, secondUs } = seen;
+  const { node, params, secondUs, nowUs } = seen;
   const [holders = []] = seen.state.holders;
   const sample = sampledRequests(
     seen,
     ({ from }) => from === node.id,
     ({ to }, step) => !holders.includes(to) || to === holders[step % holders.length],
   );
-  const delayUs = policyStateOf(node, 'part', HEDGE)?.hedging.delayUs;
-  const afterUs = delayUs ?? params.hedgeDelayMs * US_PER_MS;
-  const isOff = delayUs === undefined;
-  const [after, copies] = [`after ${lasting(afterUs)}: a copy`, Math.round(seen.rate('copies'))];
+  const users = triesOf(
+    seen,
+    ({ to, request }) => to === node.id && sample.some(([{ message }]) => message.request === request),
+  );
+  const rows = sample.flatMap((tries) => {
+    const user = users.find(({ message }) => message.request === tries[0].message.request);
+    return user ? rowOf(tries, user.bar, nowUs) : [];
+  });
+  const { deadlineUs = 0, sentAtUs = 0 } = users.at(-1)?.message ?? {};
+  const limitUs =
+    deadlineUs > 0 && deadlineUs - sentAtUs < SPAN_SEC * secondUs ? deadlineUs - sentAtUs : undefined;
+  const spanUs = limitUs === undefined ? SPAN_SEC * secondUs : 1.1 * limitUs;
+  const isOff = !policyStateOf(node, 'part', HEDGE);
   const says = isOff
-    ? ['no copy for a late part', 'no copy']
-    : [
-        `${after} to another server, ${counted(copies, 'copy', 'copies')} a second`,
-        `${after} to another server`,
-        after,
-      ];
+    ? ['no hedging: each part is asked of one server only', 'no hedging']
+    : ['hedging: a late part is also asked of a second server', 'hedging'];
+  const old = rows.filter(({ fromUs }) => fromUs <= nowUs - spanUs);
   return {
     is: 'attempts',
     form: 'parts',
-    spanUs: SPAN_SEC * secondUs,
-    ...(params.replicas > 1 && Number.isFinite(afterUs) && { moment: { afterUs, says, isOff } }),
-    rows: sample.map((tries) => rowOf(tries, seen)),
+    spanUs,
+    limitUs,
+    ...(params.replicas > 1 && { defence: { says, isOff } }),
+    rows: old.length > 0 ? old : rows,
   };
 }
 
@@ -81,6 +104,7 @@ export const inside = defineInside<FanOutState, FanOutContext['params']>({
       goodEnough && enough < parts
         ? `an answer needs ${String(enough)} of ${String(parts)} parts`
         : `an answer needs ${parts > 1 ? 'all ' : ''}${counted(parts, 'part')}`,
+    said: NO_NUMBER,
   }),
   parts: { requests },
 });

@@ -10,7 +10,7 @@ import { COLLECTOR } from '../kinds';
 import type { Trace, Traces } from '../shown';
 import { collectorParams } from './params';
 
-type CollectorContext = Context<typeof collectorParams, TelemetryMessages>;
+export type CollectorContext = Context<typeof collectorParams, TelemetryMessages>;
 
 type Kept = Shared & { readonly number: number; readonly spans: readonly Span[] };
 

@@ -1,8 +1,10 @@
 /** The inside of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that are given up. */
+import type { Message } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import type { Entry } from '../../../patterns/work-queue/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Piece } from '../../serving/insides/instruments';
+import { NO_NUMBER } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { lasting, listed } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
@@ -24,6 +26,24 @@ function waiting({ state }: Queue): Vessel {
   const books = booksOf(state);
   const all = [...books.waiting, ...books.postponed.map(({ entry }) => entry)];
   return pileOf('jobs wait', all, (entry) => pieceOf(entry, entry.attempts > 0 ? 'repeat' : 'asks'));
+}
+
+/** The waiting jobs alone and without names, or the place for them while nobody sends any. */
+function backlog(seen: Queue): Vessel {
+  const pile = waiting(seen);
+  const { node, recent } = seen;
+  const isUsed =
+    pile.level > 0 ||
+    recent().some(
+      ({ kind, subject }) =>
+        kind === 'deliver' && (subject as Message).to === node.id && (subject as Message).request > 0,
+    );
+  if (!isUsed) return { ...pile, name: 'job goes through the queue', isOff: true };
+  return {
+    ...pile,
+    name: 'jobs are kept until a worker is free',
+    items: pile.items?.map((item) => ({ ...item, text: '' })),
+  };
 }
 
 function kept({ state, params, world }: Queue): Vessel {
@@ -53,17 +73,22 @@ function givenUp({ state, params }: Queue): Vessel {
 
 export const inside = defineInside<QueueState, QueueContext['params']>({
   kind: QUEUE,
-  head: ({ params, rate }) => ({
-    said: { value: Math.round(rate('done')), says: 'done/s' },
-    setting:
-      params.delivery === 'atMostOnce'
-        ? 'forgets what it sends'
-        : `sends again after ${lasting(params.visibilityTimeoutMs * US_PER_MS)}`,
-  }),
+  head: ({ params, rate, shows }) =>
+    shows.includes('waiting')
+      ? { said: NO_NUMBER }
+      : {
+          said: { value: Math.round(rate('done')), says: 'done/s' },
+          setting:
+            params.delivery === 'atMostOnce'
+              ? 'forgets what it sends'
+              : `sends again after ${lasting(params.visibilityTimeoutMs * US_PER_MS)}`,
+        },
   parts: {
     messages: (seen) => [waiting(seen), kept(seen), givenUp(seen)],
-    waiting: (seen) => (seen.shows.includes('waiting') ? waiting(seen) : null),
+    waiting: (seen) => (seen.shows.includes('waiting') ? backlog(seen) : null),
   },
-  piece: (message) =>
-    message.type === 'delivery' && message.role === 'request' ? deliveryPiece(message) : null,
+  piece: (message, { shows }) =>
+    !shows.includes('waiting') && message.type === 'delivery' && message.role === 'request'
+      ? deliveryPiece(message)
+      : null,
 });

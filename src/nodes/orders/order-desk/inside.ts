@@ -1,0 +1,13 @@
+/** An opened order desk says what it does with an order. */
+import { defineInside } from '../../serving/insides/contract';
+import { NO_NUMBER } from '../../serving/insides/notes';
+import { ORDER_DESK } from '../kinds';
+import type { DeskContext, DeskState } from './state';
+
+export const inside = defineInside<DeskState, DeskContext['params']>({
+  kind: ORDER_DESK,
+  head: ({ params: { outbox, queue } }) => ({
+    setting: `puts an order into ${outbox ? 'its outbox' : queue}, and says “accepted”`,
+    said: NO_NUMBER,
+  }),
+});

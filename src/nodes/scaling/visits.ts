@@ -1,0 +1,47 @@
+/** The last requests of clients with sessions, as an observer sees them. */
+import type { Message } from '../../kernel/message';
+import { clientFields } from '../serving/client-fields';
+import type { Bar } from '../serving/insides/attempts';
+import type { Watched } from '../serving/insides/contract';
+import { triesOf } from '../serving/insides/tries';
+import type { SessionAnswer, SessionFate } from './messages';
+
+export type Visit = Pick<Bar, 'fromUs' | 'end'> & {
+  request: number;
+  client: number;
+  /** The node that the client has asked, and the server that has replied. */
+  door: string;
+  server?: string;
+  /** Known once the answer has reached the client. */
+  session?: SessionFate;
+};
+
+/** What happened longer ago is not marked any more. */
+export const LATELY_SEC = 10;
+
+/** The oldest first. */
+export function visitsOf(seen: Watched): Visit[] {
+  const ofKind = (name: string): string[] =>
+    seen.world.nodes.flatMap(({ id, kind }) => (kind === name ? id : []));
+  const [sources, servers] = [ofKind('session-clients'), ofKind('session-server')];
+  const replies = new Map<number, Message<string, Partial<SessionAnswer> | null>>();
+  for (const { kind, subject } of seen.recent()) {
+    const sent = subject as Message<string, Partial<SessionAnswer> | null>;
+    if (kind === 'send' && sent.role === 'reply' && servers.includes(sent.from))
+      replies.set(sent.request, sent);
+  }
+  return triesOf(seen, ({ from }) => sources.includes(from)).map(({ message, bar: { fromUs, end, to } }) => {
+    const { request } = message;
+    const reply = replies.get(request);
+    const session = end === 'answer' ? reply?.body?.session : undefined;
+    return {
+      request,
+      client: clientFields(message).client ?? 0,
+      door: to,
+      fromUs,
+      end,
+      server: reply?.from,
+      session,
+    };
+  });
+}

@@ -1,0 +1,26 @@
+/** A few plain words in an opened card about what goes on there, and what an observer needs to know for them. */
+import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
+import type { Said, Stress } from './instruments';
+
+/** Its wordings go from the longest to the shortest. Without any, it keeps its place free. */
+export type Remark = { words: readonly string[]; stress?: Stress };
+
+/** For the head of a card whose instruments have all its numbers. */
+export const NO_NUMBER: Said = { value: '', says: '' };
+
+export function remark(stress: Stress, ...words: string[]): Remark {
+  return { words, stress };
+}
+
+/** Tells whether a link of a node has a fault; with `other`, a link between the two. */
+export function hasFaultyLink({ links }: SeenWorld, node: SeenNode, other?: SeenNode): boolean {
+  return links.some(
+    ({ from, to, rules }) =>
+      rules.length > 0 && [node, other ?? node].every(({ index }) => index === from || index === to),
+  );
+}
+
+/** Tells whether a node runs at its speed, and is not set to fail or hang. */
+export function isWell({ up, pauses, slow, params }: SeenNode): boolean {
+  return up && pauses === 0 && slow <= 1 && !params.failureRatio && !params.hangRatio;
+}

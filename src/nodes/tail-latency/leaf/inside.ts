@@ -1,0 +1,34 @@
+/** The inside of leaves: which of them are slow, and which work on copies. */
+import type { SeenNode } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import { NO_NUMBER } from '../../serving/insides/notes';
+import type { Slot, Slots } from '../../serving/insides/slots';
+import { LEAF } from '../kinds';
+
+const RECENT_SEC = 2;
+
+function slotOf({ id, up, slow }: SeenNode, copies: readonly string[]): Slot {
+  const place = { id, title: id };
+  if (!up) return { ...place, state: 'off', note: ['down'] };
+  if (copies.includes(id))
+    return { ...place, state: 'warns', note: slow > 1 ? ['slow + copies', '+ copies'] : ['+ copies'] };
+  return slow > 1
+    ? { ...place, state: 'off', note: [`slow ×${String(slow)}`, 'slow'] }
+    : { ...place, state: 'held' };
+}
+
+function servers({ members, recent, nowUs, secondUs }: Watched): Slots {
+  const copies = recent().flatMap(({ kind, subject, atUs }) => {
+    if (kind !== 'send' || atUs <= nowUs - RECENT_SEC * secondUs) return [];
+    const { role, attempt, to } = subject as Message;
+    return role === 'request' && attempt > 1 ? to : [];
+  });
+  return { is: 'slots', slots: members.map((member) => slotOf(member, copies)), more: 0 };
+}
+
+export const inside = defineInside({
+  kind: LEAF,
+  head: ({ members }) => (members.length > 1 ? { setting: 'servers', said: NO_NUMBER } : {}),
+  lasting: { servers },
+});

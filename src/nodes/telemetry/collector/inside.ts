@@ -1,0 +1,98 @@
+/** The inside of a collector: the traces that it holds until they end, one trace, and the errors that have none. */
+import { US_PER_MS } from '../../../kernel/time';
+import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
+import { defineInside, type Seen } from '../../serving/insides/contract';
+import type { Piece } from '../../serving/insides/instruments';
+import { NO_NUMBER, remark } from '../../serving/insides/notes';
+import type { Parts } from '../../serving/insides/tries';
+import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
+import { COLLECTOR } from '../kinds';
+import type { CollectorContext, CollectorState } from './index';
+
+type Collector = Seen<CollectorState, CollectorContext['params']>;
+
+const RECENT_SEC = 10;
+/** The trace in sight changes after this time. */
+const STEP_SEC = 2;
+/** More traces in memory are told as a cost. */
+const MANY = 80;
+
+function pileOf(name: string, level: number, pieceOf: (i: number) => Piece): Vessel {
+  const items = Array.from({ length: Math.min(level, MOST_ITEMS) }, (_, i) => pieceOf(i));
+  return { is: 'vessel', name, holds: 'items', level, limit: null, items };
+}
+
+function held({ state, params }: Collector): Vessel {
+  const traces = [...state.undecided.keys()];
+  const isMany = traces.length > MANY;
+  if (!params.samplesTail && traces.length === 0)
+    return { is: 'vessel', name: 'tail sampling', holds: 'items', isOff: true, level: 0, limit: null };
+  return {
+    ...pileOf('traces in memory', traces.length, (i) => ({
+      id: traces[i],
+      text: '',
+      look: isMany ? 'wrong' : 'asks',
+    })),
+    isHarm: isMany,
+    note: isMany
+      ? remark('hurts', 'all are held, though few will be kept')
+      : remark('calm', 'tail sampling: each waits for its end'),
+  };
+}
+
+function untracedCount({ node, world, count, secondUs }: Collector): number {
+  const counting = world.nodes.filter(({ id, params }) => id === node.id || params.exportsTo === node.id);
+  return Math.round(
+    counting.reduce((sum, { id }) => sum + count(`${id}.untracedErrors`, RECENT_SEC * secondUs), 0),
+  );
+}
+
+function rowOf(spans: readonly Span[], root: Span): Parts['rows'][number] {
+  const rows = rowsOf(spans);
+  const lanes = rows.map(({ service, span, call }) => {
+    const { fromUs = 0, toUs = 0, error = '' } = span ?? call ?? {};
+    return {
+      name: service,
+      bars: [{ to: service, try: 1, fromUs, untilUs: toUs, end: error === '' ? 'answer' : 'error' } as const],
+    };
+  });
+  const cause = lanes.findLast(({ bars }) => bars[0].end === 'error')?.name;
+  const hasFailed = root.error !== '';
+  const notes = hasFailed && cause ? [`its trace blames ${cause}`] : ['this is its trace'];
+  return { request: root.request, fromUs: root.fromUs, untilUs: root.toUs, hasFailed, lanes, notes };
+}
+
+/** A failed request comes first, and most of all one without a trace. */
+function trace(seen: Collector): Parts {
+  const { state, params, nowUs, secondUs } = seen;
+  const form = { is: 'attempts', form: 'parts', spanUs: params.slowMs * US_PER_MS, rows: [] } as const;
+  if (untracedCount(seen) > 0)
+    return { ...form, missing: 'A request failed. Why? Nobody knows: it has no trace.' };
+  const stepUs = STEP_SEC * secondUs;
+  const untilUs = Math.floor(nowUs / stepUs) * stepUs - (params.samplesTail ? params.waitMs * US_PER_MS : 0);
+  const whole = [...state.kept.values()].slice(-MOST_ITEMS).flatMap(({ spans }) => {
+    const root = spans.find(({ parentId }) => parentId === '');
+    return root && root.toUs <= untilUs ? { spans, root } : [];
+  });
+  const shown =
+    whole.findLast(({ root }) => root.error !== '' && root.toUs > nowUs - RECENT_SEC * secondUs) ??
+    whole.at(-1);
+  if (!shown) return form;
+  const stepOfScaleUs = 100 * US_PER_MS;
+  const spanUs =
+    Math.max(1, Math.ceil((shown.root.toUs - shown.root.fromUs) / stepOfScaleUs)) * stepOfScaleUs;
+  return { ...form, spanUs, rows: [rowOf(shown.spans, shown.root)] };
+}
+
+function untraced(seen: Collector): Vessel {
+  return {
+    ...pileOf('errors without a trace', untracedCount(seen), (id) => ({ id, text: '', look: 'failed' })),
+    isHarm: true,
+  };
+}
+
+export const inside = defineInside<CollectorState, CollectorContext['params']>({
+  kind: COLLECTOR,
+  head: () => ({ setting: 'stores traces: where a request spent its time', said: NO_NUMBER }),
+  parts: { traces: (seen) => [held(seen), trace(seen), untraced(seen)] },
+});
