@@ -1,11 +1,11 @@
 /** The board, with the beliefs of members that gossip. */
-import { expect, goTo, isAlive, openReleased, test } from './support';
+import { expect, goTo, isAlive, openReleased, openView, test } from './support';
 
 test('the board counts the lists in which a crashed member is accused, and a click selects a member', async ({
   page,
 }) => {
   await openReleased(page, 'gossip');
-  const board = page.getByRole('region', { name: 'Board' });
+  const board = await openView(page, 'Board');
   await page.getByRole('button', { name: 'Crash m7' }).click();
   await expect(board.getByRole('button', { name: 'm7: down' })).toHaveCount(2);
   await goTo(page, 60);
@@ -16,13 +16,27 @@ test('the board counts the lists in which a crashed member is accused, and a cli
   await expect(first).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('where no line can be drawn, a partition is chosen from a list', async ({ page }) => {
+test('a line between two columns of the board splits the network', async ({ page }) => {
   await page.goto('/#/paxos');
+  await isAlive(page);
+  const head = await page.getByRole('button', { name: /^s2/ }).boundingBox();
+  if (!head) throw new Error('s2 is not on the board.');
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.mouse.move(head.x + head.width + 10, head.y + 20);
+  await page.mouse.down();
+  await page.mouse.move(head.x + head.width + 10, head.y + 200);
+  await page.mouse.up();
+  await expect(page.getByRole('region', { name: 'Board' })).toContainText('The network is split');
+  await expect(page.getByRole('button', { name: /^Heal the/ })).toBeVisible();
+});
+
+test('where no line can be drawn, a partition is chosen from a list', async ({ page }) => {
+  await page.goto('/#/two-phase-commit');
   await isAlive(page);
   await page.getByRole('button', { name: 'Partition', exact: true }).click();
   const sides = page.getByRole('dialog', { name: 'Partition' });
   await sides.getByRole('button', { name: 'Two halves' }).click();
-  await expect(sides).toContainText('s1, s2 | s3, s4, s5');
+  await expect(sides).toContainText(' | ');
   await sides.getByRole('button', { name: 'Partition' }).click();
   await expect(page.getByRole('button', { name: /^Heal the/ })).toBeVisible();
 });

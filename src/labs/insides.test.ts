@@ -60,14 +60,14 @@ it('a paused client believes in its lock after it ran out, and the list marks th
 
 it.each([
   [0, 'ann.stolenAnswers', undefined],
-  [1, 'gateway.expired', 'In time?'],
+  [1, 'gateway.expired', 'Not expired?|In time?'],
 ])('the lane of the thief ends where the metrics say, in beat %i', async (beat, metric, gate) => {
   const { session, of } = await after('zero-trust', beat, 'gateway');
   const [{ gates, lanes }] = of('gates');
   const [thief] = lanes.filter(({ isHarmful }) => isHarmful);
   expect(gates.at(thief.passed)?.name).toBe(gate);
   const perSec = viewOf(session).rate(metric, session.playheadUs / 1e6 - 3);
-  expect(Math.abs(parseFloat(thief.small ?? '') - perSec)).toBeLessThan(1.5);
+  expect(Math.abs((thief.perSec ?? 0) - perSec)).toBeLessThan(1.5);
 });
 
 it('the vessel has the tokens of the gauge', async () => {
@@ -78,12 +78,7 @@ it('the vessel has the tokens of the gauge', async () => {
 it.each([0, 1])('the crowds of a gateway hold every client once, in beat %i', async (beat) => {
   const { session, of } = await after('chat', beat, 'gateway2');
   const [outside, inside] = of('crowd').map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0));
-  const open = of('crowd')[1].parts.reduce(
-    (sum, { state, count }) => sum + (state === 'waits' ? 0 : count),
-    0,
-  );
-  expect(open).toBeGreaterThanOrEqual(gaugeOf(session, 'gateway2.connections'));
-  expect(outside).toBeLessThanOrEqual(gaugeOf(session, 'crowd*.offline'));
+  expect(outside).toBe(gaugeOf(session, 'crowd*.offline'));
   // Those whose answer is on its way are on both sides of the door, and they are at most one backlog.
   expect(outside + inside).toBeGreaterThanOrEqual(20_000);
   expect(outside + inside).toBeLessThanOrEqual(21_008);

@@ -156,7 +156,13 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
   return (
     <>
       {tinted.map((box, index) => (
-        <rect key={index} {...box} rx="8" fill="var(--youbg)" opacity="0.6" />
+        <rect
+          key={index}
+          {...box}
+          rx={Math.abs(box.width - box.height) < 1 ? box.width / 2 : 8}
+          fill="var(--youbg)"
+          opacity="0.6"
+        />
       ))}
       <line className={styles.partitionLine} {...line} />
       {isLevel && (

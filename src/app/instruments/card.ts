@@ -5,6 +5,7 @@ import type { Box } from '../canvas/geometry';
 import type { Size } from '../charts/use-size';
 import { drawerOf, instrumentsOf } from './drawers';
 import { group, text, type Mark, type Type } from './marks';
+import { withStrip } from './strip';
 import { fitted, paragraph, saidMarks, saidWidth, saidWords, widthOf } from './type';
 
 export interface CardAsk extends Size {
@@ -35,13 +36,13 @@ interface Head {
 }
 
 /** A fault takes the place of the settings. */
-function headOf({ face, fault, insides }: CardAsk): Head {
-  const { setting = '', said }: Partial<Inside> = insides.cards[face.id] ?? {};
+function headOf({ face, fault, insides, width }: CardAsk): Head {
+  const { noun = '', setting = '', said }: Partial<Inside> = insides.cards[face.id] ?? {};
   const [state, tone] = stateOf(face, fault);
   const { value, unit } = face.headline;
   const isFaulty = face.life === 'down' || tone === 'chosen';
   return {
-    id: face.id,
+    id: noun !== '' && width >= 260 ? `${noun} ${face.id}` : face.id,
     state: isFaulty ? state : setting,
     stateType: isFaulty ? { ink: 'you', isBold: true, size: 15 } : {},
     said: face.life === 'down' ? null : (said ?? { value: readingOf(value, unit), says: unit }),
@@ -122,10 +123,11 @@ export function drawInside(ask: CardAsk): Mark[] {
   const phone = drawPhone(ask);
   if (phone) return phone;
   const { face, insides, width, height } = ask;
-  const { instruments = [] } = insides.cards[face.id] ?? {};
+  const { instruments = [], strip } = insides.cards[face.id] ?? {};
   const side = instruments.map((one) => drawerOf(one)?.headSide?.(one)).find(Boolean);
   const isLow = (side ? side === 'left' : height < LOW.height) && width >= LOW.width;
-  const [head, room] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
+  const [head, free] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
+  const [foot, room] = withStrip(strip, free);
   const all = instrumentsOf(insides);
   const drawn = boxesFor(instruments, room).flatMap(({ x, y, ...size }, i) => {
     const data = instruments[i];
@@ -133,13 +135,13 @@ export function drawInside(ask: CardAsk): Mark[] {
     const place = { ...size, nowUs: insides.nowUs, alike: all.filter(({ is }) => is === data.is) };
     return group(`${data.is} ${String(i)}`, { x, y }, drawerOf(data)?.draw(data, place) ?? []);
   });
-  return [...head, ...drawn];
+  return [...head, ...drawn, ...foot];
 }
 
 /** The same for screen readers: the head, and for each instrument a sentence and the entries of a list. */
 export function sayInside(ask: CardAsk): (readonly string[])[] {
   const { state, said } = headOf(ask);
-  const head = [state, said ? saidWords(said) : ''].filter((words) => words !== '').join('; ');
-  const { instruments = [] } = ask.insides.cards[ask.face.id] ?? {};
+  const { instruments = [], strip } = ask.insides.cards[ask.face.id] ?? {};
+  const head = [state, said && saidWords(said), strip?.says[0]].filter(Boolean).join('; ');
   return [[head], ...instruments.map((one) => drawerOf(one)?.say(one, ask.insides.nowUs) ?? [])];
 }

@@ -5,15 +5,13 @@ const FAILED = {
   metric: 'users.requests.{failed,rejected,timedOut,dropped}',
   stat: 'count',
 } as const;
-const SERVED = { says: 'users served', metric: 'users.requests.completed' };
 
 export const beats: CureBeats = {
   opening: { 'gateway.order': 'kong' },
   invitation: {
-    is: 'gateway makes six checks on each request. It asks auth about the token before it applies any limit.',
+    is: 'gateway asks auth about each token before it applies any limit.',
     try: 'Let bot flood it with forged tokens. Who suffers?',
   },
-  chart: { opposite: SERVED },
   break: {
     button: 'Flood with forged tokens',
     inputs: ['0s do bot flood'],
@@ -44,15 +42,14 @@ export const beats: CureBeats = {
     inputs: ['0s do bot flood'],
     pitfall: { 'gateway.order': 'nginx' },
     figure: FAILED,
-    chart: { opposite: SERVED },
     words: {
       trouble: 'bot floods as ann',
-      before: 'with proven names',
-      now: 'with claimed names',
+      before: 'with the token first',
+      now: 'with the name first',
       during:
         'Now the limit by user comes before the token check. The forged tokens of {bot} carry the name ann.',
       outcome:
-        '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with proven names}, {#total with claimed names}.',
+        '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with the token first}, {#total with the name first}.',
     },
   },
 };

@@ -17,7 +17,7 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 10,
-      caption: 'Every request passes gateway on its way to products or orders.',
+      caption: 'Every request passes gateway on its way to a service.',
       text: 'It carries a token, which proves who sent it. auth can check 100 tokens a second.',
       task: { says: 'Let bot flood gateway with forged tokens.', does: 'do bot flood' },
       pace: 2,

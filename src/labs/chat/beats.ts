@@ -2,14 +2,14 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   invitation: {
-    is: 'Eight writers chat, and each of two gateways holds 10,000 more clients. A client that loses its connection comes back at once.',
+    is: 'Two gateways hold 10,000 clients each. A client that is cut off comes back at once.',
     try: 'Stop gateway1.',
   },
   break: {
     button: 'Stop gateway1',
     inputs: ['0s do gateway1 endProcess'],
     words: {
-      atSec: 4,
+      atSec: 1.8,
       trouble: 'gateway1 stops',
       during:
         '{gateway1} stopped, and all its clients turn to {gateway2} at once. So far it has refused {#total attempt|attempts}.',
@@ -23,7 +23,7 @@ export const beats: CureBeats = {
     knobs: { 'crowds.jitterSec': 30 },
     setting: 'jitter',
     words: {
-      atSec: 4,
+      atSec: 1.8,
       during:
         'Same stop, but each client waits a random time first. Attempts refused: {#total.before without jitter}, {#total with it}.',
       outcome:

@@ -8,7 +8,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'Each room has one server, which numbers its messages. Gateways push them to writers.',
       text: 'history stores them. The board shows which messages the four writers of room 1 have.',
-      look: { nodes: ['server1', 'history'] },
+      look: { views: ['board'], nodes: ['server1', 'history'] },
       task: { says: 'Crash server1, which has room 1.', does: 'crash server1' },
       shows: [{ metric: 'server1.numbered', stat: 'count', atLeast: 10 }],
     },
@@ -16,6 +16,7 @@ export const guide: Guide = {
       atSec: 13,
       caption: 'server2 has taken room 1. The colour changes, and the numbers have no gap.',
       text: 'It got the last number from history.',
+      look: { views: ['board'] },
       shows: [
         { metric: 'server2.numbered', stat: 'count', fromSec: 11, atLeast: 7 },
         { promise: 'exactly-the-rest', held: true },
@@ -54,6 +55,7 @@ export const guide: Guide = {
       atSec: 13.6,
       caption: 'ann and cy are back. They told their last number, and fetched exactly the rest.',
       text: 'Rings mark what they fetched. Most of the herd is still offline.',
+      look: { views: ['board'] },
       shows: [
         { metric: 'writers.fetched', stat: 'count', fromSec: 12, atLeast: 4 },
         { metric: 'gateway2.connections', stat: 'now', atMost: 15_000 },

@@ -96,8 +96,8 @@ export const lab: Lab = {
   ],
   figure: 'offline',
   opening: {
-    cards: ['writers', 'crowds', 'gateway1', 'gateway2'],
-    columns: [2, 2],
+    cards: ['writers', 'gateway1', 'gateway2'],
+    columns: [1, 2],
     opened: [{ id: 'writers', wide: 0.26 }, { id: 'gateway2' }],
   },
   names: {

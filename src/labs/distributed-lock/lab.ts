@@ -142,7 +142,7 @@ export const lab: Lab = {
   opening: {
     cards: ['locks', 'clients', 'storage'],
     columns: [2, 1],
-    opened: [{ id: 'l1', wide: 2.15 }, { id: 'clients', wide: 2.15 }, { id: 'storage' }],
+    opened: [{ id: 'l1', wide: 2 }, { id: 'clients', wide: 2, high: 2.6, asOne: true }, { id: 'storage' }],
   },
   names: { words: { currency: '€' } },
   views: ['role-timeline', 'space-time', 'statechart'],

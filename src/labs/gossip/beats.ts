@@ -4,18 +4,18 @@ export const beats: CureBeats = {
   opening: { 'members.suspectsFirst': false },
   invitation: {
     is: '30 members probe each other and spread what they learn. A member that misses a probe is declared dead at once.',
-    try: 'Pause m7, and watch its column.',
+    try: 'Pause m7, and watch the news spread.',
   },
   break: {
     button: 'Pause m7 for 5 s',
     inputs: ['0s..5s pause m7'],
     words: {
-      atSec: 5,
+      atSec: 4.9,
       trouble: 'm7 pauses',
       during:
         'm7 pauses for 5 s, and misses its probes. So far {#total member has|members have} declared it dead.',
       outcome:
-        'm7 had only paused, but one missed probe was enough. The rumour spread, and {#total members} declared it dead.',
+        'm7 has only paused, but one missed probe was enough. The rumour spread, and {#total members} declared it dead.',
     },
   },
   harm: { says: 'say m7 is dead', metric: 'turnedDead', stat: 'count' },
@@ -24,23 +24,23 @@ export const beats: CureBeats = {
     knobs: { 'members.suspectsFirst': true },
     setting: 'suspicion',
     words: {
-      atSec: 5,
+      atSec: 7,
       during:
         'Same pause, but m7 is first only suspected. Declared it dead: {#total.before without suspicion}, {#total with it}.',
       outcome:
-        'm7 was only suspected, and had time to object. Members that declared it dead: {#total.before without suspicion}, {#total with it}.',
+        'm7 was only suspected, woke up, and objected. Declared it dead: {#total.before without suspicion}, {#total with it}.',
     },
   },
   price: {
     button: 'Crash m7 for real',
     inputs: ['0s crash m7'],
-    figure: { says: 'requests failed', metric: 'errorsPerSec', stat: 'count', toSec: 14 },
+    figure: { says: 'only suspect m7', metric: 'm*.suspected', stat: 'last', toSec: 7 },
     words: {
       trouble: 'm7 crashes',
       during:
-        'Now m7 has really crashed, and suspicion takes time. Requests failed: {#total.before without suspicion}, {#total with it}.',
+        'Now m7 has really crashed, but the others first only suspect it, and keep sending it requests.',
       outcome:
-        'The price: a member that is really dead is asked for longer. Requests failed: {#total.before without suspicion}, {#total with it}.',
+        'The price: a real crash is believed later. {#figure members} only suspect m7, so it keeps getting requests.',
     },
   },
 };

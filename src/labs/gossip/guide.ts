@@ -6,8 +6,8 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 3,
-      caption: 'Each row is the list of one member. All 30 believe that all others are alive.',
-      text: 'Each second, every member probes one other: it sends a ping. A dot waits for its answer.',
+      caption: '30 members each keep a list of the others. All believe that all are alive.',
+      text: 'Each second, every member probes one other: it sends a ping. Each arrow is one.',
       task: { says: 'Crash m7.', does: 'crash m7' },
       shows: [
         { metric: 'turnedSuspected', stat: 'count', atMost: 0 },
@@ -16,7 +16,7 @@ export const guide: Guide = {
     },
     {
       atSec: 7,
-      caption: 'A probe of m7 failed. The suspicion spreads down its column, from list to list.',
+      caption: 'A probe of m7 failed. The suspicion spreads from member to member.',
       text: 'The news rides on the probes. If m7 ran, it could refute the suspicion now.',
       look: { nodes: ['m7'] },
       pace: 2,
@@ -54,9 +54,9 @@ export const guide: Guide = {
     },
     {
       atSec: 18,
-      caption: 'The row of m7 turns too. It reads answers too late, and suspects healthy members.',
-      text: 'Each cross is a failed probe. Many crosses in one row mean that the accuser is sick.',
-      look: { nodes: ['m7'] },
+      caption: 'm7 reads answers too late, and suspects healthy members. See its row in the table.',
+      text: 'A row is the list of one member. Each cross is a failed probe. Many crosses in one row mean that the accuser is sick.',
+      look: { views: ['board'], nodes: ['m7'] },
       shows: [
         { metric: 'm7.suspected', stat: 'now', atLeast: 8 },
         { metric: 'm7.accusations', stat: 'count', atLeast: 12 },
@@ -67,7 +67,7 @@ export const guide: Guide = {
       run: { knobs: { 'members.stretches': true } },
       atSec: 3,
       caption: 'We start again. Now a member waits longer each time one of its probes fails.',
-      look: { nodes: ['m7'] },
+      look: { views: ['board'], nodes: ['m7'] },
       pace: 2,
       task: { says: 'Make m7 500 times slower.', does: 'slow m7 500' },
       shows: [{ metric: 'turnedSuspected', stat: 'count', atMost: 0 }],
@@ -76,7 +76,7 @@ export const guide: Guide = {
       atSec: 18,
       caption: 'The others still declare m7 dead. But m7 now suspects only a few of them.',
       text: 'The price: a member that waits longer also finds a real crash later.',
-      look: { nodes: ['m7'] },
+      look: { views: ['board'], nodes: ['m7'] },
       shows: [
         { metric: 'm1.dead', stat: 'now', atLeast: 1 },
         { metric: 'm7.suspected', stat: 'now', atMost: 5 },

@@ -16,7 +16,7 @@ const members: ScenarioNode[] = ids.map((id, i) => ({
 export const lab: Lab = {
   invitation: {
     is: '30 members pass requests to each other. Each probes one other a second, and spreads what it learns.',
-    try: 'Crash m7 and watch its column.',
+    try: 'Crash m7 and watch the news spread.',
   },
   firstBreak: 'crash m7',
   scenario: {
@@ -115,7 +115,7 @@ export const lab: Lab = {
     },
   ],
   figure: { chart: 'news', series: 'dead', title: 'Marked as dead' },
-  opening: { cards: ['clients'], view: { id: 'board', share: 0.77 } },
+  opening: { cards: ['members'], columns: [1], opened: [{ id: 'members', asOne: true }] },
   views: ['board', 'statechart', 'space-time'],
   invariants: [
     'only-owner-raises',

@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'nodes.ignoresClock': true, 'storage.ignoresTokens': true },
   invitation: {
-    is: 'The node with the lease from store leads, and writes to storage. It never checks whether its lease has ended.',
-    try: 'Cut the leader off from store. Who leads then?',
+    is: 'The node with the lease leads, and writes. It never checks whether its lease has ended.',
+    try: 'Cut it off from the lease store.',
   },
   chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
   break: {
@@ -15,10 +15,10 @@ export const beats: CureBeats = {
       during:
         '{$leader} cannot renew its lease at {store}, but it still writes to {storage}. A lease lasts 5 s.',
       outcome:
-        'The lease of {$leader} ran out, but it goes on. Two leaders overwrite each other: {#total update|updates} lost.',
+        'The lease of {$leader} ran out, but it goes on. Two leaders work at once: they overwrote {#total write|writes}.',
     },
   },
-  harm: { says: 'updates lost', metric: 'storage.updatesLost', stat: 'count' },
+  harm: { says: 'writes overwritten', metric: 'storage.updatesLost', stat: 'count' },
   cure: {
     button: 'Step down when the lease ends',
     setting: 'a clock check',
@@ -26,7 +26,7 @@ export const beats: CureBeats = {
     words: {
       during: 'Same cut. Now {$leader} checks its own clock, and leads only while its lease lasts.',
       outcome:
-        '{$leader} stepped down before its lease ran out. Updates lost: {#total.before without a clock check}, {#total with it}.',
+        '{$leader} stepped down before its lease ran out. Overwritten: {#total.before without a clock check}, {#total with it}.',
     },
   },
   price: {

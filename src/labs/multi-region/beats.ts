@@ -13,7 +13,7 @@ export const beats: CureBeats = {
       during:
         '{east} is lost. {dns} must notice it, {west} must take over, and users must ask anew: {#total request|requests} failed so far.',
       outcome:
-        '{east} is lost, and the way to {west} takes long. {#total requests} have failed, and users still fail now.',
+        '{east} is lost. {dns} probes only every 3 s, so users still call it: {#total requests} failed.',
     },
   },
   harm: {
@@ -26,25 +26,27 @@ export const beats: CureBeats = {
   cure: {
     button: 'Keep both regions live, switch fast',
     knobs: { 'regions.readiness': 'activeActive', 'dns.ttlMs': 1000, 'dns.checkEveryMs': 500 },
-    setting: 'two live regions',
+    setting: 'fast failover',
     words: {
-      before: 'with a standby',
-      now: 'with both live',
+      before: 'with slow failover',
+      now: 'with fast',
       during:
-        'Same loss, but {west} is live and {dns} switches fast. Failed: {#total.before with a standby}, {#total with both live}.',
+        'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
       outcome:
-        '{dns} checked more often, and {west} had all servers running. Requests failed: {#total.before with a standby}, {#total with both live}.',
+        '{dns} noticed sooner, and {west} was ready for all users. Failed: {#total.before with slow failover}, {#total with fast}.',
     },
   },
   price: {
     button: 'What does it cost?',
     inputs: [],
-    figure: { says: 'servers a region, mean', metric: '*.runningServers', stat: 'mean' },
+    figure: { says: 'servers run in west', metric: 'west.runningServers', stat: 'last' },
     words: {
+      before: 'as a standby',
+      now: 'when live',
       during:
-        'Nothing is broken now. Mean servers a region: {#figure.before with a standby}, {#figure with both live}.',
+        'Nothing is broken now. Servers that run in {west}: {#figure.before as a standby}, {#figure when live}.',
       outcome:
-        'The price: both regions run in full every day. Mean servers a region: {#figure.before with a standby}, {#figure with both live}.',
+        'The price: {west} runs in full every day, mostly idle. Its servers: {#figure.before as a standby}, {#figure when live}.',
     },
   },
 };

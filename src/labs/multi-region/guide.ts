@@ -20,8 +20,8 @@ export const guide: Guide = {
     {
       atSec: 19.5,
       caption: 'dns gives east up only after three failed checks. Now west takes over.',
-      text: 'The witness stands in a third place. It picks the new primary, so that there are never two.',
-      look: { nodes: ['dns', 'witness'] },
+      text: 'A witness in a third place picks the new primary, so that there are never two.',
+      look: { nodes: ['dns', 'west'] },
       question: {
         asks: 'When dns sends all users to west, will all requests be answered at once?',
         answers: [
@@ -38,7 +38,7 @@ export const guide: Guide = {
       atSec: 23,
       caption: 'dns now answers “west”, but users keep the old address for up to six seconds.',
       text: 'This is the time to live (TTL) of an address. And west is still starting its other servers.',
-      look: { nodes: ['east-users', 'west-users'] },
+      look: { nodes: ['dns'] },
       pace: 2,
       shows: [
         { metric: 'dns.switches', stat: 'count', atLeast: 1 },
@@ -49,7 +49,7 @@ export const guide: Guide = {
       atSec: 42,
       caption: 'west serves all users now. But the last writes of east never reached it.',
       text: 'The bar shows the steps of the recovery. Users were told that the lost writes were saved.',
-      look: { nodes: ['west'] },
+      look: { views: ['recovery'], nodes: ['west'] },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', fromSec: 32, atMost: 0 },
         { promise: 'primary-has-acknowledged-writes', held: false },

@@ -67,10 +67,9 @@ export const lab: Lab = {
     links,
   },
   opening: {
-    cards: ['users', 'dns', 'regions'],
+    cards: ['dns', 'users', 'regions'],
     columns: [1, 1, 1],
-    opened: [{ id: 'users' }, { id: 'regions' }],
-    view: { id: 'recovery', share: 0.25 },
+    opened: [{ id: 'dns', wide: 1.3 }, { id: 'users', asOne: true, wide: 0.9 }, { id: 'regions' }],
   },
   knobs: [
     { target: 'regions.readiness', section: 'Regions' },

@@ -20,7 +20,7 @@ export const beats: ProtocolBeats = {
       during:
         '{$leader} led, and has crashed. The next leader first asks three of five servers what they have voted for.',
       outcome:
-        '{$leader} crashed. The next leader asked three of five for their votes, and went on from there: {#figure answer|answers}.',
+        '{$leader} crashed. The next leader asked a majority what it had voted for, so no chosen value changes.',
     },
   },
   limit: {
@@ -41,7 +41,8 @@ export const beats: ProtocolBeats = {
     knobs: { 'servers.promiseQuorum': 3, 'servers.voteQuorum': 2 },
     figure: { says: 'promise broken', metric: 'paxos-one-value', stat: 'broken' },
     words: {
-      trouble: 'split; quorums can miss',
+      before: 'with a majority',
+      trouble: 'split; two votes are enough',
       during: 'The network is split. A vote now needs two servers, and a new leader asks the other three.',
       outcome:
         'Two servers chose one value. A new leader asked the other three, heard nothing of it, and chose another for the same slot.',

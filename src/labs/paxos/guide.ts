@@ -21,7 +21,7 @@ export const guide: Guide = {
     {
       atSec: 3,
       caption: 'Five servers fill a log. Each row is a vote on one slot of it.',
-      text: 'The leader proposes a value, and each tick is a vote. With three votes the value is chosen.',
+      text: 'The leader proposes a value, and the servers vote. With three votes the value is chosen.',
       shows: [
         { node: 's4', mode: 'leader' },
         { metric: 's4.learnt', stat: 'now', atLeast: 4 },
@@ -55,7 +55,7 @@ export const guide: Guide = {
     },
     {
       atSec: 0.51,
-      caption: 's3 had to propose apple. The arrow starts at the vote that bound it.',
+      caption: 's3 had to propose apple. A promise told it of the vote for apple.',
       text: 'Each promise reports earlier votes. Any two majorities share a server, so a chosen value is always reported.',
       shows: [exactly('valuesTakenOver', 1), learnt('s3', 1), { promise: 'paxos-one-value', held: true }],
     },
@@ -77,7 +77,7 @@ export const guide: Guide = {
     },
     {
       atSec: 0.8,
-      caption: 'Each ballot closes the one before it. Nothing is ever chosen.',
+      caption: 'Each ballot cancels the one before it. Nothing is ever chosen.',
       text: 'Paxos is always safe, but it needs one leader to make progress. So real servers wait for a random time.',
       shows: [{ metric: 'ballotsStarted', stat: 'count', atLeast: 15 }, exactly('wishesChosen', 0)],
     },

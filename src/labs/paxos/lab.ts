@@ -117,7 +117,7 @@ export const lab: Lab = {
     },
   ],
   figure: 'ballots',
-  opening: { cards: ['clients'], isColumn: true, view: { id: 'board', share: 0.77 } },
+  opening: { view: { id: 'board', share: 1 } },
   stepping: { view: { id: 'board', share: 0.55 }, beside: 'ring' },
   views: ['board', 'ring', 'log-grid', 'role-timeline', 'statechart', 'space-time', 'side-by-side'],
   sideBySide,

@@ -14,7 +14,7 @@ export const beats: ProtocolBeats = {
       during:
         '{$leader} lies: it gives one number to two requests. A request needs three of four signatures.',
       outcome:
-        '{$leader} gave one number to two requests. Both cannot get three of four signatures, so the replicas agree: {#figure answer|answers}.',
+        '{$leader} gave one number to two requests. Both cannot get three of four signatures, so the replicas still agree.',
     },
   },
   limit: {
@@ -34,6 +34,7 @@ export const beats: ProtocolBeats = {
     knobs: { 'replicas.present': 3, 'replicas.threeFAreEnough': true },
     figure: { says: 'promise broken', metric: 'pbft-agreement', stat: 'broken' },
     words: {
+      before: 'with four replicas',
       trouble: 'primary lies to two',
       during: 'There are only three replicas now, and two signatures are enough. {$leader} lies again.',
       outcome:

@@ -148,7 +148,7 @@ describe('GT P-2, P-18: too few replicas', () => {
         agree(attacked(3 * f, ['r2', 'r9'].slice(0, f - 1), { 'replicas.threeFAreEnough': false })),
       ).toBe(true);
       const silent = runOf(3 * f, behave('silent', ids.slice(1, 1 + f)));
-      expect(boardOf(silent).frame?.note).toContain(`needs ${String(2 * f + 1)} of ${String(3 * f)}`);
+      expect(boardOf(silent).frame?.note).toContain(`when ${String(2 * f + 1)} of the ${String(3 * f)}`);
       expect([agree(silent), viewOf(silent).count('requests.completed')]).toEqual([true, 0]);
     },
   );
@@ -161,9 +161,8 @@ describe('the first break', () => {
     const session = runFor(lab, 11, { inputs });
     const { frame, rows } = boardOf(session);
     const [won, lost] = rows.slice(-2);
-    expect(frame?.note).toBe(
-      'A request needs 3 of 4. Any two sets of 3 share 2 replicas. With at most 1 liar, one of those is honest.',
-    );
+    expect(frame?.note).toBe('A request counts when 3 of the 4 replicas sign it.');
+    expect(frame?.verdict?.text).toMatch(/^r1 lied: .* Only one got 3 signatures\.$/);
     expect(won).toMatchObject({
       marks: ['l   ', 'ccc '],
       values: [{ colour: 1 }],

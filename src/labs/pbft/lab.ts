@@ -111,7 +111,7 @@ export const lab: Lab = {
     },
   ],
   figure: 'messages',
-  opening: { cards: ['clients'], isColumn: true, view: { id: 'board', share: 0.78, isLeft: true } },
+  opening: { view: { id: 'board', share: 1 } },
   stepping: { view: { id: 'board', share: 0.55 }, beside: 'ring' },
   views: ['board', 'ring', 'role-timeline', 'statechart', 'space-time'],
   invariants: ['pbft-agreement', 'pbft-true-replies', 'pbft-answered-in-time'],

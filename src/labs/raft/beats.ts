@@ -1,8 +1,9 @@
 import type { ProtocolBeats } from '../../scenario/beats';
 
 export const beats: ProtocolBeats = {
+  opening: { 'clients.casRatio': 0 },
   invitation: {
-    is: 'Five servers elect a leader, and the leader answers the clients.',
+    is: 'Five servers elect a leader, and it copies each write into the logs of all.',
     try: 'Crash the leader and see who takes over.',
   },
   holds: {
@@ -20,7 +21,7 @@ export const beats: ProtocolBeats = {
       during:
         '{$leader} led, and has crashed. A server whose timer runs out asks for votes, and needs three of five.',
       outcome:
-        '{$leader} crashed. Three of five votes are a majority, so a new leader was elected. Clients are answered again: {#figure answer|answers}.',
+        '{$leader} crashed. Three of five votes are a majority, so a new leader was elected. It answers the clients.',
     },
   },
   limit: {
@@ -41,6 +42,7 @@ export const beats: ProtocolBeats = {
     atPress: true,
     figure: { says: 'promise broken', metric: 'raft-state-machine-safety', stat: 'broken' },
     words: {
+      before: 'with a majority',
       trouble: 'split; two votes are enough',
       during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
       outcome:

@@ -33,12 +33,13 @@ export const beats: CureBeats = {
   },
   price: {
     button: 'What does it cost?',
+    inputs: [],
     figure: { says: 'extra fetches', metric: 'posts.authorsAsked', stat: 'count' },
     words: {
       during:
-        'Each read of a follower now asks for the posts of nova. Extra fetches: {#total.before when copied}, {#total when fetched}.',
+        'Now nova posts nothing, but each read asks for her posts. Extra fetches: {#total.before when copied}, {#total when fetched}.',
       outcome:
-        'The price: each read of a follower must also ask for her posts. Extra fetches: {#total.before when copied}, {#total when fetched}.',
+        'The price: each read asks for her posts, even when she has none. Extra fetches: {#total.before when copied}, {#total when fetched}.',
     },
   },
 };

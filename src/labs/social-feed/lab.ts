@@ -106,9 +106,9 @@ export const lab: Lab = {
   figure: 'behind',
   views: ['capacity', 'matrix', 'follow-plane', 'waterfall'],
   opening: {
-    cards: ['posts', 'w4', 'f1', 'gateway', 'readers'],
-    columns: [2, 1, 2],
-    opened: [{ id: 'w4', wide: 0.55 }, { id: 'f1' }],
+    cards: ['w4', 'f1'],
+    columns: [1, 1],
+    opened: [{ id: 'w4', wide: 0.46 }, { id: 'f1' }],
   },
   folded: ['users', 'feeds', 'writers', 'resizers'],
   parts: [

@@ -3,28 +3,28 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'coordinator.backAfterSec': 30 },
   invitation: {
-    is: 'A trip books flight, hotel and car, all or none: they vote, and the coordinator decides.',
-    try: 'Crash it just as it decides, and see who must wait.',
+    is: 'Flight, hotel and car vote, and the coordinator decides.',
+    try: 'Crash it just then. Who must wait?',
   },
   break: {
-    button: 'Crash the coordinator as it decides',
+    button: 'Crash it as it decides',
     inputs: ['0s set coordinator.crashAt afterRecord'],
     words: {
       trouble: 'coordinator crashes',
       during:
         '{coordinator} crashes at its next decision. A database that has voted yes keeps its lock until it hears the decision.',
       outcome:
-        'Only {coordinator} knows the decision, and it is down. So {#figure bookings} stay blocked, and keep their rows locked.',
+        'Only {coordinator} knows the decision, and it is down. So the databases wait, and {#figure rows} stay locked.',
     },
   },
-  harm: { says: 'bookings blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
+  harm: { says: 'rows blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
   cure: {
     button: 'Add a third phase',
     knobs: { 'coordinator.protocol': 'threePhase' },
     setting: 'a third phase',
     words: {
       during:
-        'Same crash, with a third phase. Bookings blocked: {#figure.before with two phases}, {#figure with three}.',
+        'Same crash, with a third phase. Rows blocked: {#figure.before with two phases}, {#figure with three}.',
       outcome:
         'With a third phase the databases can decide without {coordinator}. Blocked: {#figure.before with two phases}, {#figure with three}.',
       before: 'with two phases',

@@ -68,7 +68,7 @@ export const guide: Guide = {
       atSec: 13,
       caption: 'hotel waits and keeps its lock. Its own guests give up.',
       text: 'It cannot decide alone, because the coordinator may have decided either way.',
-      look: { nodes: ['guests'] },
+      look: { nodes: ['hotel'] },
       task: { says: 'Restart the coordinator.', does: 'restart coordinator' },
       shows: [
         { metric: 'hotel.lockTimeouts', stat: 'count', fromSec: 5, atMost: 16, atLeast: 16 },

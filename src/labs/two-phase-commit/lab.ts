@@ -196,11 +196,7 @@ export const lab: Lab = {
     'hotel.refusalRatio',
   ],
   figure: { chart: 'doubt', series: 'blocked', title: 'Blocked locks' },
-  opening: {
-    cards: ['trips', 'coordinator', 'guests'],
-    isColumn: true,
-    view: { id: 'transactions', share: 0.775 },
-  },
+  opening: { view: { id: 'transactions', share: 1 } },
   stepping: { cards: ['coordinator', 'participants'], view: { id: 'transactions', share: 0.52 } },
   views: ['transactions', 'statechart', 'space-time'],
   invariants: ['all-or-none', 'locked-while-in-doubt'],

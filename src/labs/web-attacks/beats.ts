@@ -2,7 +2,7 @@ import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
   invitation: {
-    is: 'Users search their own orders in shop. It pastes the search text into its SQL, and all its defences are off.',
+    is: 'Users search their own orders in shop. It pastes the search text into its SQL.',
     try: 'Let attacker type SQL into the search box.',
   },
   break: {
@@ -39,9 +39,9 @@ export const beats: CureBeats = {
       trouble: 'scripts in comments',
       atSec: 5,
       during:
-        'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of {users}: {#total}.',
+        'Now {attacker} posts comments with scripts. Scripts that ran in the browsers of readers: {#total}.',
       outcome:
-        'Bound values protect only SQL: {#total scripts} ran in the browsers of {users}. Each attack needs its own defence.',
+        'Bound values protect only SQL: {#total scripts} ran in the browsers of readers. Each attack needs its own defence.',
     },
   },
 };

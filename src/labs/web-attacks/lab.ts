@@ -95,9 +95,9 @@ export const lab: Lab = {
   views: ['matrix', 'sql-bench', 'sanitiser'],
   matrix,
   opening: {
-    cards: ['attacker', 'users', 'edge', 'shop'],
-    columns: [1, 2, 1],
-    opened: [{ id: 'attacker' }, { id: 'shop', wide: 3.4 }],
+    cards: ['attacker', 'shop'],
+    columns: [1, 1],
+    opened: [{ id: 'attacker' }, { id: 'shop', wide: 3.8 }],
   },
   invariants: [
     'injection-stopped',

@@ -3,7 +3,7 @@ import type { ProtocolBeats } from '../../scenario/beats';
 export const beats: ProtocolBeats = {
   invitation: {
     is: 'Five servers keep one log, as in ZooKeeper. All writes go through the leader.',
-    try: 'Crash the leader and see what must happen before the next write.',
+    try: 'Crash the leader and see who takes over.',
   },
   holds: {
     button: 'Crash the leader',
@@ -14,7 +14,7 @@ export const beats: ProtocolBeats = {
       during:
         '{$leader} led, and has crashed. The others look for the server with the newest log, which needs three of five votes.',
       outcome:
-        '{$leader} crashed. Three of five are a majority, so the others elected a new leader. It syncs their logs before it takes a write.',
+        '{$leader} crashed. Three of five are a majority, so the others elected a new leader, with the newest log.',
     },
   },
   limit: {
@@ -31,15 +31,17 @@ export const beats: ProtocolBeats = {
   rule: {
     button: 'Ignore gaps in the log',
     inputs: ['0s reorder $leader->$1 50%'],
-    setting: { 'clients.sessions': 8, 'clients.writeRatio': 1, 'clients.thinkTimeMs': 100 },
+    setting: { 'clients.sessions': 5, 'clients.writeRatio': 1, 'clients.thinkTimeMs': 100 },
     knobs: { 'servers.ignoresGaps': true },
     figure: { says: 'promise broken', metric: 'zab-total-order', stat: 'broken' },
     words: {
       trouble: 'messages change order',
+      before: 'with the check for gaps',
+      atSec: 1,
       during:
         'Messages from {$leader} to {$1} change their order, and {$1} no longer checks its log for gaps.',
       outcome:
-        'Without the check for gaps, {$1} stored entries as they came. Its log is no longer in the order of that of {$leader}.',
+        'Without the check for gaps, {$1} stored entries as they came. Its order now differs from that of {$leader}.',
     },
   },
 };

@@ -3,10 +3,10 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'auth.tokenSec': 3600 },
   invitation: {
-    is: 'gateway checks the token of every request, and asks policy. A token from auth lasts an hour.',
+    is: 'gateway checks the token of every request. A token from auth lasts an hour.',
     try: 'Steal the token of ann. Which check stops the thief?',
   },
-  chart: { opposite: { says: 'to staff', metric: 'staff.requests.completed' } },
+  chart: { opposite: { says: 'staff answers', metric: 'staff.requests.completed' } },
   break: {
     button: 'Steal ann’s token',
     inputs: ['0s do ann steal'],
@@ -15,7 +15,7 @@ export const beats: CureBeats = {
       during:
         'A thief has the token of {ann}, and reads with it from his own device. Answers to him so far: {#total}.',
       outcome:
-        'The stolen token is signed and in time, and the thief only reads. He passes every check: {#total answers} so far.',
+        'The stolen token is signed and has not expired. The thief passes every check: {#total answers} so far.',
     },
   },
   harm: {
@@ -40,12 +40,12 @@ export const beats: CureBeats = {
   price: {
     button: 'What does it cost?',
     inputs: [],
-    figure: { says: 'logins', metric: 'auth.logins', stat: 'count' },
+    figure: { says: 'new logins', metric: 'auth.logins', stat: 'count' },
     words: {
       during:
         'Now there is no thief. Logins at {auth} so far: {#total.before without short tokens}, {#total with them}.',
       outcome:
-        'The price: everybody needs a new token again and again. Logins: {#total.before without short tokens}, {#total with them}.',
+        'The price: everybody needs a new token again and again. New logins: {#total.before without short tokens}, {#total with them}.',
     },
   },
 };

@@ -12,7 +12,7 @@ export const guide: Guide = {
       run: {},
       atSec: 10,
       caption: 'Each request of ann and staff carries a token, which auth has signed.',
-      text: 'gateway checks the token, and asks policy whether the user may do this. Only then does app answer.',
+      text: 'gateway checks the token, and asks policy whether the user may do this. Only then is the request served.',
       task: { says: 'Let a thief steal the token of ann.', does: 'do ann steal' },
       shows: [{ metric: 'errorsPerSec', stat: 'count', atMost: 0 }],
     },

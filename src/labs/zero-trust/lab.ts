@@ -119,9 +119,9 @@ export const lab: Lab = {
   ],
   figure: { chart: 'thief', series: 'answers', title: 'Stolen tokens let in' },
   opening: {
-    cards: ['ann', 'staff', 'auth', 'gateway', 'policy', 'app'],
-    columns: [2, 2, 2],
-    opened: [{ id: 'auth', shows: ['token'], high: 0.36 }, { id: 'gateway' }],
+    cards: ['auth', 'gateway'],
+    columns: [2],
+    opened: [{ id: 'auth', shows: ['token'], high: 0.7 }, { id: 'gateway' }],
   },
   views: ['exchange', 'beliefs', 'matrix', 'waterfall'],
   invariants: ['nobody-beyond-rights', 'one-record-each'],

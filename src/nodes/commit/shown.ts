@@ -7,10 +7,12 @@ export type Transactions = {
   picture: CoordinatorPicture | ParticipantPicture;
 };
 
-export type CoordinatorPicture = CommitterPicture & { role: 'coordinator' };
+export type CoordinatorPicture = CommitterPicture & { role: 'coordinator'; hasPreCommit?: boolean };
 
 export type ParticipantPicture = CommitterPicture & {
   role: 'participant';
+  /** The last transactions for which it has voted yes. */
+  voted?: readonly number[];
   /**
    * The holder of each lock, and the transactions that wait for it. Negative numbers are requests outside
    * transactions, 0 is no holder.

@@ -9,7 +9,7 @@ import type { Watched } from '../serving/insides/contract';
 import type { Lease, LeaseSpan } from '../serving/insides/lease';
 import { entriesOf } from '../serving/insides/own-entries';
 import { trueTimeUs } from '../serving/insides/times';
-import { LEASE_CANDIDATE, LOCK_CLIENT, LOCK_SERVICE } from './kinds';
+import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_CLIENT, LOCK_SERVICE } from './kinds';
 import type { LockRequest } from './messages';
 
 export type Granted = {
@@ -17,7 +17,7 @@ export type Granted = {
   token: number;
   fromUs: number;
   untilUs: number;
-  renewedUs: number[];
+  isRenewed: boolean;
   /** It was ended before its time. */
   isCut: boolean;
 };
@@ -42,7 +42,7 @@ export function grantedBy(server: SeenNode, { recent, nowUs }: Watched): Granted
     const last = all.at(-1);
     if (last?.holder === holder && last.token === token) return Object.assign(last, { untilUs });
     cut(atUs);
-    all.push({ holder, token, fromUs: atUs, untilUs, renewedUs: [], isCut: false });
+    all.push({ holder, token, fromUs: atUs, untilUs, isRenewed: false, isCut: false });
     return all[all.length - 1];
   };
   for (const { kind, subject, atUs } of entriesOf(server, recent)) {
@@ -56,7 +56,7 @@ export function grantedBy(server: SeenNode, { recent, nowUs }: Watched): Granted
     if (freed) cut(atUs);
     if (!granted) continue;
     const held = hold(to, token, atUs, atUs + ((ttls.get(to) ?? 0) * US_PER_MS) / server.clockRate);
-    if (type === 'renew') held.renewedUs.push(atUs);
+    if (type === 'renew') held.isRenewed = true;
   }
   const lock = [...(diskOf(server, LOCK_SERVICE)?.locks.values() ?? [])].at(0);
   if (lock && (server.up || server.params.forgets !== true)) {
@@ -72,11 +72,33 @@ export function holdersIn({ world }: Watched): SeenNode[] {
   );
 }
 
+/** Among leaders, tokens matter only when a storage checks them. */
+export function showsTokens({ world: { nodes } }: Watched): boolean {
+  const isChecked = nodes.some(
+    ({ kind, params }) => kind === FENCED_STORAGE && params.ignoresTokens !== true,
+  );
+  return isChecked || !nodes.some(({ kind }) => kind === LEASE_CANDIDATE);
+}
+
+/** A row for each holder that the card stands for. */
+export function forEach<P>(seen: Watched<P>, rowOf: (one: Watched<P>) => Lease): Lease {
+  if (seen.members.length < 2) return rowOf(seen);
+  const [first, ...others] = seen.members.map((node): Lease => ({
+    ...rowOf({ ...seen, node, params: node.params as P }),
+    name: node.id,
+    ...(!node.up && { idle: 'is down' }),
+  }));
+  return { ...first, others };
+}
+
 /** The instrument with those spans that can be in sight. */
 export function leaseOf(seen: Watched, lease: Omit<Lease, 'is' | 'group' | 'lastsUs'>): Lease {
   const lastsUs = Math.max(1, ...holdersIn(seen).map(({ params }) => Number(params.ttlMs))) * US_PER_MS;
   const sinceUs = seen.nowUs - LENGTHS_KEPT * lastsUs - CASE_SEC * seen.secondUs;
-  const spans = lease.spans.filter(({ untilUs }) => untilUs > sinceUs);
+  const hasTokens = showsTokens(seen);
+  const spans = lease.spans
+    .filter(({ untilUs }) => untilUs > sinceUs)
+    .map((span) => (hasTokens ? span : { ...span, token: undefined }));
   return { ...lease, is: 'lease', group: 'leases', lastsUs, spans };
 }
 

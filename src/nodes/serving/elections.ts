@@ -38,7 +38,7 @@ export function votesText(count: number): string {
 /** `3 of 5 are a majority`. A broken rule may ask for fewer. */
 export function majorityText({ needs, voters }: Pick<VoteSeats, 'needs' | 'voters'>): string {
   if (needs === null) return 'Old and new members must agree';
-  const what = 2 * needs > voters ? 'a\u00a0majority' : 'enough';
+  const what = 2 * needs > voters ? 'a\u00a0majority' : 'enough: no\u00a0majority';
   return `${String(needs)} of ${String(voters)} ${needs === 1 ? 'is' : 'are'} ${what}`;
 }
 

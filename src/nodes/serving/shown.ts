@@ -8,8 +8,11 @@ export type ShownEntry = {
   text?: string;
   /** It gives the entry its colour. */
   term?: number;
-  /** `due`: another log has it, and this one is to get it. `gap`: it stands where the logs do not agree. */
-  state: 'settled' | 'tentative' | 'due' | 'gap';
+  /**
+   * `due`: another log has it, and this one is to get it. `gap`: it stands where the logs do not agree. `rival`: it is
+   * committed, and so is another entry at its place.
+   */
+  state: 'settled' | 'tentative' | 'due' | 'gap' | 'rival';
   /** The entry in full, for the pointer and for screen readers. */
   says: string;
 };
@@ -231,6 +234,8 @@ export type BoardFrame = {
   title: string;
   /** One sentence beside the title. */
   note?: string;
+  /** What matters most at present. It stands under a board that has room for words. */
+  verdict?: { text: string; tone: BoardTone };
   /** The word above the names of the rows: `ballot`. */
   rowsAre: string;
   /** The word above the values of the rows: `proposes`. Without it, rows show no values. */
@@ -252,6 +257,8 @@ export type BoardLook = {
   shape: 'block' | 'hatch' | 'bar' | 'ring' | 'dot' | 'tick' | 'cross';
   /** Its words in the key. */
   says: string;
+  /** Where there is room, the mark is a pill with this word, and the board needs no key. */
+  word?: string;
   /** Without a tone, the mark has the colour of a value. */
   tone?: BoardTone;
 };
@@ -269,6 +276,8 @@ export type BoardRow = {
   values?: readonly { text: string; colour: number }[];
   /** A few words under the values: `wanted plum`. */
   remark?: string;
+  /** Other words for a board that has room for words. */
+  inFull?: { name: string; by: string; remark?: string };
   /** Layers of marks, the lowest first. Each has one letter for each column, and a space for no mark. */
   marks: readonly string[];
   /** The colour in each column, where it is not always that of the first value. */

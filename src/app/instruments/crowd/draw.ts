@@ -2,7 +2,7 @@
 
 import type { Box } from '../../canvas/geometry';
 import type { Drawer, Named, Place } from '../drawers';
-import { box, line, type Ink, type Mark } from '../marks';
+import { around, box, line, type Ink, type Mark } from '../marks';
 import { fitted, paragraph, widthOf } from '../type';
 import { placesOf, unitOf } from './places';
 
@@ -18,33 +18,68 @@ const INKS: Readonly<Record<Part['state'], Ink>> = {
 };
 const DOOR = { wide: 104, narrow: 14, half: 13 };
 const LINE = 26;
+/** The room of those who turn back, and the least height of a field that has it. */
+const TURN = { width: 76, from: 200 };
 
 const exact = (count: number): string => Math.round(count).toLocaleString('en-US');
 
 /** Dots that lack something are rings. */
-function dots(state: Part['state'], places: readonly number[], radius: number): Mark[] {
+function dots(state: Part['state'], places: readonly number[], radius: number, isSquare = false): Mark[] {
+  if (isSquare)
+    return places.flatMap((x, i) =>
+      i % 2 ? [] : box(around({ x, y: places[i + 1] ?? 0 }, 2.3 * radius), radius / 3, { fill: INKS[state] }),
+    );
   const hole: Mark[] =
     state === 'lacks' ? [{ is: 'dots', places, radius: radius * 0.55, fill: 'panel' }] : [];
   return [{ is: 'dots', places, radius, fill: INKS[state] }, ...hole];
 }
 
 /** A dot, the count and its words, for each part that has a line. */
-function counts(parts: readonly Part[], width: number): Mark[] {
+function counts(parts: readonly Part[], width: number, isSquare?: boolean): Mark[] {
   return parts.flatMap(({ state, count, says }, i) => {
     const [y, ink] = [12 + i * LINE, state === 'calm' || count === 0 ? 'ink' : INKS[state]] as const;
     const type = { size: 20, ink, isBold: true };
     const x = 22 + widthOf(exact(count), type);
     return [
-      ...dots(state, [5, y], 4.5),
+      ...dots(state, [5.5, y], 4.5, isSquare),
       ...fitted([exact(count)], { x: 16, y }, width - 16, type),
       ...fitted(says, { x, y: y + 2 }, width - x, { size: width > 260 ? 15 : 13, ink }),
     ];
   });
 }
 
-/** A wall with a gap. An arrow goes through it, and one turns back where some are refused. */
+/** In front of the wall, those who are refused turn back. */
+function turnMarks({ x, y, width, height }: Box): Mark[] {
+  const [middle, right, paint] = [y + height / 2, x + width - 14, { stroke: 'bad', thick: 2.5 } as const];
+  const turns = [-1, 1].flatMap((way) => {
+    const [from, back] = [middle + way * 22, middle + way * 50];
+    return [
+      line(
+        [
+          [x + 8, from],
+          [right, from],
+          [right + 18, from, right + 18, back, right, back],
+          [x + 8, back],
+        ],
+        paint,
+      ),
+      line(
+        [
+          [x + 15, back - 6],
+          [x + 8, back],
+          [x + 15, back + 6],
+        ],
+        paint,
+      ),
+    ];
+  });
+  const type = { size: 15, ink: 'bad', isBold: true, align: 'middle' } as const;
+  return [...turns, ...paragraph('refused, try again', { x: x + width / 2, y: middle + 70 }, width, 2, type)];
+}
+
+/** A wall with a gap, and an arrow through it. */
 function doorMarks(
-  { inPerSec, refusedPerSec, says }: NonNullable<Crowd['door']>,
+  { inPerSec, mostPerSec, says }: NonNullable<Crowd['door']>,
   { x, y, width, height }: Box,
 ): Mark[] {
   const middle = y + height / 2;
@@ -81,8 +116,9 @@ function doorMarks(
       ),
     );
   const letIn = words(inPerSec, says, isLow ? middle - 8 : middle - 38, inPerSec > 0 ? 'acc' : 'ink2');
-  const refused = refusedPerSec > 0 && !isLow ? words(refusedPerSec, 'refused', middle + 24, 'bad') : [];
-  return [...posts, ...arrow, ...(height >= 36 ? letIn : []), ...refused];
+  const most = mostPerSec === undefined || isLow ? '' : `has room for ${exact(mostPerSec)}/s`;
+  const limit = most ? paragraph(most, { x: left, y: middle + 24 }, room, 2, { size: 15 }) : [];
+  return [...posts, ...arrow, ...(height >= 36 ? letIn : []), ...limit];
 }
 
 function offMarks(words: string, { width, height }: Place<Crowd>): Mark[] {
@@ -102,16 +138,17 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
   const isLow = height < 130 && width >= 420;
   const lines = Math.min(
     Math.max(...same.map((one) => one.parts.length)),
-    Math.floor(height / (isLow ? LINE : 3 * LINE)) || 1,
+    Math.floor(height / (isLow ? LINE : (data.isSquare ? 2 : 3) * LINE)) || 1,
   );
   const named = parts.filter(({ count }, i) => count > 0 || i === 0).slice(-lines);
-  const [left, top] = isLow ? [160, 0] : [0, lines * LINE + 4];
+  const [left, top] = isLow ? [Math.max(160, Math.min(280, width / 2.2)), 0] : [0, lines * LINE + 4];
   const hasUnit = height >= 60;
   const doorWidth = door ? (width - left >= 240 ? DOOR.wide : DOOR.narrow) : 0;
+  const turnWidth = door?.refusedPerSec && height - top >= TURN.from && width >= 360 ? TURN.width : 0;
   const field = {
     x: left,
     y: top,
-    width: width - left - doorWidth,
+    width: width - left - doorWidth - turnWidth,
     height: Math.max(0, height - top - (hasUnit && !isLow ? 18 : 0)),
   };
   const size = Math.max(
@@ -130,16 +167,20 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
       state,
       numbers.splice(0, 2 * (count > 0 ? Math.max(1, Math.round(count / unit)) : 0)),
       Math.min(11, pitch * 0.36),
+      data.isSquare,
     ),
   );
   const free: Mark[] = door ? [] : [{ is: 'dots', places: numbers, radius: 1, fill: 'line2' }];
-  const says = `a dot is ${exact(unit)} ${unit === 1 ? noun.replace(/s$/, '') : noun}`;
+  const says = `a dot is ${exact(unit)} ${noun}`;
   return [
-    ...counts(named, isLow ? left - 4 : width),
+    ...counts(named, isLow ? left - 4 : width, data.isSquare),
     ...free,
     ...drawn,
     ...(door ? doorMarks(door, { ...field, x: width - doorWidth, width: doorWidth }) : []),
-    ...(hasUnit ? fitted([says], { x: 0, y: height - 7 }, isLow ? left : width, { size: 12 }) : []),
+    ...(turnWidth > 0 ? turnMarks({ ...field, x: field.x + field.width, width: turnWidth }) : []),
+    ...(hasUnit && unit > 1
+      ? fitted([says], { x: 0, y: height - 7 }, isLow ? left : width, { size: 12 })
+      : []),
   ];
 }
 

@@ -7,11 +7,11 @@ import {
   disc,
   group,
   line,
-  ORIGIN,
   text,
   type Ink,
   type Leg,
   type Mark,
+  type Paint,
   type Type,
 } from '../marks';
 import { tick } from '../signs';
@@ -20,11 +20,14 @@ import { fitted, paragraph, widthOf } from '../type';
 type Gates = Named<'gates'>;
 type Lane = Gates['lanes'][number];
 
-const LANE = { least: 26, withPill: 46, most: 84 };
+const LANE = { least: 26, withPill: 46, most: 120 };
 const WHO: Type = { size: 15, isBold: true };
 const PILL: Type = { size: 14, ink: 'on-acc', isBold: true, align: 'middle' };
 /** From this width on a lane shows what it carries. */
 const WIDE = 520;
+/** From this width on its words are large. */
+const LARGE = 760;
+const QUOTE = 100;
 
 interface Grid extends Size {
   /** The width of the names, the distance of the posts, and the height of a lane. */
@@ -34,6 +37,9 @@ interface Grid extends Size {
   xOf: (gate: number) => number;
 }
 
+const thickOf = ({ perSec = 0 }: Lane, grid: Grid): number =>
+  Math.min(grid.lane / 3, 16, 2 + Math.sqrt(perSec) / 2);
+
 const stroke = (from: Leg, to: Leg, ink: Ink, thick = 2): Mark => line([from, to], { stroke: ink, thick });
 
 /** The names above the posts: in one row where all fit, or else in two by turns. */
@@ -42,29 +48,30 @@ function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane
     gates.every(({ name }) =>
       name.split('|').some((one) => widthOf(one, { size, isBold: true }) <= pitch - 4),
     );
-  const size = [15, 13].find(fits);
+  const size = (width >= LARGE ? [18, 15, 13] : [15, 13]).find(fits);
   const hasHints = size !== undefined && height >= 130;
   const marks = gates.flatMap(({ name, hint, isOff }, i) => {
     const [x, ink] = [xOf(i), isOff ? ('you' as const) : ('ink' as const)];
     const room = Math.min((size ? pitch : 2 * pitch) - 3, 2 * (width - x));
     const at = { x, y: 9 + (size ? 0 : (i % 2) * 15) };
-    const under: Type = isOff ? { size: 15, ink, isBold: true } : { size: 12 };
+    const under: Type = isOff ? { size: 15, ink, isBold: true } : { size: size === 18 ? 15 : 12 };
     return [
       ...fitted(name.split('|'), at, room, { size: size ?? 12, ink, isBold: true, align: 'middle' }),
       ...(hasHints
-        ? fitted([isOff ? 'off' : (hint ?? '')], { x, y: 27 }, room, { ...under, align: 'middle' })
+        ? fitted([isOff ? 'off' : (hint ?? '')], { x, y: 29 }, room, { ...under, align: 'middle' })
         : []),
     ];
   });
-  return [marks, hasHints ? 40 : size ? 20 : 34];
+  return [marks, hasHints ? 42 : size ? 20 : 34];
 }
 
 /** The name of the sender. Where there is room, it stands above a pill with what the sender carries. */
-function senderMarks({ who, small = '', carries }: Lane, ink: Ink, { names, lane }: Grid): Mark[] {
+function senderMarks(own: Lane, ink: Ink, grid: Grid): Mark[] {
+  const [{ who, small = '', carries }, { names, lane }, thick] = [own, grid, thickOf(own, grid)];
   const [wide, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, WHO) + 6];
   if (carries && wide <= names && lane >= LANE.withPill)
     return [
-      stroke([wide, 0], [names + 4, 0], ink),
+      stroke([wide, 0], [names + 4, 0], ink, thick),
       box({ x: 0, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
       text(carries, { x: wide / 2, y: 0 }, PILL),
       ...fitted([who], { x: 0, y: -21 }, names, { ...WHO, ink }),
@@ -73,21 +80,18 @@ function senderMarks({ who, small = '', carries }: Lane, ink: Ink, { names, lane
   const below = lane >= 36 ? fitted([small], { x: 0, y: 9 }, names - 4) : [];
   const from = Math.max(name, widthOf(small) + 6);
   return [
-    ...(from < names ? [stroke([from, 0], [names + 4, 0], ink)] : []),
+    ...(from < names ? [stroke([from + thick / 2, 0], [names + 4, 0], ink, thick)] : []),
     ...fitted([who], { x: 0, y: below.length > 0 ? -8 : 0 }, names, { ...WHO, ink }),
     ...below,
   ];
 }
 
-/** The words at the end of a lane, on a plate that covers the posts behind them. */
+/** The words at the end of a lane. */
 function endMarks(ends: readonly string[], x: number, ink: Ink, { width, lane }: Grid): Mark[] {
-  const type: Type = { size: 15, ink, isBold: true };
+  const type: Type = { size: width >= LARGE ? 18 : 15, ink, isBold: true };
   for (const words of ends) {
-    const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 40 ? 2 : 1, type);
-    if (lines.length === 0) continue;
-    const [wide, up] = [Math.max(...lines.map((one) => widthOf(one.text, type))), (lines.length - 1) * 9];
-    const plate = { x: x - 3, y: -up - 11, width: wide + 3, height: 2 * up + 22 };
-    return [box(plate, 4, { fill: 'panel' }), ...lines.map((one) => ({ ...one, y: one.y - up }))];
+    const lines = paragraph(words, { x, y: 0 }, width - x, lane >= 44 ? 2 : 1, type);
+    if (lines.length > 0) return lines.map((one) => ({ ...one, y: one.y - (lines.length - 1) * 10 }));
   }
   return [];
 }
@@ -96,7 +100,7 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   const { passed, skips = [], isHarmful, exception, ends, hasFailed } = lane;
   const { xOf } = grid;
   const [ink, isStopped] = [isHarmful ? ('bad' as const) : ('acc' as const), passed < gates.length];
-  const end = isStopped ? xOf(passed) : xOf(gates.length - 1) + 22;
+  const end = isStopped ? xOf(passed) : xOf(gates.length - 1) + (grid.width >= LARGE ? 44 : 22);
   const ticks = gates.slice(0, passed).flatMap(({ isOff }, i) => {
     const at = { x: xOf(i), y: 0 };
     return isOff || skips.includes(i)
@@ -117,7 +121,7 @@ function laneMarks(lane: Lane, { gates }: Gates, grid: Grid): Mark[] {
   };
   const isBad = hasFailed === true || isStopped !== (isHarmful === true);
   return [
-    stroke([grid.names + 4, 0], [end, 0], ink, isHarmful ? 3 : 2),
+    stroke([grid.names + 4, 0], [end, 0], ink, thickOf(lane, grid)),
     ...senderMarks(lane, ink, grid),
     ...ticks,
     ...last,
@@ -133,32 +137,61 @@ function chosen({ gates, lanes }: Gates, most: number): Lane[] {
   return lanes.filter((lane) => kept.includes(lane));
 }
 
-function draw(data: Gates, { width, height }: Size): Mark[] {
+/** The text large, between the words around it. */
+function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
+  const { title, before, text: typed, after, isHarmful, isApart } = quote;
+  const pad = isApart ? 12 : 2;
+  const size = [26, 20, 15].find(
+    (one) => widthOf(before + typed + after, { size: one, isBold: true }) + 60 <= width,
+  );
+  if (!size) return [];
+  const [type, y] = [{ size, ink: 'ink', isBold: true } as const, 54];
+  const [x, wide] = [14 + widthOf(before, type) + pad, widthOf(typed, type)];
+  const frame = { x: x - pad + 2, y: y - 19, width: wide + 2 * pad - 4, height: 38 };
+  return [
+    box({ x: 0, y: 0, width, height: QUOTE - 14 }, 10, { fill: 'ground' }),
+    ...fitted([title], { x: 14, y: 18 }, width - 28, { size: 15 }),
+    ...(isApart ? [box(frame, 8, { stroke: 'acc', fill: 'acc2' })] : []),
+    text(before, { x: x - pad, y }, { ...type, align: 'end' }),
+    text(typed, { x, y }, { ...type, ink: isApart ? 'ink' : isHarmful ? 'bad' : 'acc' }),
+    text(after, { x: x + wide + pad, y }, type),
+  ].filter((mark) => mark.is !== 'text' || mark.text !== '');
+}
+
+/** A post has a piece for each lane that gets as far, so that no words cross it. */
+function postMarks({ isOff }: Gates['gates'][number], reached: readonly number[], height: number): Mark[] {
+  const paint: Paint = isOff ? { stroke: 'you', dash: [6, 5], thick: 2 } : { fill: 'line2' };
+  return reached.map((y) => box(around({ x: 0, y }, 12, Math.max(0, height - 4)), 4, paint));
+}
+
+function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   const { gates } = data;
   const wanted = data.lanes.map(({ who, carries = '' }) =>
-    width < WIDE ? widthOf(who, WHO) : Math.max(96, widthOf(who, WHO), widthOf(carries, PILL) + 16),
+    width < WIDE ? widthOf(who, WHO) : Math.max(132, widthOf(who, WHO), widthOf(carries, PILL) + 16),
   );
   const names = Math.min(width / 4, Math.max(48, ...wanted));
-  const pitch = (width - names - Math.max(44, Math.min(96, width / 7))) / Math.max(1, gates.length);
+  const behind = width < WIDE ? Math.max(44, width / 7) : width / 5;
+  const pitch = (width - names - behind) / Math.max(1, gates.length);
   const across = { width, height, names, pitch, xOf: (gate: number) => names + 4 + (gate + 0.5) * pitch };
   const [titles, top] = heads(data, across);
   const lanes = chosen(data, Math.max(0, Math.floor((height - top) / LANE.least)));
   const grid = { ...across, lane: Math.min(LANE.most, (height - top) / Math.max(1, lanes.length)) };
-  const first =
-    top + (height - top - (lanes.length - 1) * grid.lane) / 2 + (grid.lane >= LANE.withPill ? 3 : 0);
-  const posts = gates.map(({ name, isOff }, i) =>
-    group(name, { x: grid.xOf(i), y: top }, [
-      box(
-        { ...ORIGIN, x: -6, width: 12, height: Math.max(0, height - top - 1) },
-        4,
-        isOff ? { stroke: 'you', dash: [6, 5], thick: 2 } : { fill: 'line2' },
-      ),
-    ]),
-  );
+  const yOf = (i: number): number => top + (i + 0.5) * grid.lane;
+  const posts = gates.map((gate, at) => {
+    const reached = lanes.flatMap(({ passed }, i) => (passed >= at ? [yOf(i)] : []));
+    const marks = postMarks(gate, lanes.length > 0 ? reached : [yOf(0)], grid.lane);
+    return group(gate.name, { x: grid.xOf(at), y: 0 }, marks);
+  });
   const rows = lanes.map((lane, i) =>
-    group(`lane ${String(i)}`, { x: 0, y: first + i * grid.lane }, laneMarks(lane, data, grid)),
+    group(`lane ${String(i)}`, { x: 0, y: yOf(i) }, laneMarks(lane, data, grid)),
   );
   return [...titles, ...posts, ...rows];
+}
+
+function draw(data: Gates, { width, height }: Size): Mark[] {
+  const quote = data.quote && height >= QUOTE + 140 ? quoteMarks(data.quote, width) : [];
+  const y = quote.length > 0 ? QUOTE : 0;
+  return [...quote, group('lanes', { x: 0, y }, drawLanes(data, { width, height: height - y }))];
 }
 
 function say({ gates, lanes }: Gates): string[] {

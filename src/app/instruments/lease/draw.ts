@@ -1,7 +1,7 @@
 /** Lease: bars over time. What is left of a lease is bright, and a belief that outlasts the truth is vermillion. */
 import { formatSince } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
-import { around, box, line, text, type Ink, type Mark, type Type } from '../marks';
+import { around, box, group, line, text, type Ink, type Mark, type Type } from '../marks';
 import { fitted, widthOf } from '../type';
 
 type Lease = Named<'lease'>;
@@ -9,7 +9,9 @@ type Span = Lease['spans'][number];
 
 /** The window, and the part of it that is over, in lengths of a lease. */
 const WINDOW = { all: 2.5, past: 1.5, beforeCase: 1.1, afterCase: 0.4 };
-const NOTE = 19;
+const NOTE = 22;
+/** The room for the names of holders. */
+const NAMES = 34;
 const TOKEN: Type = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
 const ON_BRIGHT: Type = { size: 15, ink: 'on-acc', isBold: true };
 const NOTES = { fault: 'you', harm: 'bad', news: 'ink' } as const;
@@ -31,11 +33,19 @@ const upright = (x: number, top: number, bottom: number, stroke: Ink, dash?: [nu
     { stroke, thick: 2, ...(dash && { dash }) },
   );
 
+const rowsOf = (lease: Lease): Lease[] => [lease, ...(lease.others ?? [])];
+
+function sharing(lease: Lease, alike: readonly Lease[]): Lease[] {
+  return lease.group === undefined
+    ? [lease]
+    : alike.filter((one) => one.group === lease.group).flatMap(rowsOf);
+}
+
 /** The window slides with the present, but it waits at the first case that its group follows. */
 function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
-  const group = lease.group === undefined ? [lease] : alike.filter((one) => one.group === lease.group);
-  const lastsUs = Math.max(lease.lastsUs, ...group.map((one) => one.lastsUs));
-  const [first] = group
+  const all = sharing(lease, alike);
+  const lastsUs = Math.max(lease.lastsUs, ...all.map((one) => one.lastsUs));
+  const [first] = all
     .flatMap(({ followed }) => followed ?? [])
     .sort((a, b) => a.atUs - b.atUs || b.untilUs - a.untilUs);
   const lengthUs = WINDOW.all * lastsUs;
@@ -69,7 +79,7 @@ function pastWords({ token, says, end }: Span, from: number, to: number, middle:
 }
 
 function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[] {
-  const { fromUs, untilUs, stale, ahead = [], renewedUs = [] } = span;
+  const { fromUs, untilUs, stale, ahead = [] } = span;
   const [from, until, middle] = [xOf(fromUs), xOf(untilUs), y + height / 2];
   const now = Math.min(until, xOf(nowUs));
   const over = stale ? xOf(stale.fromUs) : now;
@@ -79,10 +89,8 @@ function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[
     ...bar(left, until, fill),
     ...fitted(words, { x: left + 7, y: middle }, until - left - 12, ON_BRIGHT),
   ];
-  const notches = renewedUs.map(xOf).filter((x) => x > from && x < over);
   const past = [
     ...bar(from, over, untilUs > nowUs && !stale ? 'acc2' : 'line2'),
-    ...notches.map((x) => upright(x, y + height - 5, y + height, 'acc')),
     ...pastWords(span, from, over, middle),
   ];
   if (stale) return [...past, ...bright(over, 'bad', stale.says)];
@@ -106,10 +114,10 @@ function noteMarks(note: NonNullable<Lease['note']>, { xOf, y, height }: Scale, 
     ],
     { stroke: ink, thick: 2 },
   );
-  return [bracket, text(words, { x, y: top + 10 }, type)];
+  return [bracket, text(words, { x, y: top + 13 }, type)];
 }
 
-function draw(lease: Lease, place: Place<Lease>): Mark[] {
+function drawRow(lease: Lease, place: Place<Lease>): Mark[] {
   const { width, nowUs } = place;
   const { fromUs, lengthUs, lastsUs, caseUs } = windowOf(lease, place);
   const xOf = (us: number): number => Math.max(0, Math.min(width, ((us - fromUs) / lengthUs) * width));
@@ -123,6 +131,11 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
       ? noteMarks(lease.note, scale, lease.side === 'truth' ? now - (isNowIn ? 24 : 80) : width)
       : [];
   const marks: Mark[] = [
+    ...fitted([lease.name ?? ''], { x: -NAMES, y: middle }, NAMES - 2, {
+      size: 17,
+      ink: 'ink',
+      isBold: true,
+    }),
     box({ x: 0, y, width, height }, 5, { fill: 'line', tint: 0.35 }),
     ...(caseUs !== undefined && xOf(caseUs) > 0 ? [upright(xOf(caseUs), 0, y + height, 'bad', [3, 4])] : []),
     ...lease.spans.flatMap((span) => spanMarks(span, scale)),
@@ -130,7 +143,7 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
   ];
   if (!isNowIn) {
     const at = { x: width, y: y + height + 12 };
-    const isTold = lease.side === 'truth' && hasNotes;
+    const isTold = lease.side === 'truth' && hasNotes && nowUs - fromUs - lengthUs > lastsUs / 2;
     return isTold
       ? [...marks, text(`${formatSince(nowUs - fromUs - lengthUs)} ago`, at, { ink: 'ink', align: 'end' })]
       : marks;
@@ -141,18 +154,30 @@ function draw(lease: Lease, place: Place<Lease>): Mark[] {
   const isStale = lease.spans.some(({ stale, untilUs }) => stale && untilUs > nowUs);
   if (!isStale) marks.push(upright(now, 0, y + height + 2, 'ink'));
   if (lease.side === 'truth' && hasNotes)
-    marks.push(text('now', { x: Math.min(now, width - 15), y: y + height + 12 }, { ...TOKEN, size: 13 }));
+    marks.push(text('now', { x: Math.min(now, width - 15), y: y + height + 14 }, { ...TOKEN, size: 13 }));
   return marks;
+}
+
+function draw(lease: Lease, place: Place<Lease>): Mark[] {
+  const x = sharing(lease, place.alike).some(({ name }) => name) ? NAMES : 0;
+  const rows = rowsOf(lease).slice(0, Math.max(1, Math.floor(place.height / 24)));
+  const pitch = place.height / rows.length;
+  const size = { width: place.width - x, height: pitch - (rows.length > 1 ? 3 : 0) };
+  return rows.map((row, i) => group(i, { x, y: i * pitch }, drawRow(row, { ...place, ...size })));
 }
 
 /** A screen reader gets so many of the newest spans. */
 const SAID_SPANS = 4;
 
-function say({ side, spans, idle, note }: Lease, nowUs: number): string[] {
+function sayRow({ name = 'it', side, spans, idle, note }: Lease, nowUs: number): string[] {
   const joined = (words: readonly (string | undefined)[]): string => words.filter(Boolean).join(', ');
   const isIdle = spans.every(({ untilUs }) => untilUs <= nowUs);
   return [
-    joined([side === 'truth' ? 'What was granted' : 'What it believes', isIdle ? idle : '', note?.says[0]]),
+    joined([
+      side === 'truth' ? 'What was granted' : `What ${name} believes`,
+      isIdle ? idle : '',
+      note?.says[0],
+    ]),
     ...spans
       .slice(-SAID_SPANS)
       .map(({ token, says, ahead, end, stale, untilUs }) =>
@@ -169,6 +194,6 @@ function say({ side, spans, idle, note }: Lease, nowUs: number): string[] {
 export const drawer: Drawer<Lease> = {
   wants: () => ({ least: 240, grows: 3 }),
   draw,
-  say,
+  say: (lease, nowUs) => rowsOf(lease).flatMap((row) => sayRow(row, nowUs)),
   headSide: ({ group }) => (group === undefined ? undefined : 'left'),
 };

@@ -2,16 +2,18 @@ import { useRef, type MouseEvent } from 'react';
 import type { Board, BoardLook } from '../../../nodes/serving/shown';
 import { useSize } from '../../charts/use-size';
 import { openClips } from '../../run/open-clips';
-import { select, useLab } from '../../run/store';
+import { NONE, select, useLab } from '../../run/store';
 import { usePictures } from '../cluster/use-pictures';
 import { usePromisePicture } from '../cluster/use-promise-picture';
 import { Empty, KeyList, Loading } from '../frame';
 import { AnswerRow } from './answer-row';
+import { Faults, Splitter, Verdict } from './around';
 import styles from './board.module.css';
 import {
   fittedTo,
   isDense,
   layoutOf,
+  regrouped,
   sayCell,
   tableOf,
   wantedHeight,
@@ -46,43 +48,54 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
   const isStepping = useLab(({ step }) => step !== null);
-  const table = isStepping && size && all.rows.some((row) => row.of) ? fittedTo(all, size.height, of) : all;
-  const layout = size && size.width > 0 ? layoutOf(table, size.width, size.height) : null;
-  const { title, note, looks } = table.frame;
   const sides = useLab(
     (state) => openClips(state).find(({ input }) => input.action === 'partition')?.input.target,
   );
+  const side =
+    sides
+      ?.split('|')[0]?.split(',')
+      .map((id) => id.trim()) ?? NONE;
+  const fitted = isStepping && size && all.rows.some((row) => row.of) ? fittedTo(all, size.height, of) : all;
+  const layout = size && size.width > 0 ? layoutOf(fitted, size.width, size.height) : null;
+  const hasWords = layout?.hasWords === true;
+  const table = hasWords ? regrouped(fitted, side) : fitted;
+  const { title, note, looks, verdict } = table.frame;
   return (
     <section
       className={styles.view}
       aria-label="Board"
       data-dense={isDense(table) || undefined}
+      data-words={hasWords || undefined}
       data-stepping={isStepping || undefined}
       data-narrow={layout?.isNarrow === true || undefined}
       style={{ ['--wanted' as string]: `${String(wantedHeight(all))}px` }}
     >
       <header>
-        <h2>{title}</h2>{' '}
-        {sides === undefined || isDense(table) ? (
-          <span>{note}</span>
-        ) : (
-          <b>The network is split: {sides.replaceAll(',', ', ')}</b>
+        <h2>{title}</h2> {(hasWords || sides === undefined || isDense(table)) && <span>{note}</span>}{' '}
+        {sides !== undefined && !isDense(table) && (
+          <b>The network is split{hasWords ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
         )}
       </header>
       <div ref={stage} className={styles.stage}>
+        {layout && hasWords && <Faults table={table} layout={layout} side={side} />}
         {layout && <Focus table={table} layout={layout} of={of} />}
         {layout && <Marks table={table} layout={layout} />}
         {layout && <Words table={table} layout={layout} />}
+        {layout && hasWords && <Splitter table={table} layout={layout} />}
       </div>
-      <KeyList>
-        {Object.entries(looks).map(([letter, look]) => (
-          <li key={letter}>
-            <Sample look={look} /> {look.says}
-          </li>
-        ))}
-        {all.rows.some(({ framed }) => framed !== undefined) && <li>green frame: a quorum</li>}
-        {all.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
-      </KeyList>
+      {hasWords ? (
+        <Verdict verdict={verdict} />
+      ) : (
+        <KeyList>
+          {Object.entries(looks).map(([letter, look]) => (
+            <li key={letter}>
+              <Sample look={look} /> {look.says}
+            </li>
+          ))}
+          {all.rows.some(({ framed }) => framed !== undefined) && <li>green frame: a quorum</li>}
+          {all.rows.some(({ boundBy }) => boundBy) && <li>arrow: the vote that forced a value</li>}
+        </KeyList>
+      )}
       <AnswerRow of={of} isNarrow={layout?.isNarrow === true} />
     </section>
   );

@@ -81,6 +81,8 @@ export interface Layout {
   /** Not every row has room for its words. */
   isDense: boolean;
   isNarrow: boolean;
+  /** The marks are pills with words. */
+  hasWords: boolean;
 }
 
 /** The height of a line of the smallest type. */
@@ -103,8 +105,40 @@ export function wantedHeight(table: Table): number {
   return isDense(table) ? 340 : 48 + 52 * Math.max(table.rows.length, table.frame.leastRows ?? 1);
 }
 
+/** A pill needs so wide a cell. */
+const PILL_PX = 78;
+
+/** Null when the looks have no words, or these have no room. */
+function wordedLayout({ frame, rows }: Table, width: number, height: number): Layout | null {
+  const [nameW, valueW, edgeW] = [Math.max(112, 0.12 * width), Math.max(110, 0.15 * width), 0.19 * width];
+  const cellW = (width - nameW - valueW - edgeW) / Math.max(1, frame.columns.length);
+  if (cellW < PILL_PX || !Object.values(frame.looks).some(({ word }) => word)) return null;
+  const top = HEAD_PX + 6;
+  const cellH = Math.min(LARGEST.cellH, (height - top) / Math.max(rows.length, frame.leastRows ?? 1));
+  const left = nameW + valueW;
+  return { nameW, valueW, edgeW, left, top, cellW, cellH, isDense: false, isNarrow: false, hasWords: true };
+}
+
+/** The table with the columns of some nodes first. */
+export function regrouped({ frame, rows }: Table, first: readonly string[]): Table {
+  const rank = (i: number): number => Number(!first.includes(frame.columns[i] ?? ''));
+  const order = [...frame.columns.keys()].sort((a, b) => rank(a) - rank(b));
+  return {
+    frame: { ...frame, columns: order.map((i) => frame.columns[i] ?? '') },
+    rows: rows.map((row) => ({
+      ...row,
+      marks: row.marks.map((layer) => order.map((i) => layer.at(i) ?? ' ').join('')),
+      colours: row.colours && order.map((i) => row.colours?.[i] ?? 0),
+      framed: row.framed?.map((i) => order.indexOf(i)),
+      boundBy: row.boundBy && { ...row.boundBy, column: order.indexOf(row.boundBy.column) },
+    })),
+  };
+}
+
 export function layoutOf(table: Table, width: number, height: number): Layout {
   const { frame, rows } = table;
+  const worded = wordedLayout(table, width, height);
+  if (worded) return worded;
   const [dense, isNarrow] = [isDense(table), width < NARROW_PX];
   const nameW = dense ? 60 : isNarrow ? 42 : 88;
   const valueW =
@@ -121,7 +155,7 @@ export function layoutOf(table: Table, width: number, height: number): Layout {
   const foot = frame.counts ? 20 : 0;
   const cellW = Math.min(LARGEST.cellW, (width - left - edgeW) / Math.max(1, frame.columns.length));
   const cellH = Math.min(LARGEST.cellH, (height - top - foot) / Math.max(rows.length, frame.leastRows ?? 1));
-  return { nameW, valueW, edgeW, left, top, cellW, cellH, isDense: dense, isNarrow };
+  return { nameW, valueW, edgeW, left, top, cellW, cellH, isDense: dense, isNarrow, hasWords: false };
 }
 
 /**

@@ -147,8 +147,41 @@ function isStretched({ shape, tone }: BoardLook, { isDense }: Layout): boolean {
   return isDense && shape === 'block' && tone !== undefined;
 }
 
+/** A pill with the word of a look: filled for a tick, and else hollow. */
+function paintPill(pen: Pen, ink: Ink, look: BoardLook, colour: number, box: Box): void {
+  const [width, height] = [Math.min(132, box.width - 8), Math.min(44, 0.62 * box.height)];
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const isFilled = look.shape === 'tick' || look.tone === 'bad';
+  pen.fillStyle = pen.strokeStyle = ink(look.tone === 'muted' ? '--ink2' : tokenOf(look, colour));
+  pen.lineWidth = 2;
+  pen.beginPath();
+  pen.roundRect(x - width / 2, y - height / 2, width, height, height / 2);
+  if (isFilled) pen.fill();
+  else pen.stroke();
+  if (isFilled) pen.fillStyle = ink('--on-acc');
+  pen.font = `650 ${width < 104 ? '12' : '16'}px ${getComputedStyle(pen.canvas).fontFamily}`;
+  pen.textAlign = 'center';
+  pen.textBaseline = 'middle';
+  pen.fillText(look.word ?? '', x, y + 1);
+}
+
+/** Each cell has one pill: that of a fault, or else that of its top layer. */
+function paintPills(pen: Pen, ink: Ink, { frame, rows }: Table, layout: Layout): void {
+  rows.forEach((row, place) => {
+    for (const column of frame.columns.keys()) {
+      const looks = row.marks.flatMap((layer) => frame.looks[layer.charAt(column)] ?? []);
+      const look = looks.findLast(({ tone }) => tone === 'bad') ?? looks.findLast(({ word }) => word);
+      if (look) paintPill(pen, ink, look, row.values?.at(0)?.colour ?? 0, cellOf(layout, place, column));
+    }
+  });
+}
+
 export function paintBoard(pen: Pen, ink: Ink, table: Table, layout: Layout): void {
   const { frame, rows } = table;
+  if (layout.hasWords) {
+    paintPills(pen, ink, table, layout);
+    return;
+  }
   if (layout.isDense) paintDenseBlocks(pen, ink, table, layout);
   rows.forEach((row, place) => {
     for (const { letter, first, count } of row.marks.flatMap(stretchesOf)) {

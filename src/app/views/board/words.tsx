@@ -3,6 +3,7 @@ import { memo, type CSSProperties } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { BoardRow } from '../../../nodes/serving/shown';
 import { openActionMenu } from '../../canvas/open-menu';
+import { downWord } from '../../down-words';
 import { useLab } from '../../run/store';
 import { epochColour } from '../cluster/epochs';
 import { useNodeButton } from '../ring/use-node-button';
@@ -41,7 +42,7 @@ export function Words({ table, layout }: { table: Table; layout: Layout }) {
   const foot = top + rows.length * cellH + 3;
   return (
     <>
-      <p className={styles.corner} style={{ height: top }}>
+      <p className={styles.corner} style={{ height: top }} hidden={layout.hasWords}>
         <span style={{ width: nameW }}>{frame.rowsAre}</span>
         {frame.valuesAre}
       </p>
@@ -101,7 +102,8 @@ const Name = memo(function Name({
   const fault = useLab(({ faces }) => (faces[id]?.life === 'down' ? 'down' : faultOn(faces[id])));
   const chip = useLab(({ faces }) => faces[id]?.chip);
   const leads = useLab(({ faces }) => faces[id]?.leads === true);
-  const role = fault || (chip?.text.split(' · ')[0] ?? '');
+  const gone = useLab(({ faces }) => downWord(faces[id]));
+  const role = (fault === 'down' && isRoomy ? gone : fault) || (chip?.text.split(' · ')[0] ?? '');
   // A narrow column has room only for what sets its node apart.
   const isSaid = hasRole && (isRoomy || fault !== '' || chip?.tone !== 'calm');
   return (
@@ -124,7 +126,8 @@ const Name = memo(function Name({
 });
 
 function Row({ table: { frame }, row, layout }: { table: Table; row: BoardRow; layout: Layout }) {
-  const { name, by, values = [], remark, edge } = row;
+  const { values = [], edge } = row;
+  const { name, by, remark } = (layout.hasWords && row.inFull) || row;
   const { nameW, valueW, left, cellW, cellH, isDense, isNarrow } = layout;
   const hasTwoLines = cellH >= TWO_LINES_PX;
   const cells = frame.columns.flatMap((id, i) => {

@@ -1,7 +1,14 @@
-import { useRef, useState, type CSSProperties, type KeyboardEvent, type WheelEvent } from 'react';
+import {
+  useRef,
+  useState,
+  type CSSProperties,
+  type KeyboardEvent,
+  type ReactNode,
+  type WheelEvent,
+} from 'react';
 import type { Election, ElectionPicture } from '../../../nodes/serving/shown';
 import { useSize, type Size } from '../../charts/use-size';
-import { cellWidthFor, columnsFor, isFold } from '../../instruments/log/columns';
+import { cellWidthFor, columnsFor, isFold, type Column } from '../../instruments/log/columns';
 import { Logs, type LogRow } from './rows';
 import { NONE, useLab } from '../../run/store';
 import { epochColour } from '../cluster/epochs';
@@ -16,6 +23,7 @@ import { leaderOf, shownLog, type NodeLog } from './logs';
 import { measure } from './measure';
 import { Tail } from './tail';
 import { useLogs, type ShownLogs } from './use-logs';
+import { verdictOf, type Verdict } from './verdict';
 import { Counts } from './votes';
 
 /** From this width on, the leader's match and next are always shown. Below it, while one of its servers is selected. */
@@ -55,6 +63,39 @@ function useElection(logs: readonly NodeLog[]): ElectionPicture | null {
   return usePictures<Election>('election', ids, ids.slice(0, 1))?.at(0)?.picture ?? null;
 }
 
+/** A verdict takes the place of the key, and of the title of the last column. */
+function Header({
+  verdict,
+  title,
+  children,
+}: {
+  verdict: Verdict | null;
+  title: string;
+  children: ReactNode;
+}) {
+  return (
+    <header>
+      <h2>Logs</h2>
+      {verdict ? (
+        <p className={styles.verdict} data-tone={verdict.tone}>
+          {verdict.text}
+        </p>
+      ) : (
+        <>
+          {children}
+          {title !== '' && <h3>{title}</h3>}
+        </>
+      )}
+    </header>
+  );
+}
+
+/** @param isPlain the fold of the oldest entries gives its place to one more entry */
+function columnsIn(window: ShownLogs['window'], slots: number, isPlain: boolean): Column[] {
+  const [first, ...rest] = columnsFor(window, slots + 1);
+  return isPlain && first && isFold(first) ? rest : columnsFor(window, slots);
+}
+
 interface CardProps extends ShownLogs {
   election: ElectionPicture | null;
   size: Size;
@@ -73,11 +114,13 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
     cellW: cellWidthFor(logs.flatMap(({ entries }) => entries.map(({ short }) => short))),
     answers: election && Math.max(0, ...election.voters.map(({ answers }) => answers.length)),
   });
-  const columns = columnsFor(window, sizes.slots);
+  const columns = columnsIn(window, sizes.slots, sizes.isLarge && selected === null);
   const indices = columns.flatMap((column) => (isFold(column) ? [] : [column.from]));
   const showsPins = size.width >= WIDE_PX || logs.some(({ id }) => id === selected);
   const known = (showsPins ? leaderOf(logs)?.followers : null) ?? NONE;
   const outline = epochColour(Math.max(election?.epoch ?? 0, ...logs.map(({ epoch }) => epoch)));
+  // The reasons for votes matter while an election runs, and to somebody who looks closely.
+  const hasVotes = next !== undefined || selected !== null || leaderOf(logs)?.epoch !== election?.epoch;
   const rows = logs.map((log): LogRow => {
     const { id } = log;
     const shown = shownLog(log, indices, logs, word);
@@ -87,7 +130,7 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
       log: shown,
       last: log.lastIndex,
       head: <Head id={id} says={shown.headline} />,
-      tail: <Tail log={log} election={election} sizes={sizes} />,
+      tail: <Tail log={log} election={election} sizes={sizes} hasVotes={hasVotes} />,
       outline: id === next ? outline : undefined,
       isDown: !log.isUp,
       mark: named?.id === id ? named : undefined,
@@ -125,15 +168,17 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
       tabIndex={0}
       data-narrow={sizes.isNarrow || undefined}
       data-small={sizes.isSmall || undefined}
+      data-large={sizes.isLarge || undefined}
       data-inline={sizes.isInline || undefined}
       onKeyDown={onKeyDown}
       onWheel={onWheel}
     >
-      <header>
-        <h2>Logs</h2>
+      <Header
+        verdict={next === undefined ? verdictOf(logs, election, indices) : null}
+        title={election ? (hasVotes ? election.title : '') : 'Committed'}
+      >
         <Key entries={rows.flatMap(({ log }) => log.entries)} word={word} hasPins={known.length > 0} />
-        <h3>{election?.title ?? 'Committed'}</h3>
-      </header>
+      </Header>
       <Logs
         label="Logs"
         rows={rows}

@@ -16,12 +16,13 @@ const TERMS_IN_FULL = 2;
 /** The meaning of the colours, outlines and marks that are in sight. */
 export function Key({ entries, word, hasPins }: KeyProps) {
   const terms = [...new Set(entries.flatMap(({ term }) => term ?? []))].sort((a, b) => a - b);
-  const states = (['tentative', 'gap', 'due'] as const).filter(
+  const states = (['tentative', 'gap', 'rival', 'due'] as const).filter(
     (state) => state === 'tentative' || entries.some((entry) => entry.state === state),
   );
+  const zxid = /^(\d+)\.(\d+)$/.exec(entries.at(0)?.text ?? '');
   return (
     <ul className={styles.key} aria-label="Key">
-      {terms.length > 0 && (
+      {terms.length > 0 && !zxid && (
         <li className={styles.terms} data-many={terms.length > TERMS_IN_FULL || undefined}>
           {terms.map((term, i) => (
             <span key={term}>
@@ -34,6 +35,11 @@ export function Key({ entries, word, hasPins }: KeyProps) {
       {entries.some(({ text }) => text?.endsWith('?')) && (
         <li>
           <b>?</b> compare-and-set
+        </li>
+      )}
+      {zxid && (
+        <li>
+          <b>{zxid[0]}</b> is change {zxid[2]} of {word} {zxid[1]}
         </li>
       )}
       {states.map((state) => (

@@ -3,6 +3,7 @@ import type { ShownLetter } from '../../../protocol/messages';
 import { linesOf } from './answers';
 import { leaderOf, namedBy, sayLog, shownLog, type NodeLog } from './logs';
 import { measure } from './measure';
+import { verdictOf } from './verdict';
 
 /** A log after a snapshot, with one entry for each of these terms. */
 function log(id: string, terms: readonly number[], more: Partial<NodeLog> = {}): NodeLog {
@@ -71,6 +72,18 @@ describe('an entry', () => {
       'Log of s2: 6 entries, 5 known to be committed, 4 in a snapshot, s1 has match 3 and next 4 for it',
     );
   });
+});
+
+it('the verdict names two committed entries at one place, and too few servers', () => {
+  const count = { candidate: 's1', says: ['', ''], seats: [], voters: 2, needs: 2 } as const;
+  const note = { says: '', isAlarm: false };
+  const election = { title: '', epoch: 2, candidates: [], voters: [], counts: [count], note };
+  const told = (...logs: NodeLog[]) => verdictOf(logs, election, [1, 2])?.text;
+  const first = log('s1', [1, 1], { commitIndex: 2 });
+  expect(statesOf(first, log('s2', [1, 2], { commitIndex: 2 }))).toBe('settled rival');
+  expect(told(first, log('s2', [1, 2], { commitIndex: 2 }))).toContain('different entries at place 2');
+  expect(told(first, log('s2', [1, 2], { commitIndex: 1 }))).toBeUndefined();
+  expect(told(first, log('s2', [1], { isUp: false }))).toContain('Only 1 of 2 runs');
 });
 
 it('a letter names an entry of its sender by index and term, or by zxid', () => {

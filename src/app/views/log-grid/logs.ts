@@ -29,7 +29,7 @@ export function leaderOf(logs: readonly NodeLog[]): NodeLog | null {
   return leader;
 }
 
-function entryOf(log: NodeLog | null | undefined, index: number): LogEntry | undefined {
+export function entryOf(log: NodeLog | null | undefined, index: number): LogEntry | undefined {
   return log?.entries.find((entry) => entry.index === index);
 }
 
@@ -39,10 +39,23 @@ function standardAt(logs: readonly NodeLog[], index: number): LogEntry | undefin
   return entryOf(leaderOf(logs), index) ?? committed.at(0);
 }
 
-function stateOf(log: NodeLog, { index, epoch }: LogEntry, logs: readonly NodeLog[]): ShownEntry['state'] {
+export function differs(own: LogEntry, other: LogEntry | undefined): boolean {
+  return other !== undefined && (other.epoch !== own.epoch || other.short !== own.short);
+}
+
+/** The log that has committed another entry at the place of a committed one. */
+export function rivalOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): NodeLog | undefined {
+  const { index } = entry;
+  if (index > log.commitIndex) return undefined;
+  return logs.find((other) => index <= other.commitIndex && differs(entry, entryOf(other, index)));
+}
+
+function stateOf(log: NodeLog, entry: LogEntry, logs: readonly NodeLog[]): ShownEntry['state'] {
+  const { index, epoch } = entry;
+  if (rivalOf(log, entry, logs)) return 'rival';
   const source = logs.find(({ id }) => id === log.takesFrom);
   const standard = source ? entryOf(source, index) : standardAt(logs, index);
-  if ((source && index > source.lastIndex) || (standard && standard.epoch !== epoch)) return 'gap';
+  if ((source && index > source.lastIndex) || differs(entry, standard)) return 'gap';
   if (index <= log.commitIndex) return 'settled';
   // A crash has taken from a server what it knew to be committed. The others still know it.
   const hasForgotten = !log.isUp && log.commitIndex === log.snapshotIndex;
@@ -56,6 +69,7 @@ export const STATE_WORDS: Readonly<Record<ShownEntry['state'], string>> = {
   tentative: 'not known to be committed',
   due: 'still to come',
   gap: 'conflicts',
+  rival: 'committed, but another entry is too',
 };
 
 function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: string): ShownEntry | null {

@@ -23,6 +23,8 @@ export interface Measures extends LogSizes {
   isInline: boolean;
   /** The words behind the logs have the small size. */
   isSmall: boolean;
+  /** The entries are fewer and larger. */
+  isLarge: boolean;
 }
 
 const NARROW = 540;
@@ -33,10 +35,11 @@ const LARGE_LINE_H = 19;
 /** The room behind the last column. */
 const BEHIND = 14;
 
-export function measure(width: number, height: number, { rows, letters, cellW, answers }: Content): Measures {
+export function measure(width: number, height: number, content: Content): Measures {
+  const { rows, letters, answers } = content;
   const isNarrow = width < NARROW;
   const padding = isNarrow ? 12 : 19;
-  const topH = isNarrow ? 60 : 43;
+  const topH = isNarrow ? 60 : 47;
   const isRoomy = height - topH - NUMBERS_H - 88 >= 50 * rows && !isNarrow;
   const footH = answers === null ? 8 : isRoomy ? 88 : 54;
   const pitch = Math.floor(Math.min(rows < 5 ? 72 : 58, (height - 2 - topH - NUMBERS_H - footH) / rows));
@@ -47,6 +50,8 @@ export function measure(width: number, height: number, { rows, letters, cellW, a
   // On one line all answers of a server stand beside each other.
   const inlineW = (isNarrow ? 150 : 176) + (lines < 2 && (answers ?? 0) > 1 ? 30 : 0);
   const tailW = isInline ? inlineW : isNarrow ? 110 : 132;
+  const isLarge = isRoomy && answers !== null;
+  const cellW = isLarge ? Math.round(1.4 * content.cellW) : content.cellW;
   const gap = isNarrow ? 3 : 5;
   const room = width - 2 - 2 * padding - headW - tailW - (isNarrow ? 6 : BEHIND);
   const slots = Math.max(2, Math.min(MOST_COLUMNS, Math.floor((room + gap) / (cellW + gap))));
@@ -59,6 +64,7 @@ export function measure(width: number, height: number, { rows, letters, cellW, a
     lines,
     isInline,
     isSmall,
+    isLarge,
     pitch,
     cellW,
     cellH,

@@ -159,7 +159,7 @@ function Fold({ column, last, isLow, onUnfold }: FoldProps) {
         onUnfold(column);
       }}
     >
-      {isLow ? `+${String(count)}` : `${String(count)}\nmore`}
+      {column.from === 1 ? '…' : isLow ? `+${String(count)}` : `${String(count)}\nmore`}
     </button>
   );
 }

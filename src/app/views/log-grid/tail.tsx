@@ -11,14 +11,26 @@ interface TailProps {
   log: NodeLog;
   election: ElectionPicture | null;
   sizes: Measures;
+  /** Without them a running server has only its role. */
+  hasVotes: boolean;
 }
 
 /** The words behind a log: the vote of its server, or else its role and how much it has committed. */
-export function Tail({ log, election, sizes }: TailProps) {
+export function Tail({ log, election, sizes, hasVotes }: TailProps) {
   const { id, isUp, epoch, commitIndex, lastIndex, followers } = log;
   const down = useLab(({ faces }) => downWord(faces[id]));
   const word = useWords(id).epoch;
   const voter = election?.voters.find((one) => one.id === id);
+  if (voter && isUp && !hasVotes && voter.instead?.says !== 'no member') {
+    const leads = followers.length > 0;
+    return (
+      <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
+        <b data-tone={leads ? 'strong' : 'quiet'}>
+          {leads ? `leads ${word} ${String(epoch)}` : `in ${word} ${String(epoch)}`}
+        </b>
+      </p>
+    );
+  }
   if (election && voter && !voter.instead) return <Vote voter={voter} election={election} sizes={sizes} />;
   const { says, why, isAsked } = voter?.instead ?? {
     says: `${followers.length > 0 ? 'leads ' : ''}${word} ${String(epoch)}`,

@@ -33,7 +33,6 @@ export const Clients = memo(function Clients({ ids, box, hasLeader, apart }: Cli
       <button
         type="button"
         data-id={first}
-        title="What became of their requests in the last 10 s"
         onClick={(event) => {
           event.stopPropagation();
           select({ kind: 'node', id: first });

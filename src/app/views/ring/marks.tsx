@@ -1,5 +1,7 @@
 import { Check, X } from 'lucide-react';
 import type { Box } from '../../canvas/geometry';
+import { openClips } from '../../run/open-clips';
+import { useLab } from '../../run/store';
 import { epochColour } from '../cluster/epochs';
 import { useWords } from '../cluster/use-words';
 import type { PlacedAnswer } from './answers';
@@ -21,9 +23,11 @@ export function Answers({ answers }: { answers: readonly PlacedAnswer[] }) {
   ));
 }
 
-/** Says what the arc around a server is. */
+/** Says what the arc around a server is. It makes way for the line of a partition. */
 export function ArcNote({ id, box: { x, y, width } }: { id: string | undefined; box: Box }) {
   const { title, text } = useWords(id).arc;
+  const isSplit = useLab((state) => openClips(state).some(({ input }) => input.action === 'partition'));
+  if (isSplit) return null;
   return (
     <p className={styles.note} style={{ left: x, top: y, width }} title={text}>
       {title}

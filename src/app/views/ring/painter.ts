@@ -5,7 +5,6 @@ import { fitCanvas } from '../../canvas/fit-canvas';
 import { placeOnTrack, type Point } from '../../canvas/geometry';
 import { readPalette, type Palette } from '../../canvas/palette';
 import type { Bundle, Cable, Scene } from '../../canvas/scene';
-import { formatSpan } from '../../format';
 import { shownAge } from '../../canvas/stillness';
 import { useLab } from '../../run/store';
 import { useWhy } from '../../why/why-store';
@@ -30,8 +29,6 @@ export interface RingPicture {
 }
 
 const FLASH_MS = 700;
-/** Smaller nodes have no space for the remaining time of their timers. */
-const ROOMY_PX = 33;
 const TAU = 2 * Math.PI;
 const NO_RATES = new Float64Array(0);
 
@@ -89,8 +86,7 @@ export class RingPainter {
     const { context } = fitted;
     const view = this.view();
     drawLinks(context, { ...scene, bundles: [...this.busySpares(frame), ...scene.bundles] }, frame, view);
-    // The sentence of a step tells the timers that matter.
-    this.paintDials(context, frame, view.paused && useLab.getState().step === null);
+    this.paintDials(context, frame, useLab.getState().step !== null);
     drawMessages(context, scene, frame, view);
     this.paintFlashes(context, scene);
   }
@@ -115,12 +111,12 @@ export class RingPainter {
     };
   }
 
-  /** Draws an arc for each timer, which runs back to the top. The arc for a leader's next heartbeat is thinner. */
-  private paintDials(context: CanvasRenderingContext2D, frame: Frame, hasTimes: boolean): void {
+  /** Draws an arc for each timer, which runs back to the top. A leader's next heartbeat has a thin one, while one steps. */
+  private paintDials(context: CanvasRenderingContext2D, frame: Frame, isStepping: boolean): void {
     const { spots, nodeR } = this.picture;
     for (let at = 0; at < frame.dials.length; at += DIAL_STRIDE) {
       const spot = spots.get(frame.dials[at] ?? -1);
-      if (!spot) continue;
+      if (!spot || (spot.leads && !isStepping)) continue;
       const dueUs = frame.dials[at + 1] ?? 0;
       // At speeds at which single messages cannot be followed, the timer is always drawn full, because it would
       // flicker.
@@ -139,27 +135,7 @@ export class RingPainter {
       context.arc(x, y, radius, -TAU / 4, -TAU / 4 + TAU * left);
       if (left > 0.002) context.stroke();
       context.lineCap = 'butt';
-      if (!hasTimes || nodeR < ROOMY_PX) continue;
-      // Below the lowest nodes there is no room. Their time stands at the outer side, or else at the inner one.
-      const { clientWidth, clientHeight } = this.canvas;
-      const isLowest = y + nodeR + 26 > clientHeight;
-      const outwards = Math.sign(x - clientWidth / 2 + 1) * (nodeR + 22);
-      const aside = Math.min(x, clientWidth - x) > nodeR + 52 ? outwards : -outwards;
-      const text = formatSpan(Math.max(0, dueUs - frame.position.us));
-      this.write(context, text, isLowest ? x + aside : x, y + nodeR + (isLowest ? 0 : 19));
     }
-  }
-
-  private write(context: CanvasRenderingContext2D, text: string, x: number, y: number): void {
-    context.font = `550 12px ${this.palette.sans}`;
-    context.textAlign = 'center';
-    context.textBaseline = 'middle';
-    context.lineJoin = 'round';
-    context.lineWidth = 4;
-    context.strokeStyle = this.palette.ground;
-    context.strokeText(text, x, y);
-    context.fillStyle = this.palette.ink2;
-    context.fillText(text, x, y);
   }
 
   private colourOf(token: string): string {

@@ -90,9 +90,12 @@ export function withUse(scene: Scene, ring: ReadonlySet<string>, roles: Roles) {
   const isIdle = (cable: Cable): boolean =>
     isInRing(cable) && !isUsed(cable) && !down.has(cable.a) && !down.has(cable.b);
   const all = scene.cables.map((cable) => ({ ...cable, isInMesh: isIdle(cable) }));
-  const cables = all.filter((cable) => isInRing(cable) || isUsed(cable));
+  // The line of the partition stands for the links that it cuts.
+  const isParted = ({ a, b }: Cable): boolean =>
+    [...(sides?.values() ?? [])].some((side) => side.includes(a) !== side.includes(b));
+  const cables = all.filter((cable) => (isInRing(cable) ? !isParted(cable) : isUsed(cable)));
   const shown: Scene = { ...scene, cables, bundles: cables.map((cable) => [cable]) };
-  return { scene: shown, spare: all.filter((cable) => !cables.includes(cable)) };
+  return { scene: shown, spare: all.filter((cable) => !isInRing(cable) && !cables.includes(cable)) };
 }
 
 /** The drawn link that is nearest to a point; null when none is within reach. */

@@ -64,6 +64,7 @@ export const Server = memo(function Server({
       data-next={next || undefined}
       data-fault={fault !== '' || undefined}
       aria-label={inWords(member, counted, role, fault, firesInUs)}
+      title={firesInUs === null ? undefined : `Its timer fires in ${formatSpan(firesInUs)}`}
     >
       <span className={styles.name}>
         {id}

@@ -11,7 +11,7 @@ export function faultOn(face: ShownFace | undefined): string {
 }
 
 /**
- * The clients in two words: those that wait while nobody leads or for too long, else their failures, else their answers.
+ * The clients in two words: those that wait while nobody leads or for too long, else their failures.
  * @param isOver the system is well again, so failures of the last seconds are no news
  * @param isStepping every open request counts as waiting
  */
@@ -27,5 +27,5 @@ export function sayClients(
   if (waiting > 0)
     return { says: `${formatNumber(waiting)} ${waiting === 1 ? 'waits' : 'wait'}`, tone: 'warn' };
   if (failed > 0 && !isOver) return { says: `${formatNumber(failed)} failed`, tone: 'bad' };
-  return { says: `${formatNumber(sum(({ tally }) => tally?.answered))} answered`, tone: 'calm' };
+  return { says: hasLeader ? 'get answers' : 'no leader', tone: 'calm' };
 }

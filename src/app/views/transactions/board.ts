@@ -22,6 +22,8 @@ export interface TransactionRow {
   atUs: number;
   /** Only while a participant is blocked: the time of the first yes. */
   blockedSinceUs?: number;
+  /** The coordinator is down, and participants that had voted yes have ended it among themselves. */
+  isRescued?: true;
   /** One cell per node, in the order of the board. */
   cells: readonly Cell[];
 }
@@ -45,6 +47,7 @@ export interface Board {
   participants: readonly { id: string; up: boolean }[];
   transactions: readonly TransactionRow[];
   locks: readonly LockRow[];
+  hasPreCommit: boolean;
 }
 
 type Picture = CoordinatorPicture | ParticipantPicture;
@@ -54,6 +57,8 @@ type Told<P extends Picture = Picture> = P & { id: string; up: boolean };
 
 const NONE: Cell = { standing: 'none', says: '' };
 const UNDECIDED: Cell = { standing: 'waits', says: 'no decision' };
+
+const UNTOLD: Cell = { standing: 'waits', says: 'decided, told nobody' };
 
 const MODES: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = {
   asking: { standing: 'calm', says: 'asks for votes' },
@@ -91,6 +96,7 @@ export function boardOf(glances: readonly Glance<Transactions>[], first: number 
     participants: participants.map(named),
     transactions: transactionsOf(told, first),
     locks: locksOf(participants),
+    hasPreCommit: told.some((one) => one.role === 'coordinator' && one.hasPreCommit),
   };
 }
 
@@ -111,7 +117,12 @@ function transactionsOf(told: readonly Told[], first: number | null): Transactio
     const isBlocked = cells.some(
       ({ standing }) => standing === 'blocked' || (isLeadDown && standing === 'doubt'),
     );
+    const isOver = ({ standing }: Cell): boolean => standing === 'committed' || standing === 'aborted';
+    const hasVotes = told.some((one) => one.role === 'participant' && one.voted?.includes(id));
+    if (isLeadDown && hasVotes && cells[0] === NONE && cells.slice(1).every(isOver))
+      return { id, row, atUs, isRescued: true, cells: cells.with(0, UNDECIDED) };
     if (!isBlocked) return { id, row, atUs, cells };
+    if (isLeadDown && isOver(cells[0] ?? NONE) && !cells.slice(1).some(isOver)) cells[0] = UNTOLD;
     const votes = told.flatMap(({ log }) =>
       log.filter((one) => one.transaction === id && one.record === 'prepared'),
     );
@@ -123,8 +134,8 @@ function transactionsOf(told: readonly Told[], first: number | null): Transactio
       cells: cells.map((cell, i) => (cell === NONE && told[i]?.role === 'coordinator' ? UNDECIDED : cell)),
     };
   });
-  const rank = ({ id, blockedSinceUs }: TransactionRow): number =>
-    id === first ? 0 : blockedSinceUs === undefined ? 2 : 1;
+  const rank = ({ id, blockedSinceUs, isRescued }: TransactionRow): number =>
+    id === first ? 0 : blockedSinceUs === undefined && !isRescued ? 2 : 1;
   return all.sort((a, b) => rank(a) - rank(b) || b.id - a.id).slice(0, SHOWN);
 }
 

@@ -37,45 +37,79 @@ export function View() {
   if (board === null) return <Loading />;
   return (
     <section className={styles.view} aria-label="Transactions">
+      <Phases board={board} />
       <Transactions board={board} followed={followed} />
       <Locks board={board} followed={followed.id} />
     </section>
   );
 }
 
-/** The rows of each participant's database. */
-function Locks({ board: { participants, locks }, followed }: { board: Board; followed: number | null }) {
+/** The rounds of messages of one transaction. Each is a question to every participant, and its answer. */
+function Phases({ board: { nodes, participants, hasPreCommit } }: { board: Board }) {
+  const messages = String(2 * participants.length);
+  // The phase is of use only while the coordinator is down.
+  const [extra, why] = !hasPreCommit
+    ? ['off', 'only the coordinator knows the votes']
+    : nodes.at(0)?.up
+      ? ['costs', `${messages} more messages a trip`]
+      : ['on', 'nobody commits before all know the votes'];
+  return (
+    <ol className={styles.phases} aria-label="Phases">
+      <li>
+        <b>Phase 1: all vote</b> <span>{messages} messages a trip</span>
+      </li>
+      <li data-extra={extra}>
+        <b>{hasPreCommit ? 'Phase 2: pre-commit' : 'No pre-commit phase'}</b> <span>{why}</span>
+      </li>
+      <li>
+        <b>Phase {hasPreCommit ? 3 : 2}: all commit</b> <span>{messages} messages a trip</span>
+      </li>
+    </ol>
+  );
+}
+
+/** Under each participant the lock that matters most: a blocked one, or else the one with the longest queue. */
+function Locks({
+  board: { nodes, participants, locks },
+  followed,
+}: {
+  board: Board;
+  followed: number | null;
+}) {
+  const weight = (queue: readonly Claimant[]): number =>
+    (queue.at(0)?.standing === 'blocked' ? 100 : 0) + queue.length;
+  const queues = participants.map(
+    (_, i) =>
+      locks
+        .map(({ cells }) => cells[i] ?? [])
+        .toSorted((a, b) => weight(b) - weight(a))
+        .at(0) ?? [],
+  );
+  const isBlocked = queues.some((queue) => queue.at(0)?.standing === 'blocked');
   return (
     <table className={styles.locks} aria-label="Locks">
-      <caption>
-        <strong>Locks</strong> A trip locks one row in each database until the decision is stored there.{' '}
-        <span>Guests need the same rows at the hotel.</span>
-      </caption>
-      <thead>
-        <tr>
-          <td />
-          {locks.map(({ row }) => (
-            <th key={row} scope="col">
-              row {row}
-            </th>
-          ))}
-        </tr>
-      </thead>
       <tbody>
-        {participants.map(({ id, up }, i) => (
-          <tr key={id}>
-            <th scope="row">{id}</th>
-            {locks.map(({ row, cells }) => (
-              <td key={row}>
-                {up ? (
-                  <Queue claimants={cells[i] ?? []} followed={followed} />
-                ) : (
-                  <span className={styles.pill}>down</span>
-                )}
+        <tr data-bad={isBlocked || undefined}>
+          <th scope="row">Locks</th>
+          {nodes.map(({ id, up }) => {
+            const claimants = queues[participants.findIndex((one) => one.id === id)] as
+              Claimant[] | undefined;
+            return (
+              <td key={id}>
+                {claimants && <span className="visually-hidden">{id}: </span>}
+                {claimants &&
+                  (up ? (
+                    <Queue claimants={claimants} followed={followed} />
+                  ) : (
+                    <span className={styles.pill}>down</span>
+                  ))}
               </td>
-            ))}
-          </tr>
-        ))}
+            );
+          })}
+          <td className={styles.end}>
+            {isBlocked ? 'nobody else can book these rows' : 'a lock lasts until the decision'}
+          </td>
+        </tr>
       </tbody>
     </table>
   );
@@ -84,7 +118,7 @@ function Locks({ board: { participants, locks }, followed }: { board: Board; fol
 /** The owner of a lock, and how many wait for it. */
 function Queue({ claimants, followed }: { claimants: readonly Claimant[]; followed: number | null }) {
   const [holder, ...waiting] = claimants;
-  if (holder === undefined) return <span className={styles.pill}>free</span>;
+  if (holder === undefined) return <span className={styles.pill}>all free</span>;
   const [count, who, wait] = sayWaiting(waiting).split(' ');
   return (
     <span
@@ -93,7 +127,7 @@ function Queue({ claimants, followed }: { claimants: readonly Claimant[]; follow
       data-followed={holder.name === `trip ${String(followed)}` || undefined}
       title={claimants.map(({ name }) => name).join(', then ')}
     >
-      <Lock size={12} aria-hidden="true" />
+      <Lock size={15} aria-hidden="true" />
       <span>
         {holder.name}
         {waiting.length > 0 && (
@@ -142,12 +176,13 @@ function Row({
   nodes: Board['nodes'];
   followed: Followed;
 }) {
-  const { id, row, atUs, cells, blockedSinceUs } = transaction;
+  const { id, row, atUs, cells, blockedSinceUs, isRescued } = transaction;
   const end = endOf(transaction);
   const isFollowed = id === followed.id;
   return (
     <tr
       aria-current={isFollowed || undefined}
+      data-good={isRescued}
       data-bad={blockedSinceUs !== undefined || end === 'partly booked' || undefined}
     >
       <th scope="row">
@@ -172,9 +207,9 @@ function Row({
       ))}
       <td className={styles.end}>
         {blockedSinceUs === undefined ? (
-          end
+          `${isRescued ? 'decided without coordinator: ' : ''}${end}`
         ) : (
-          <Waited sinceUs={blockedSinceUs}>{`blocked, locks row ${String(row)}`}</Waited>
+          <Waited sinceUs={blockedSinceUs}>blocked: none may decide</Waited>
         )}
       </td>
     </tr>

@@ -42,8 +42,10 @@ function screen({ state, names }: Seen<DevicesState, DevicesContext['params']>):
   return {
     is: 'screen',
     title: `Room ${String(room + 1)}`,
-    who: `${name}, one of ${String(devices.length)}`,
+    who: `the phone of ${name}`,
+    of: '',
     items: [...bubbles, ...lacks].slice(-ITEMS),
+    verdict: { text: 'Connected.', stress: 'calm' },
     ...(!isOnline && { status: 'offline', verdict: { text: 'Cannot connect.', stress: 'hurts' } }),
   };
 }

@@ -1,8 +1,11 @@
 /** The inside of a gateway: the clients that want to get in, and those that have a connection. */
 import { stateOf } from '../../../kernel/kinds';
+import { US_PER_S } from '../../../kernel/time';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Crowd } from '../../serving/insides/crowd';
-import { grouped } from '../../serving/phrases';
+import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
+import type { Strip } from '../../serving/insides/instruments';
+import { NO_NUMBER } from '../../serving/insides/log';
+import { grouped, lasting } from '../../serving/phrases';
 import { offlineOf, type CrowdState } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';
 import { openCount } from './connections';
@@ -18,36 +21,34 @@ function crowdsOf({ world, node }: Gateway): Readonly<CrowdState>[] {
   return all.filter(({ shares }) => shares.some(({ gateway }) => gateway === node.id));
 }
 
-/** The clients without a place at any gateway, of those crowds that turn to this one next. */
+/** After so long, being offline is a harm of its own. */
+const LONG_US = 10 * US_PER_S;
+
+/** The clients without a connection. */
 function door(seen: Gateway): Crowd {
-  const { node, state, params, rate } = seen;
+  const { state, params, rate, world, nowUs } = seen;
   const crowds = crowdsOf(seen);
-  const coming = crowds.filter(({ shares, target }) => shares[target].gateway === node.id);
-  const outside = (crowd: Readonly<CrowdState>): number =>
-    crowd.clients - sum(crowd.shares.map(({ taken }) => taken));
-  const untried = (crowd: Readonly<CrowdState>): number =>
-    crowd.isRefused ? sum([...crowd.due.values()].map(({ first }) => first)) : outside(crowd);
-  const waiting = sum(coming.map(untried));
-  const refusedPerSec = rate('refused');
+  const [count, refusedPerSec] = [sum(crowds.map(offlineOf)), rate('refused')];
+  const isPressed = refusedPerSec > 0 || state.isRefusing;
+  const gone = world.nodes.find(({ kind, present, up }) => kind === CHAT_GATEWAY && present && !up);
+  const goneUs = gone ? nowUs - gone.sinceUs : 0;
+  const partOf = (): CrowdPart => {
+    if (count === 0) return { state: 'calm', count, says: ['clients are offline', 'offline'] };
+    if (isPressed) return { state: 'harmed', count, says: ['are offline, and all try at once', 'offline'] };
+    if (goneUs < LONG_US)
+      return { state: 'waits', count, says: ['are offline, and come one by one', 'offline'] };
+    return { state: 'harmed', count, says: [`are still offline after ${lasting(goneUs)}`, 'still offline'] };
+  };
+  const mostPerSec = params.handshakesPerSec;
   return {
     is: 'crowd',
     noun: 'clients',
     size: sum(crowds.map(({ clients }) => clients)),
-    form: refusedPerSec > 0 || state.isRefusing ? 'presses' : 'scattered',
-    parts: [
-      {
-        state: 'harmed',
-        count: sum(coming.map(outside)) - waiting,
-        says: ['were refused, and try again', 'refused'],
-      },
-      {
-        state: 'waits',
-        count: waiting,
-        says: ['wait for their own time to come back', 'come back later', 'wait'],
-      },
-    ],
+    form: isPressed ? 'presses' : 'scattered',
+    parts: [partOf()],
     door: {
-      inPerSec: Math.min(params.handshakesPerSec, rate('arrivals') - refusedPerSec),
+      inPerSec: Math.min(mostPerSec, rate('arrivals') - refusedPerSec),
+      ...(!isPressed && { mostPerSec }),
       refusedPerSec,
       says: 'let in',
     },
@@ -66,21 +67,27 @@ function connections(seen: Gateway): Crowd {
     size: sum(crowds.map(({ clients }) => clients)),
     form: 'fills',
     parts: [
-      { state: 'calm', count: openCount(state) - more, says: ['are connected', 'online'] },
+      { state: 'calm', count: ofCrowds - more, says: ['are connected', 'online'] },
       { state: 'reached', count: more, says: ['more have come over', 'more'] },
-      { state: 'waits', count: state.waiting, says: ['wait for their handshake', 'wait'] },
     ],
   };
 }
 
+function jitterOf({ world }: Gateway): Strip | undefined {
+  const crowd = world.nodes.find(({ kind }) => kind === CHAT_CROWD);
+  const sec = Number(crowd?.params.jitterSec);
+  if (!crowd) return undefined;
+  return sec > 0
+    ? { is: 'on', says: [`Jitter: each client first waits a random time, up to ${String(sec)} s`, 'Jitter'] }
+    : { is: 'off', says: ['No jitter: all clients come back at the same moment', 'No jitter'] };
+}
+
 export const inside = defineInside<GatewayState, GatewayContext['params']>({
   kind: CHAT_GATEWAY,
-  head: (seen) => {
-    const offline = sum(crowdsOf(seen).map(offlineOf));
-    return {
-      setting: `opens ${grouped(seen.params.handshakesPerSec)} connections a second`,
-      said: { value: grouped(offline), says: 'clients offline', stress: offline > 0 ? 'warns' : 'calm' },
-    };
-  },
+  head: (seen) => ({
+    setting: `opens ${grouped(seen.params.handshakesPerSec)} connections a second`,
+    said: NO_NUMBER,
+    strip: jitterOf(seen),
+  }),
   parts: { door, connections },
 });

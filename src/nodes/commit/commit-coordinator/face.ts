@@ -85,9 +85,9 @@ export function inspect({ open, durable }: CoordinatorState): Plain {
 /** The most ended transactions that a view gets. */
 const TOLD = 40;
 
-export const picture: Picture<Transactions, CoordinatorState | { durable: CommitDisk }> = {
+export const picture: Picture<Transactions, CoordinatorState | { durable: CommitDisk }, CoordinatorContext['params']> = {
   name: 'transactions',
-  draw: drawTransactions,
+  draw: (state, params) => ({ ...drawTransactions(state), hasPreCommit: params.protocol === 'threePhase' }),
 };
 
 /** The data for the view of transactions. While the node is down, only its disk is available. */

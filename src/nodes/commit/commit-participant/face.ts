@@ -147,6 +147,9 @@ function drawTransactions(state: ParticipantState | { durable: CommitDisk }): Pa
   const running = 'parts' in state ? state : null;
   return {
     role: 'participant',
+    voted: durable.log.items
+      .slice(Math.max(0, durable.log.length - 3 * TOLD), durable.log.length)
+      .flatMap(({ record, transaction }) => (record === 'prepared' ? [transaction] : [])),
     ended: ended.items.slice(Math.max(0, ended.length - TOLD), ended.length).map((one) => ({ ...one })),
     transactions: [...(running?.parts.values() ?? [])].map((part) => ({
       id: part.id,

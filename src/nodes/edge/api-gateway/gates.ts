@@ -13,7 +13,9 @@ const IN_TIME: readonly Cause[] = ['notYetValid', 'expired'];
 function tokenChecks(params: GatewayParams): Check[] {
   if (params.tokens !== 'verifies') {
     const causes = [...SIGNED, ...OURS, ...IN_TIME, 'revoked' as const];
-    return [{ name: 'Token', hint: `asks ${params.auth}`, isOff: params.tokens === 'none', causes }];
+    return [
+      { name: 'Token check|Token', hint: `asks ${params.auth}`, isOff: params.tokens === 'none', causes },
+    ];
   }
   const isOurs = params.checksIssuer && params.checksAudience;
   return [
@@ -25,36 +27,41 @@ function tokenChecks(params: GatewayParams): Check[] {
       causes: OURS,
       isMinor: isOurs,
     },
-    { name: 'In time?', hint: 'not expired', isOff: !params.checksExpiry, causes: IN_TIME },
-    { name: 'Valid?', hint: 'not revoked', causes: ['revoked'] },
+    { name: 'Not expired?|In time?', hint: 'by its clock', isOff: !params.checksExpiry, causes: IN_TIME },
+    { name: 'Valid?', hint: 'not revoked', causes: ['revoked'], isMinor: true },
   ];
 }
 
 function rightChecks({ policy }: GatewayParams, isOff: boolean): Check[] {
-  if (policy === '') return [{ name: 'Rights', hint: 'own data', causes: ['notOwner'] }];
+  if (policy === '') return [{ name: 'Rights', hint: 'own data', causes: ['notOwner'], isMinor: true }];
   return [
-    { name: 'Low risk?|Risk?', hint: 'of the user', isOff, causes: ['highRisk', 'policyFailed'] },
-    { name: 'Allowed?|Role?', hint: 'by the role', isOff, causes: ['noRight'] },
-    { name: 'Our device?|Device?', hint: 'to write', isOff, causes: ['unknownDevice'] },
+    { name: 'Low risk?|Risk?', hint: `asks ${policy}`, isOff, causes: ['highRisk', 'policyFailed'] },
+    { name: 'Allowed?|Role?', hint: `asks ${policy}`, isOff, causes: ['noRight'] },
+    { name: 'Our device?|Device?', hint: 'for writes', isOff, causes: ['unknownDevice'], isMinor: true },
   ];
 }
 
 /**
- * A gateway that decides in many steps shows its other stages only where they matter.
+ * Minor stages are shown only where they matter.
  * @param failsOpen it lets requests pass without a decision at present
  */
 export function checksOf(params: GatewayParams, failsOpen: boolean): Check[] {
   const isMinor = params.tokens === 'verifies' || params.policy !== '';
   const limit = (name: string, isOn: boolean, perSec: number, cause: Cause): Check[] => [
-    { name, hint: `limit ${String(perSec)}/s`, isOff: !isOn, causes: [cause], isMinor: isMinor && !isOn },
+    { name, hint: `${String(perSec)} a second`, isOff: !isOn, causes: [cause], isMinor: isMinor && !isOn },
   ];
   const stages: Record<Stage, Check[]> = {
-    'limit by address': limit('Address', params.addressLimit, params.addressPerSec, 'addressOverLimit'),
-    size: [{ name: 'Size', hint: 'of the body', causes: ['tooLarge'], isMinor }],
+    'limit by address': limit(
+      'Limit by address|Address',
+      params.addressLimit,
+      params.addressPerSec,
+      'addressOverLimit',
+    ),
+    size: [{ name: 'Size', hint: 'of the body', causes: ['tooLarge'], isMinor: true }],
     authenticate: tokenChecks(params),
-    'limit by user': limit('User', params.userLimit, params.userPerSec, 'userOverLimit'),
+    'limit by user': limit('Limit by user|User', params.userLimit, params.userPerSec, 'userOverLimit'),
     authorise: rightChecks(params, failsOpen),
-    route: [{ name: 'Route', hint: 'known path', causes: ['noRoute', 'wrongMethod'], isMinor }],
+    route: [{ name: 'Route', hint: 'known path', causes: ['noRoute', 'wrongMethod'], isMinor: true }],
   };
   return ORDERS[params.order].flatMap((stage) => stages[stage]);
 }

@@ -5,6 +5,8 @@ import { CAUSES, isSafe, type Cause, type HttpResponse } from '../../../patterns
 import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/http';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { GateLane, Gates } from '../../serving/insides/gates';
+import type { Strip } from '../../serving/insides/instruments';
+import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { forgeryTest } from '../forged';
 import { API_GATEWAY } from '../kinds';
@@ -76,60 +78,115 @@ function chosen(fates: readonly Fate[], { world }: Gateway): Fate[] {
   );
 }
 
-function carriedBy({ role, requests }: Fate): string | undefined {
-  const users = new Set(requests.slice(-20).map((one) => (one ? claimedUserOf(one) : '')));
-  const [user] = users;
-  if (role === 'forger') return `forged: “${user}”`;
-  if (users.size > 1) return 'own tokens';
+function carriedBy(fate: Fate): string | undefined {
+  const [user, other] = usersOf(fate);
+  if (fate.role === 'forger') return `forged: “${user}”`;
+  if (other) return 'own tokens';
   if (/\d/.test(user)) return 'own token';
   return user === '' ? undefined : `${user}’s token`;
 }
 
-function laneOf(fate: Fate, checks: readonly Check[], seconds: number): GateLane {
+function usersOf({ requests }: Fate): string[] {
+  return [...new Set(requests.slice(-20).map((one) => (one ? claimedUserOf(one) : '')))];
+}
+
+/** From the longest wording to the shortest. */
+function endsOf(fate: Fate, fates: readonly Fate[], auth: string): string[] {
+  const { role, status, cause } = fate;
+  const [user, other] = usersOf(fate);
+  if (cause === 'authFailed' && role === 'forger') return [`floods ${auth} with tokens to check`, 'floods'];
+  if (cause === 'authFailed')
+    return [`refused: ${auth} cannot check the token`, 'cannot be checked', 'refused'];
+  if (!cause && status !== 200) return [`error ${String(status)}`, 'error'];
+  if (!cause) return role === 'thief' ? [`gets the data of ${user}`, 'served'] : ['served'];
+  const forger = fates.find((one) => one.role === 'forger' && usersOf(one).includes(user));
+  const isUsedUp = cause === 'userOverLimit' && role === 'user' && forger && !other;
+  const [why] = WORDS[cause];
+  const long = isUsedUp
+    ? `refused: ${forger.from} has used up the limit of ${user}`
+    : `${role === 'user' ? 'refused' : 'stopped'}: ${why}`;
+  return [long, why, String(status)];
+}
+
+/** How much of its sender's traffic a lane is, where the sender has several. */
+function shareOf(fate: Fate, fates: readonly Fate[]): string | undefined {
+  const own = fates.filter(({ from }) => from === fate.from);
+  if (own.length < 2 || own.some(({ role }) => role !== fate.role)) return undefined;
+  return own.every(({ requests }) => requests.length <= fate.requests.length) ? '(most)' : '(some)';
+}
+
+function laneOf(fate: Fate, fates: readonly Fate[], checks: readonly Check[], auth: string): GateLane {
   const { from, role, status, cause, requests } = fate;
   const stop = checks.findIndex(({ causes }) => cause && causes.includes(cause));
   const device = checks.findIndex(({ causes }) => causes.includes('unknownDevice'));
   const onlyReads = role === 'thief' && device >= 0 && requests.every((one) => one && isSafe(one.method));
-  const why =
-    cause === 'authFailed'
-      ? 'cannot be checked'
-      : cause
-        ? WORDS[cause][0]
-        : status === 200
-          ? 'served'
-          : 'error';
-  const perSec = requests.length / seconds;
+  const [[user, other], share] = [usersOf(fate), shareOf(fate, fates)];
+  // A part of a crowd that is one person has that name.
+  const isOne = role === 'user' && share === '(some)' && user !== '' && !other;
   return {
-    who: role === 'thief' ? 'thief' : from,
-    small: `${perSec < 1 ? perSec.toFixed(1) : String(Math.round(perSec))}/s`,
+    who: role === 'thief' ? 'thief' : isOne ? user : from,
+    small: isOne ? undefined : share,
     carries: carriedBy(fate),
     isHarmful: role !== 'user',
     passed: stop < 0 ? checks.length : stop,
     ...(onlyReads && { skips: [device], exception: 'only reads' }),
-    ends: [`${why} (${String(status)})`, why, `(${String(status)})`],
+    ends: endsOf(fate, fates, auth),
     hasFailed: stop < 0 ? status !== 200 : status >= 500,
   };
+}
+
+/** Where each token costs a call, the order of the checks is the defence. */
+function orderOf(params: GatewayParams): Strip | undefined {
+  if (params.tokens === 'verifies' || params.tokens === 'none') return undefined;
+  const checks = checksOf(params, false).filter(({ isOff }) => !isOff);
+  const first = checks.slice(
+    0,
+    checks.findIndex(({ causes }) => causes.includes('authFailed')),
+  );
+  const has = (cause: Cause): boolean => first.some(({ causes }) => causes.includes(cause));
+  if (has('userOverLimit'))
+    return {
+      is: 'costs',
+      says: [
+        'The limit by user comes before the token check: anybody can claim a name',
+        'Names are not checked yet',
+      ],
+    };
+  return has('addressOverLimit')
+    ? { is: 'on', says: ['The cheap limit by address comes first', 'Limit first'] }
+    : { is: 'off', says: ['No limit before the token check: every request costs a call', 'No limit first'] };
 }
 
 function gates(seen: Gateway): Gates {
   const { params, state, nowUs, secondUs, recent } = seen;
   const sinceUs = Math.max(nowUs - COUNTED_SEC * secondUs, recent().at(0)?.atUs ?? 0);
-  const fates = chosen(fatesOf(seen, sinceUs), seen);
-  const checks = checksOf(params, state.without === 'fails open').filter(
+  const all = checksOf(params, state.without === 'fails open');
+  const wayOf = ({ from, role, cause, status }: Fate): string =>
+    [from, role, all.find(({ causes }) => cause && causes.includes(cause))?.name ?? status].join();
+  // Of the requests of a sender that end at one gate, the commonest stand for all.
+  const ways = fatesOf(seen, sinceUs).filter(
+    (one, i, found) => found.findIndex((first) => wayOf(first) === wayOf(one)) === i,
+  );
+  const fates = chosen(ways, seen);
+  const checks = all.filter(
     ({ isMinor, causes }) => !isMinor || fates.some(({ cause }) => cause && causes.includes(cause)),
   );
   return {
     is: 'gates',
     gates: checks.map(({ name, hint, isOff }) => ({ name, hint, isOff })),
-    lanes: fates.map((fate) => laneOf(fate, checks, Math.max(1, nowUs - sinceUs) / US_PER_S)),
+    lanes: fates.map((fate) => ({
+      ...laneOf(fate, fates, checks, params.auth),
+      perSec: (fate.requests.length * US_PER_S) / Math.max(1, nowUs - sinceUs),
+    })),
   };
 }
 
 export const inside = defineInside<GatewayState, GatewayParams>({
   kind: API_GATEWAY,
-  head: ({ state, rate }) => ({
+  head: ({ state, params }) => ({
     setting: state.without || 'checks each request, from left to right',
-    said: { value: Math.round(rate('requests.arrived')), says: 'requests/s' },
+    said: NO_NUMBER,
+    strip: orderOf(params),
   }),
   parts: { gates },
 });

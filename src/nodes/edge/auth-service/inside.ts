@@ -8,6 +8,7 @@ import { httpResponseIn } from '../../serving/http';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
 import type { Lease, LeaseSpan } from '../../serving/insides/lease';
+import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { seatsOf, type Seats } from '../../serving/insides/seats';
 import { roughly, trueTimeUs } from '../../serving/insides/times';
@@ -64,7 +65,7 @@ function token(seen: Auth): Lease {
       Number(claims.jti) <= (state.durable.revoked.get(user) ?? 0) && notedUs(node.index) < endUs;
     const [untilUs, left] = [isRevoked ? notedUs(node.index) : endUs, roughly(Math.max(0, endUs - nowUs))];
     const fromUs = atUs ?? Math.min(recent().at(0)?.atUs ?? 0, endUs - params.tokenSec * US_PER_S);
-    const says = [`${user}’s token`, user];
+    const says = [`${user}’s token`, 'token'];
     const end = untilUs > nowUs ? undefined : isRevoked ? 'revoked' : 'expired';
     return [{ fromUs, untilUs, says, ahead: [`valid for ${left} more`, `${left} left`, left], end }];
   });
@@ -72,26 +73,41 @@ function token(seen: Auth): Lease {
     .sort((a, b) => a.fromUs - b.fromUs)
     .map((one, i): LeaseSpan => {
       const nextUs = all.at(i + 1)?.fromUs ?? Infinity;
-      return nextUs < one.untilUs ? { ...one, untilUs: nextUs, says: ['login'], end: undefined } : one;
+      return nextUs < one.untilUs
+        ? { ...one, untilUs: nextUs, says: ['new login', 'login'], end: undefined }
+        : one;
     });
   const theft = {
     fromUs: notedUs(robbed?.index),
     untilUs: nowUs,
-    says: ['a thief has it', 'stolen'],
+    says: ['a thief has stolen it', 'stolen'],
     is: 'fault',
   } as const;
   const lastsUs = SCALE_SEC * seen.secondUs;
-  return { is: 'lease', side: 'truth', lastsUs, spans, idle: 'no valid token', note: robbed && theft };
+  const logins = spans.filter(({ fromUs }) => fromUs > nowUs - 1.5 * lastsUs);
+  const says = [`${user} must log in again and again`, 'many logins'];
+  const again =
+    logins.length > 2 ? ({ fromUs: logins[0].fromUs, untilUs: nowUs, says, is: 'harm' } as const) : undefined;
+  const idle = robbed ? 'the thief cannot get a new one' : 'no valid token';
+  return { is: 'lease', side: 'truth', lastsUs, spans, idle, note: robbed ? theft : again };
 }
 
-function head({ params, shows, rate, count, nowUs }: Auth): Pick<Inside, 'setting' | 'said'> {
-  const refused = Math.round(rate('requests.rejected'));
-  if (refused > 0)
-    return { setting: 'is overloaded', said: { value: refused, says: 'refused/s', stress: 'hurts' } };
-  if (!shows.includes('token'))
-    return { said: { value: Math.round(rate('checks')), says: 'token checks/s' } };
-  const setting = `a token lasts ${roughly(params.tokenSec * US_PER_S)}`;
-  return { setting, said: { value: count('logins', nowUs), says: 'logins in all' } };
+/** A token that lasts no longer is short-lived. */
+const SHORT_SEC = 900;
+
+function head({ params, shows, rate }: Auth): Omit<Inside, 'instruments'> {
+  if (rate('requests.rejected') >= 1)
+    return { setting: 'checks tokens', said: { value: '', says: 'overloaded', stress: 'hurts' } };
+  if (!shows.includes('token')) return { setting: 'checks tokens', said: NO_NUMBER };
+  const lasts = `a token lasts ${roughly(params.tokenSec * US_PER_S)}`;
+  return {
+    setting: 'gives a token for each login',
+    said: NO_NUMBER,
+    strip:
+      params.tokenSec <= SHORT_SEC
+        ? { is: 'on', says: [`Short-lived tokens: ${lasts}`, lasts] }
+        : { is: 'off', says: [`No short-lived tokens: ${lasts}`, lasts] },
+  };
 }
 
 export const inside = defineInside<AuthState, Auth['params']>({

@@ -3,12 +3,12 @@ import { diskOf } from '../../../kernel/kinds';
 import type { Message } from '../../../kernel/message';
 import type { FencedObject } from '../../../patterns/lease/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Inside, Wire } from '../../serving/insides/instruments';
+import type { Inside, Said, Wire } from '../../serving/insides/instruments';
 import type { LogEntry, LogList } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
-import { FENCED_STORAGE } from '../kinds';
+import { FENCED_STORAGE, LEASE_CANDIDATE } from '../kinds';
 import type { StorageAnswer, StorageRequest } from '../messages';
-import { CASE_SEC } from '../timeline';
+import { CASE_SEC, showsTokens } from '../timeline';
 import type { FencedStorageState } from './index';
 
 type Storage = Watched<{ ignoresTokens: boolean }>;
@@ -18,11 +18,13 @@ type Write = StorageRequest & {
   from: string;
   atUs: number;
   version: number;
+  /** The highest token before it. */
+  highest: number;
   fate: 'saved' | 'lost' | 'overwrites' | 'refused';
 };
 
 const LISTED = 12;
-const ENDS = { saved: undefined, lost: 'lost', overwrites: 'accepted', refused: 'refused' };
+const ENDS = { saved: undefined, lost: 'overwritten', overwrites: 'accepted', refused: 'refused' };
 const STATES = { saved: 'settled', lost: 'gap', overwrites: 'harm', refused: 'late' } as const;
 
 function objectOf({ node }: Storage): FencedObject | undefined {
@@ -43,8 +45,11 @@ function writesOf({ node, recent }: Storage): Write[] {
     const basedOn = isRefused ? version : (request.basedOn ?? version);
     for (const old of all.slice(-LISTED * LISTED))
       if (old.version > basedOn && old.fate !== 'refused') old.fate = 'lost';
-    const fate = isRefused ? 'refused' : basedOn < version - 1 ? 'overwrites' : 'saved';
-    all.push({ ...request, at: (all.at(-1)?.at ?? version - 1) + 1, from: to, atUs, version, fate });
+    const highest = Math.max(all.at(-1)?.highest ?? 0, all.at(-1)?.token ?? 0);
+    // The rightful holder is not to blame for what it overwrites.
+    const isToBlame = basedOn < version - 1 && (request.token ?? -1) < highest;
+    const fate = isRefused ? 'refused' : isToBlame ? 'overwrites' : 'saved';
+    all.push({ ...request, at: (all.at(-1)?.at ?? version - 1) + 1, from: to, atUs, version, highest, fate });
     newest = version;
   }
   return all;
@@ -73,37 +78,54 @@ function entryOf(
     text:
       basedOn === null ? short : `${from}: ${amount(value - 1, seen)} + 1 → ${amount(value, seen)}|${short}`,
     end: ENDS[fate],
-    token: token ?? undefined,
+    token: showsTokens(seen) ? (token ?? undefined) : undefined,
     state: STATES[fate],
     isFollowed,
   };
+}
+
+/** What has gone wrong so far, or that no leader writes. */
+function troubleOf(seen: Storage, last: Write | undefined): Said | undefined {
+  const { nowUs, secondUs, world, count } = seen;
+  const [lost, refused] = [objectOf(seen)?.lost ?? 0, count('fencedOff', nowUs)];
+  const hasLeaders = world.nodes.some(({ kind }) => kind === LEASE_CANDIDATE);
+  if (hasLeaders && last && last.atUs < nowUs - secondUs)
+    return { value: '', says: 'No leader: nobody writes', stress: 'hurts' };
+  if (lost > 0) return { value: lost, says: 'writes overwritten', stress: 'hurts' };
+  return refused > 0 ? { value: refused, says: 'refused: work to do again', stress: 'warns' } : undefined;
+}
+
+function fenceOf({ params }: Storage, followed: Write | undefined): Pick<LogList, 'off' | 'below'> {
+  if (params.ignoresTokens) return { off: { name: 'No fence', says: 'tokens are not checked' } };
+  const { token = null, highest = 0, fate } = followed ?? {};
+  const isOlder = fate === 'refused' && token !== null && token < highest;
+  const text = isOlder
+    ? `Fence: token ${String(token)} is older than ${String(highest)}`
+    : 'Fence: it refuses old tokens';
+  return { below: { text: `${text}|Fence`, state: 'late' } };
 }
 
 function writes(seen: Storage): LogList {
   const all = writesOf(seen);
   const followed = caseIn(all, seen);
   const upTo = all.filter(({ at }) => at <= (followed?.at ?? Infinity)).slice(-LISTED);
-  const highest = String(objectOf(seen)?.highest ?? 0);
-  const fence =
-    highest === '0'
-      ? 'Fence: no token yet'
-      : `Fence: a token below ${highest} is refused|Fence at token ${highest}`;
   return {
     is: 'log',
     form: 'list',
-    name: 'token, and its write',
+    name: showsTokens(seen) ? 'token, and its write' : 'the last writes',
     empty: 'no recent write',
-    entries: [...new Set([...upTo, ...all.slice(-1)])].map((one) => entryOf(one, one === followed, seen)),
-    ...(seen.params.ignoresTokens
-      ? { off: { name: 'No fence', says: 'tokens are not checked' } }
-      : { below: { text: fence, state: 'late' } }),
+    entries: [...new Set([...upTo, ...all.slice(-1)])].map((one) =>
+      entryOf(one, one === followed || (followed !== undefined && one.fate === 'refused'), seen),
+    ),
+    said: troubleOf(seen, all.at(-1)),
+    ...(showsTokens(seen) && fenceOf(seen, followed)),
   };
 }
 
 /** Each accepted write adds one, so the number should be that of the writes. */
 function head(seen: Storage): Pick<Inside, 'said'> {
   const { value = 0, version = 0, lost = 0 } = objectOf(seen) ?? {};
-  if (lost === 0) return { said: { value: amount(value, seen), says: 'is stored' } };
+  if (lost === 0) return { said: { value: amount(value, seen), says: 'balance' } };
   // Two writers that overwrite each other lose more updates than the number lacks.
   const says = value + lost === version ? `should be ${amount(version, seen)}` : 'is wrong';
   return {
@@ -120,8 +142,12 @@ function wires(_sampled: readonly Wire[], seen: Storage): Wire[] {
     ...(followed ? [followed] : []),
   ];
   return [...new Map(shown.map((one) => [one.from, one])).values()].map(({ from, token, at, fate }) => {
-    const text = typeof token === 'number' ? `token ${String(token)}` : 'write';
-    return { from, to: seen.node.id, pieces: [{ id: at, text, look: fate === 'saved' ? 'asks' : 'wrong' }] };
+    const text = typeof token === 'number' && showsTokens(seen) ? `token ${String(token)}` : `${from} writes`;
+    return {
+      from,
+      to: seen.node.id,
+      pieces: [{ id: at, text, look: fate === 'saved' || fate === 'lost' ? 'asks' : 'wrong' }],
+    };
   });
 }
 

@@ -4,9 +4,10 @@ import type { Message } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseNote } from '../../serving/insides/lease';
+import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { LEASE_CANDIDATE } from '../kinds';
-import { beliefsOf, leaseOf } from '../timeline';
+import { beliefsOf, forEach, leaseOf } from '../timeline';
 import type { CandidateState } from './index';
 
 type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number }>;
@@ -41,11 +42,12 @@ function lease(seen: Candidate): Lease {
 
 export const inside = defineInside<CandidateState, Candidate['params']>({
   kind: LEASE_CANDIDATE,
-  head: ({ params }) => ({
-    setting: 'what it believes',
-    said: params.ignoresClock
-      ? { value: '', says: 'ignores its clock', stress: 'warns' }
-      : { value: '', says: 'checks its clock' },
+  head: ({ params, members }) => ({
+    setting: `what ${members.length > 1 ? 'each' : 'it'} believes`,
+    said: NO_NUMBER,
+    strip: params.ignoresClock
+      ? { is: 'off', says: ['No clock check: a leader never steps down by itself', 'No clock check'] }
+      : { is: 'on', says: ['Clock check: a leader steps down before its lease ends', 'Clock check'] },
   }),
-  lasting: { lease },
+  lasting: { lease: (seen) => forEach(seen, lease) },
 });

@@ -3,10 +3,11 @@ import { stateOf } from '../../../kernel/kinds';
 import type { Timer } from '../../../kernel/message';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseNote } from '../../serving/insides/lease';
+import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { lasting } from '../../serving/phrases';
 import { LOCK_CLIENT } from '../kinds';
-import { beliefsOf, leaseOf } from '../timeline';
+import { beliefsOf, forEach, leaseOf } from '../timeline';
 import type { LockClientState } from './index';
 
 const WORDS = {
@@ -35,12 +36,15 @@ function lease(seen: Watched): Lease {
   return leaseOf(seen, {
     ...beliefsOf(seen, state?.leasing.lease ?? null, WORDS),
     note: pauseOf(seen, state?.phase === 'stalled'),
-    ...(state?.phase === 'locking' && { idle: 'waits for the lock' }),
+    ...(state?.phase === 'locking' && { idle: 'has asked for the lock' }),
   });
 }
 
 export const inside = defineInside<LockClientState, unknown>({
   kind: LOCK_CLIENT,
-  head: () => ({ setting: 'a client', said: { value: '', says: 'what it believes' } }),
-  lasting: { lease },
+  head: ({ members }) => ({
+    setting: `what ${members.length > 1 ? 'each' : 'it'} believes`,
+    said: NO_NUMBER,
+  }),
+  lasting: { lease: (seen) => forEach(seen, lease) },
 });

@@ -1,9 +1,10 @@
 /** The inside of a lock service: who has held the lock, and who holds it until when. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseSpan } from '../../serving/insides/lease';
+import { NO_NUMBER } from '../../serving/insides/log';
 import { roughly } from '../../serving/insides/times';
 import { LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
-import { CASE_SEC, grantedBy, holdersIn, leaseOf, type Granted } from '../timeline';
+import { CASE_SEC, grantedBy, holdersIn, leaseOf, showsTokens, type Granted } from '../timeline';
 import type { LockServiceState } from './index';
 
 function nounOf(seen: Watched): string {
@@ -15,28 +16,32 @@ function lease(seen: Watched): Lease {
   const [all, noun] = [grantedBy(seen.node, seen), nounOf(seen)];
   const hasRunOut = ({ isCut, untilUs }: Granted): boolean => !isCut && untilUs <= nowUs;
   const spans = all.map((one): LeaseSpan => {
-    const { holder, token, fromUs, untilUs, renewedUs } = one;
+    const { holder, token, fromUs, untilUs, isRenewed } = one;
     const left = roughly(Math.max(0, untilUs - nowUs));
     return {
       token,
       fromUs,
       untilUs,
-      renewedUs,
-      says: [`${holder} has the ${noun}`, holder],
+      says: [
+        ...(isRenewed && untilUs > nowUs ? [`${holder} has the ${noun}, and renews it`] : []),
+        `${holder} has the ${noun}`,
+        holder,
+      ],
       ahead: [`${holder} holds it, ${left} left`, `${holder}: ${left} left`, `${left} left`, left],
       ...(hasRunOut(one) && { end: 'ran out' }),
     };
   });
   const first = all.find((one) => hasRunOut(one) && one.untilUs > nowUs - CASE_SEC * secondUs);
   const followed = first && { atUs: first.untilUs, untilUs: first.untilUs };
-  return leaseOf(seen, { side: 'truth', spans, idle: 'nobody holds it', followed });
+  return leaseOf(seen, { side: 'truth', spans, idle: 'nobody has it', followed });
 }
 
 export const inside = defineInside<LockServiceState, unknown>({
   kind: LOCK_SERVICE,
   head: (seen) => ({
-    setting: `the ${nounOf(seen)} server`,
-    said: { value: '', says: 'who really holds it' },
+    noun: nounOf(seen),
+    setting: showsTokens(seen) ? 'who really holds it, and with which token' : 'who really holds the lease',
+    said: NO_NUMBER,
   }),
   lasting: { lease },
 });

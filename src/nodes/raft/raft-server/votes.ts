@@ -219,5 +219,6 @@ function noteOf(
       says: `${String(coming)} more ${coming === 1 ? 'is' : 'are'} given, and not yet received`,
       isAlarm: false,
     };
-  return { says: isOver && first.needs === null ? '' : majorityText(first), isAlarm: false };
+  const isAlarm = first.needs !== null && 2 * first.needs <= first.voters;
+  return { says: isOver && first.needs === null ? '' : majorityText(first), isAlarm };
 }

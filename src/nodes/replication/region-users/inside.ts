@@ -1,30 +1,27 @@
-/** The inside of the users of a region: a dot for each, by the region whose address it has. */
+/** The inside of users: for each region a field, with a dot for each user who has its address. */
+import { stateOf } from '../../../kernel/kinds';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
+import type { Crowd } from '../../serving/insides/crowd';
+import { NO_NUMBER } from '../../serving/insides/log';
 import { REGION_USERS } from '../kinds';
+import { usersAt } from './addresses';
 import type { RegionUsersState } from './index';
 
-type Users = Seen<RegionUsersState, { near: string }>;
+type Users = Seen<RegionUsersState, { regions: string }>;
 
-function addresses({ state, world, params }: Users): Crowd {
-  const parts = [...new Set([params.near, ...state.addresses.toSorted()])].flatMap((id): CrowdPart[] => {
-    const count = state.addresses.filter((one) => one === id).length;
-    const region = world.nodes.find((node) => node.id === id);
-    if (!region) return [];
-    if (!region.up)
-      return [{ state: 'harmed', count, says: [`still call ${id}, which is lost`, `still call ${id}`] }];
-    return [{ state: id === params.near ? 'calm' : 'reached', count, says: [`call ${id}`] }];
+function addresses({ members, named, params }: Users): Crowd[] {
+  const size = members.flatMap((node) => stateOf(node, REGION_USERS)?.addresses ?? []).length;
+  return named(params.regions).map(({ id, up }) => {
+    const count = usersAt(members, id);
+    const isHarmed = !up && count > 0;
+    const says = isHarmed ? [`still call ${id}, and fail`, `still call ${id}`, `at ${id}`] : [`call ${id}`];
+    const state = isHarmed ? 'harmed' : 'reached';
+    return { is: 'crowd', noun: 'users', size, form: 'spreads', parts: [{ state, count, says }] };
   });
-  return { is: 'crowd', noun: 'users', size: state.addresses.length, form: 'spreads', parts };
 }
 
 export const inside = defineInside<RegionUsersState, Users['params']>({
   kind: REGION_USERS,
-  head: ({ rate }) => {
-    const failed = Math.round(
-      rate('requests.timedOut') + rate('requests.failed') + rate('requests.rejected'),
-    );
-    return { said: { value: failed, says: 'fail/s', stress: failed > 0 ? 'hurts' : 'calm' } };
-  },
+  head: () => ({ said: NO_NUMBER }),
   parts: { addresses },
 });

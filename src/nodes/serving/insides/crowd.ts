@@ -21,8 +21,10 @@ export type Crowd = {
   form: 'fills' | 'spreads' | 'presses' | 'scattered';
   /** The first gets the first places. A part without things has no words, unless it is the first. */
   parts: readonly CrowdPart[];
-  /** `says` are the words for those who are let in: `counted`. */
-  door?: { inPerSec: number; refusedPerSec: number; says: string };
+  /** `says` are the words for those who are let in: `counted`. `mostPerSec`: so many could be. */
+  door?: { inPerSec: number; mostPerSec?: number; refusedPerSec: number; says: string };
+  /** The things are machines, and not people: squares, and not discs. */
+  isSquare?: boolean;
   /** The field is the place of a cure that is off, with these words. */
   off?: string;
 };

@@ -9,8 +9,10 @@ export type Gate = {
 
 export type GateLane = {
   who: string;
-  /** It stands below the name: `30/s`. */
+  /** It stands beside the name: `a flood`. */
   small?: string;
+  /** It gives the lane its width. */
+  perSec?: number;
   /** Its token or its text. */
   carries?: string;
   /** It does harm if it gets through. */
@@ -27,4 +29,14 @@ export type GateLane = {
   hasFailed?: boolean;
 };
 
-export type Gates = { is: 'gates'; gates: readonly Gate[]; lanes: readonly GateLane[] };
+/** What has become of a text behind the gates. With `isApart` it is kept in a box of its own. */
+export type GateQuote = {
+  title: string;
+  before: string;
+  text: string;
+  after: string;
+  isHarmful: boolean;
+  isApart: boolean;
+};
+
+export type Gates = { is: 'gates'; gates: readonly Gate[]; lanes: readonly GateLane[]; quote?: GateQuote };

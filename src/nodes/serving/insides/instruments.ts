@@ -1,5 +1,6 @@
 /** What an opened card shows, as plain data. No instrument knows a kind or a lab. This file has only types. */
 import type { Attempts } from './attempts';
+import type { Circle } from './circle';
 import type { Crowd } from './crowd';
 import type { Gates } from './gates';
 import type { Lease } from './lease';
@@ -13,7 +14,7 @@ import type { Vessel } from './vessel';
 /** Each is drawn by the folder of its name in `app/instruments`. */
 export type Instrument =
   // One in a line, in the order of the alphabet.
-  Attempts | Crowd | Gates | Lanes | Lease | Log | Parts | Screen | Seats | Shares | Slots | Vessel;
+  Attempts | Circle | Crowd | Gates | Lanes | Lease | Log | Parts | Screen | Seats | Shares | Slots | Vessel;
 
 /** A request, message or item with an identity. It looks the same on a wire and in every instrument. */
 export type Piece = {
@@ -38,7 +39,13 @@ export type Said = { value: number | string; says: string; stress?: Stress };
 /** The last messages that went over one way of a link, the oldest first. */
 export type Wire = { from: string; to: string; pieces: readonly Piece[]; said?: Said };
 
+/** Words along the lower edge of a card, from the longest to the shortest. `off`: the place of a defence that is not there. */
+export type Strip = { is: 'off' | 'on' | 'costs'; says: readonly string[] };
+
 export type Inside = {
+  /** It stands before an id that says little: `lock server`. */
+  noun?: string;
+  strip?: Strip;
   /** The settings that matter, in a few words: `8 places, evicts by LRU`. */
   setting?: string;
   said?: Said;

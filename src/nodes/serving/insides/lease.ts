@@ -10,7 +10,6 @@ export type LeaseSpan = {
   ahead?: readonly string[];
   /** How it has ended, where that is news: `ran out`. */
   end?: string;
-  renewedUs?: readonly number[];
   /** From this time on it is believed, and no longer true. */
   stale?: { fromUs: number; says: readonly string[] };
 };
@@ -28,6 +27,9 @@ export type Lease = {
   /** Leases of one group share their scale, also across cards. */
   group?: string;
   side: 'truth' | 'belief';
+  /** In a card with several holders: the name of this one, and the others. */
+  name?: string;
+  others?: readonly Lease[];
   /** The usual length of a lease. It gives the scale. */
   lastsUs: number;
   /** The oldest first. They do not overlap. */

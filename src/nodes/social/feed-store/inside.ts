@@ -3,39 +3,45 @@ import { diskOf } from '../../../kernel/kinds';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
-import type { Inside } from '../../serving/insides/instruments';
+import type { Strip } from '../../serving/insides/instruments';
+import { NO_NUMBER } from '../../serving/insides/log';
+import type { Screen } from '../../serving/insides/screen';
 import { FEED_STORE, FEED_WRITER, POST_STORE } from '../kinds';
 import type { FeedStoreState } from './index';
 
 type Feeds = Seen<FeedStoreState, { posts: string }>;
 
-function partsOf({ world, params }: Feeds): CrowdPart[] | null {
-  const store = world.nodes.find(({ id }) => id === params.posts);
+const storeOf = ({ world, params }: Feeds) => world.nodes.find(({ id }) => id === params.posts);
+
+/** Tells whether all followers of nova fetch her posts when they read. */
+const isFetched = (seen: Feeds): boolean => ['hybrid', 'pull'].includes(String(storeOf(seen)?.params.way));
+
+function partsOf(seen: Feeds): CrowdPart[] | null {
+  const [{ world }, store] = [seen, storeOf(seen)];
   const books = store && diskOf(store, POST_STORE);
   if (!store || !books) return null;
   const photo = books.posts.findLast(({ author, audience }) => author === CELEBRITY && audience);
-  if (!photo?.audience)
-    return [
-      {
-        state: 'calm',
-        count: Number(store.params.celebrityFollowers),
-        says: ['users follow the celebrity nova', 'follow nova'],
-      },
-    ];
+  if (!photo?.audience) {
+    const count = Number(store.params.celebrityFollowers);
+    return isFetched(seen)
+      ? [{ state: 'waits', count, says: ['followers ask for her posts at each read', 'ask at each read'] }]
+      : [{ state: 'calm', count, says: ['users follow the celebrity nova', 'follow nova'] }];
+  }
   const spread = books.outbox.find(({ post }) => post === photo.id);
   const writers = world.nodes.flatMap((node) => diskOf(node, FEED_WRITER) ?? []);
   const isDone = !spread || writers.some(({ finished }) => finished.includes(spread.id));
   const taken = writers.flatMap(({ backlog }) => backlog).find((one) => one.spread.id === spread?.id);
   const written = isDone ? photo.pushed : (taken?.written ?? 0);
-  return [
+  const parts: CrowdPart[] = [
     { state: 'reached', count: written, says: ['feeds have a copy of nova’s photo', 'have a copy'] },
     { state: 'lacks', count: photo.pushed - written, says: ['still wait for their copy', 'wait for it'] },
     {
-      state: 'waits',
+      state: 'reached',
       count: photo.audience.count - photo.pushed,
-      says: ['see it without a copy: each read fetches it', 'fetch it on reading'],
+      says: ['followers get the photo when they read', 'fetch it on reading'],
     },
   ];
+  return photo.pushed === 0 ? parts.slice(2) : parts;
 }
 
 function followers(seen: Feeds): Crowd | null {
@@ -43,18 +49,58 @@ function followers(seen: Feeds): Crowd | null {
   return parts && { is: 'crowd', noun: 'feeds', size: 0, form: 'spreads', parts };
 }
 
-function head({ params, world, rate }: Feeds): Pick<Inside, 'setting' | 'said'> {
-  const setting = 'stores a feed for each user';
-  const old = Math.round(rate('oldLooks'));
-  if (old > 0) return { setting, said: { value: old, says: 'reads/s get an old feed', stress: 'hurts' } };
-  const hasStore = world.nodes.some(({ id, kind }) => id === params.posts && kind === POST_STORE);
-  const asked = hasStore ? Math.round(rate(`${params.posts}.authorsAsked`)) : 0;
-  if (asked > 0) return { setting, said: { value: asked, says: 'extra fetches/s', stress: 'warns' } };
-  return { setting, said: { value: 0, says: 'reads/s get an old feed' } };
+/** The phone of the follower whose feed is written last. */
+function phone(seen: Feeds): Screen | null {
+  const parts = partsOf(seen);
+  if (!parts) return null;
+  const { state } = parts.findLast(({ count }) => count > 0) ?? parts[0];
+  const feed = { form: 'row', text: 'Posts of friends', small: 'copied to the feed' } as const;
+  const screen = { is: 'screen', title: 'My feed', who: 'a follower of nova' } as const;
+  if (state === 'calm')
+    return { ...screen, items: [feed], verdict: { text: 'A read needs one fetch.', stress: 'calm' } };
+  if (state === 'lacks')
+    return {
+      ...screen,
+      items: [feed, { form: 'hole', text: 'nova’s photo is missing' }],
+      verdict: { text: 'My feed is old.', stress: 'hurts' },
+    };
+  if (state === 'waits') {
+    const asked = {
+      form: 'row',
+      text: 'Anything of nova?',
+      small: 'extra fetch: nothing',
+      state: 'waits',
+    } as const;
+    return {
+      ...screen,
+      items: [feed, asked],
+      verdict: { text: 'A read needs two fetches.', stress: 'warns' },
+    };
+  }
+  const photo = { form: 'photo', text: isFetched(seen) ? 'nova, fetched now' : 'nova' } as const;
+  return { ...screen, items: [feed, photo], verdict: { text: 'I see her photo.', stress: 'calm' } };
+}
+
+function wayOf(seen: Feeds): Strip | undefined {
+  if (isFetched(seen))
+    return {
+      is: 'on',
+      says: ['Fan-out on read: posts of celebrities are fetched, not copied', 'Fan-out on read'],
+    };
+  if (storeOf(seen)?.params.way !== 'push') return undefined;
+  return {
+    is: 'off',
+    says: ['No fan-out on read: each post is copied for all its followers', 'No fan-out on read'],
+  };
 }
 
 export const inside = defineInside<FeedStoreState, Feeds['params']>({
   kind: FEED_STORE,
-  head,
-  parts: { followers },
+  head: (seen) => ({
+    noun: 'feed store',
+    setting: 'has a feed for each user',
+    said: NO_NUMBER,
+    strip: wayOf(seen),
+  }),
+  parts: { followers, phone },
 });

@@ -1,56 +1,80 @@
 /** The inside of a feed writer: the post that it writes, and those that wait behind it. */
-import { US_PER_S } from '../../../kernel/time';
-import { heldUp, type Waiting } from '../../../patterns/feed/backlog';
+import type { Message } from '../../../kernel/message';
+import { heldUp, type Spread, type Waiting } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { LogEntry, LogList } from '../../serving/insides/log';
-import { grouped, lasting } from '../../serving/phrases';
+import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
+import { entriesOf } from '../../serving/insides/own-entries';
+import { grouped } from '../../serving/phrases';
 import { FEED_WRITER } from '../kinds';
 import type { FeedWriterState } from './index';
 
 type Writer = Seen<FeedWriterState, { writesPerSec: number }>;
 
 const SHOWN = 8;
+const DONE = 4;
 
-function entryOf({ spread, written }: Waiting, at: number, nowUs: number): LogEntry {
-  const { author, audience, post, sinceUs } = spread;
+function entryOf({ spread, written }: Waiting, at: number, isStuck: boolean): LogEntry {
+  const { author, audience, post } = spread;
   const feeds = `${grouped(audience.count)} feeds`;
   if (author === CELEBRITY) {
     const percent = Math.floor((100 * written) / audience.count);
     return {
       at,
       text: `nova’s photo, for ${feeds}|nova’s photo`,
-      end: `${String(percent)} %`,
+      end: `${String(percent)} % copied`,
       state: 'fresh',
     };
   }
-  const [name, waitedUs] = [`post ${String(post)}`, nowUs - sinceUs];
+  const name = `post ${String(post)}`;
   return {
     at,
     text: `${name}, for ${feeds}|${name}`,
-    end: lasting(waitedUs),
-    state: waitedUs >= US_PER_S ? 'harm' : 'settled',
+    end: isStuck ? 'stuck' : 'next',
+    state: isStuck ? 'harm' : 'fresh',
   };
 }
 
-function backlog({ state, nowUs }: Writer): LogList {
-  const { backlog: waiting } = state.durable;
-  const behind = heldUp(waiting).length;
+/** The last posts that it has taken and no longer has to write. */
+function doneBy({ node, recent, state }: Writer): LogEntry[] {
+  const taken = entriesOf(node, recent).flatMap(({ kind, subject }) =>
+    kind === 'deliver' ? (((subject as Message).body as { spreads?: Spread[] } | null)?.spreads ?? []) : [],
+  );
+  const done = taken.filter(
+    ({ id, author }) => author !== CELEBRITY && state.durable.backlog.every(({ spread }) => spread.id !== id),
+  );
+  return [...new Map(done.map((spread) => [spread.id, spread])).values()]
+    .slice(-DONE)
+    .map((spread, i, { length }) => ({
+      ...entryOf({ spread, taken: 0, written: 0 }, i + 1 - length, false),
+      end: 'copied',
+      state: 'settled',
+    }));
+}
+
+function backlog(seen: Writer): LogList {
+  const { backlog: waiting } = seen.state.durable;
+  const behind = heldUp(waiting);
+  const open = waiting.flatMap((one, i) =>
+    i < SHOWN || i === waiting.length - 1 ? [entryOf(one, i + 1, behind.includes(one))] : [],
+  );
   return {
     is: 'log',
     form: 'list',
-    name: 'posts to copy into feeds',
+    name: 'it copies posts into feeds, in turn',
     shows: 'oldest',
-    entries: waiting.flatMap((one, i) =>
-      i < SHOWN || i === waiting.length - 1 ? [entryOf(one, i + 1, nowUs)] : [],
-    ),
+    entries: waiting.length > 2 || behind.length > 0 ? open : [...doneBy(seen), ...open],
     empty: 'no post waits',
-    ...(behind > 0 && { said: { value: behind, says: 'stuck behind nova', stress: 'hurts' } }),
+    ...(behind.length > 0 && { said: { value: behind.length, says: 'stuck behind nova', stress: 'hurts' } }),
   };
 }
 
 export const inside = defineInside<FeedWriterState, Writer['params']>({
   kind: FEED_WRITER,
-  head: ({ params }) => ({ setting: `a writer: ${grouped(params.writesPerSec)} copies a second` }),
+  head: ({ params }) => ({
+    noun: 'writer',
+    setting: `${grouped(params.writesPerSec)} copies a second`,
+    said: NO_NUMBER,
+  }),
   parts: { backlog },
 });

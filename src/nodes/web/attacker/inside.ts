@@ -40,7 +40,12 @@ function screen(seen: Watched): Screen {
   const last = first && tries.findLast(({ request }) => typedIn(request) === typedIn(first.request));
   const [attack, who] = [last?.request.attack, `logged in as ${ATTACKER}`];
   if (!last || !attack)
-    return { is: 'screen', title: 'The shop', who, items: [{ form: 'row', text: 'Front page' }] };
+    return {
+      is: 'screen',
+      title: WORDS.injection[0],
+      who,
+      items: [{ form: 'row', text: 'Search box', small: 'nothing typed yet' }],
+    };
   const [title, through] = WORDS[attack];
   const count = (end: string): number => seen.count(`${attack}.${end}`, SHOWN_SEC * seen.secondUs);
   const text = typedIn(last.request);

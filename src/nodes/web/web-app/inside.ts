@@ -1,24 +1,31 @@
 /** The inside of a shop: its defences as gates, with a lane for its users and for each recent attack. */
 import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Gate, GateLane, Gates } from '../../serving/insides/gates';
-import type { Inside } from '../../serving/insides/instruments';
+import type { Gate, GateLane, GateQuote, Gates } from '../../serving/insides/gates';
+import { NO_NUMBER } from '../../serving/insides/log';
+import { counted } from '../../serving/phrases';
 import { ATTACKS, type Attack, type Layer } from '../attacks';
 import { WEB_APP } from '../kinds';
-import { exchangesOf, SHOWN_SEC, typedIn } from '../tries';
+import { exchangesOf, SHOWN_SEC, typedIn, type Exchange } from '../tries';
 import type { WebAppContext, WebAppState } from './state';
 
 type Shop = Seen<WebAppState, WebAppContext['params']>;
 
 /** For each attack its name, the layers that look at it, and what it does behind them. */
 const WAYS: Readonly<Record<Attack, { who: string; layers: readonly Layer[]; does: string }>> = {
-  injection: { who: 'injection', layers: ['filter', 'validation', 'binding'], does: 'leak orders' },
-  script: { who: 'script', layers: ['filter', 'validation', 'output', 'csp'], does: 'run in browsers' },
-  forgery: { who: 'forgery', layers: ['sameSite', 'postOnly'], does: 'pay' },
-  guessing: { who: 'guesses', layers: ['loginLimit'], does: 'are tried' },
-  object: { who: 'others’ orders', layers: ['ownership'], does: 'leak orders' },
+  injection: { who: 'SQL injection', layers: ['filter', 'validation', 'binding'], does: 'leaked orders' },
+  script: {
+    who: 'script',
+    layers: ['filter', 'validation', 'output', 'csp'],
+    does: 'ran in the browsers of readers',
+  },
+  forgery: { who: 'forgery', layers: ['sameSite', 'postOnly'], does: 'made visitors pay' },
+  guessing: { who: 'guesses', layers: ['loginLimit'], does: 'got through' },
+  object: { who: 'others’ orders', layers: ['ownership'], does: 'leaked orders' },
 };
-/** The layers of these attacks are always shown. */
-const USUAL: readonly Attack[] = ['injection', 'script'];
+/** These layers are always shown. */
+const USUAL: readonly Layer[] = ['binding', 'output'];
+/** These are shown only when they are on. */
+const EXTRA: readonly Layer[] = ['filter', 'validation', 'csp'];
 /** A longer text does not fit a pill. */
 const LETTERS = 14;
 
@@ -31,10 +38,10 @@ function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
     ['sameSite', gate('SameSite', 'cookie', params.sameSite !== 'None')],
     ['postOnly', gate('POST only|POST', 'to pay', params.postOnly)],
     ['validation', gate('Validation', 'of letters', params.validates)],
-    ['binding', gate('Bound values|Binding', 'text is no SQL', params.binds)],
+    ['binding', gate('Bound values|Binding', 'protects only SQL', params.binds)],
     ['ownership', gate('Owner check|Owner', 'of an order', params.checksOwner)],
     ['loginLimit', gate('Login limit|Limit', 'per account', params.limitsLogins)],
-    ['output', gate('Encoding', 'text is no HTML', params.output !== 'raw')],
+    ['output', gate('HTML encoding|Encoding', 'text is no HTML', params.output !== 'raw')],
     ['csp', gate('Script policy|Scripts', 'in the browser', params.csp !== 'off')],
   ];
 }
@@ -42,8 +49,10 @@ function layersOf({ params, node, world }: Shop): [Layer, Gate][] {
 function gates(seen: Shop): Gates {
   const count = (metric: string): number => seen.count(metric, SHOWN_SEC * seen.secondUs);
   const attacks = ATTACKS.filter((one) => count(`${one}.through`) + count(`${one}.stopped`) > 0);
-  const shown = layersOf(seen).filter(([layer]) =>
-    [...USUAL, ...attacks].some((one) => WAYS[one].layers.includes(layer)),
+  const shown = layersOf(seen).filter(([layer, { isOff }]) =>
+    EXTRA.includes(layer)
+      ? !isOff || attacks.some((one) => count(`${one}.${layer}`) > 0)
+      : USUAL.includes(layer) || attacks.some((one) => WAYS[one].layers.includes(layer)),
   );
   const exchanges = exchangesOf(seen);
   const lanes = attacks.flatMap((attack): GateLane[] => {
@@ -53,7 +62,7 @@ function gates(seen: Shop): Gates {
     const ends = [...shown.map(([layer]) => count(`${attack}.${layer}`)), count(`${attack}.through`)];
     return ends.flatMap((tries, passed) => {
       if (tries === 0) return [];
-      const words = `${String(tries)} ${passed < shown.length ? 'stopped' : does}`;
+      const words = `${attack === 'script' ? counted(tries, 'script') : counted(tries, 'try', 'tries')} ${passed < shown.length ? 'did no harm' : does}`;
       // Where the tries end differently, one text cannot stand for a lane.
       const isAlike = ends.filter((one) => one > 0).length === 1;
       const carries = isAlike ? typed.find(({ length }) => length <= LETTERS) : undefined;
@@ -62,32 +71,65 @@ function gates(seen: Shop): Gates {
   });
   const search = exchanges.findLast(
     ({ request, response }) =>
-      !request.attack && request.target.startsWith('/search') && response.status < 400,
+      !request.attack &&
+      request.target.startsWith('/search') &&
+      response.status < 400 &&
+      typedIn(request).length <= LETTERS,
   );
   const honest = search && {
     who: 'a user',
-    small: 'searches',
     carries: typedIn(search.request),
     passed: shown.length,
     skips: shown.flatMap(([layer], i) => (WAYS.injection.layers.includes(layer) ? [] : [i])),
-    ends: ['own orders', '200'],
+    ends: ['finds own orders', 'own orders', '200'],
   };
-  return { is: 'gates', gates: shown.map(([, gate]) => gate), lanes: honest ? [honest, ...lanes] : lanes };
+  const quote = quoteOf(exchanges, search, seen);
+  return {
+    is: 'gates',
+    gates: shown.map(([, gate]) => gate),
+    lanes: honest ? [honest, ...lanes] : lanes,
+    quote,
+  };
 }
 
-/** The end of the query for the search text of an injection, or else of a user. */
-function head(seen: Shop): Pick<Inside, 'said'> {
-  const searches = exchangesOf(seen).filter(({ request }) => request.target.startsWith('/search'));
-  const search = searches.find(({ request }) => request.attack) ?? searches.at(-1);
-  if (!search) return {};
-  const [text, { binds }] = [typedIn(search.request), seen.params];
-  if (binds) return { said: { value: '', says: `SQL: … AND item = ?, and the value ${text}` } };
-  const stress = search.request.attack && search.response.status < 400 ? 'hurts' : 'calm';
-  return { said: { value: '', says: `SQL: … AND item = '${text}'`, stress } };
+/** What the shop has made of the text of the last attack, or else of the search of a user. */
+function quoteOf(
+  exchanges: readonly Exchange[],
+  search: Exchange | undefined,
+  { params }: Shop,
+): GateQuote | undefined {
+  const tries = exchanges.filter(({ request, response }) => request.attack && response.status < 400);
+  const attack = tries.at(-1)?.request.attack;
+  const isQuoted = attack === 'injection' || attack === 'script';
+  const shown = isQuoted ? tries.find(({ request }) => request.attack === attack) : search;
+  if (!shown) return undefined;
+  const quote = { text: typedIn(shown.request), isHarmful: isQuoted, before: '', after: '' };
+  if (attack === 'script') {
+    const isApart = params.output !== 'raw';
+    const title = isApart
+      ? 'This comment is made harmless before readers get it'
+      : 'Every reader gets this comment as HTML';
+    return { ...quote, title, isApart };
+  }
+  const query = 'SELECT … AND item = ';
+  return params.binds
+    ? {
+        ...quote,
+        title: 'The query is fixed. The text is only a value beside it',
+        before: `${query}? with `,
+        isApart: true,
+      }
+    : {
+        ...quote,
+        title: 'The text is pasted into the query',
+        before: `${query}'`,
+        after: "'",
+        isApart: false,
+      };
 }
 
 export const inside = defineInside<WebAppState, Shop['params']>({
   kind: WEB_APP,
-  head,
+  head: () => ({ said: NO_NUMBER }),
   parts: { gates },
 });

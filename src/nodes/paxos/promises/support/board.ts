@@ -1,23 +1,24 @@
 /** The board of ballots by acceptors. It shows the newest slots, and under them all ballots of the last contested one. */
 import { isHigher, isSame, type Ballot } from '../../../../patterns/paxos/index';
 import { counted } from '../../../serving/phrases';
-import type { BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
+import type { BoardFrame, BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
 import { slotsText, valueText } from '../../words';
 import { askingOf, pinnedSlot, type Asking, type Ballots } from './ballots';
 import { chosenIn, type Poll } from './tally';
 
-const ROWS = 4;
+/** A contested slot may have one more. */
+const ROWS = 3;
 /** So many of the newest slots have a row ready for somebody who steps. */
 const OLDER = 16;
 
 const LOOKS: Readonly<Record<string, BoardLook>> = {
-  v: { shape: 'tick', says: 'vote for the value' },
-  p: { shape: 'bar', tone: 'muted', says: 'promise: no vote in a lower ballot' },
+  v: { shape: 'tick', says: 'vote for the value', word: 'voted' },
+  p: { shape: 'bar', tone: 'muted', says: 'promise: no vote in a lower ballot', word: 'promised' },
   h: { shape: 'hatch', says: 'closed by a higher promise' },
 };
 const FORGOTTEN: Readonly<Record<string, BoardLook>> = {
-  V: { shape: 'cross', tone: 'bad', says: 'forgotten vote' },
-  P: { shape: 'bar', tone: 'bad', says: 'forgotten promise' },
+  V: { shape: 'cross', tone: 'bad', says: 'forgotten vote', word: 'forgot vote' },
+  P: { shape: 'bar', tone: 'bad', says: 'forgotten promise', word: 'forgot it' },
 };
 
 /** A ballot in one slot. It has no poll before its proposal, and no asking in its later slots. */
@@ -38,7 +39,8 @@ export function drawBoard(ballots: Ballots): BoardPicture {
   return {
     frame: {
       title: 'Votes for the slots of the log',
-      note: `A value is chosen when ${String(tally.quorum)} of the ${counted(members.length, 'server')} vote for it in one ballot.`,
+      note: `A value is chosen when ${String(tally.quorum)} of the ${counted(members.length, 'server')} vote for it${2 * tally.quorum > members.length ? '' : ', which is no majority'}.`,
+      verdict: verdictOf(ballots, lines),
       rowsAre: 'ballot',
       valuesAre: 'proposes',
       columns: [...members],
@@ -48,6 +50,32 @@ export function drawBoard(ballots: Ballots): BoardPicture {
     rows,
     older: olderLines(ballots, lines).map((line) => rowOf(ballots, line, [line])),
   };
+}
+
+function verdictOf(
+  { tally, brokenSlot, promiseQuorum }: Ballots,
+  lines: readonly Line[],
+): BoardFrame['verdict'] {
+  if (brokenSlot > 0) {
+    const polls = (tally.polls.get(brokenSlot) ?? []).filter(({ voters }) => voters.length >= tally.quorum);
+    const voters = polls.flatMap((poll) => poll.voters);
+    const why = new Set(voters).size === voters.length ? ' No server voted on both.' : '';
+    return {
+      text: `One slot, two values: both were chosen for slot ${String(brokenSlot)}.${why}`,
+      tone: 'bad',
+    };
+  }
+  const { ballot, poll, asking } = lines.at(0) ?? {};
+  const has = asking?.promisers.length ?? 0;
+  if (ballot && !poll && has < promiseQuorum)
+    return {
+      text: `${ballot.by} has only ${counted(has, 'promise')}, and needs ${String(promiseQuorum)} to lead.`,
+      tone: 'warn',
+    };
+  const bound = lines.find((line) => line.poll?.boundBy);
+  if (!bound) return undefined;
+  const text = `The new leader ${bound.ballot.by} heard of a vote in slot ${String(bound.slot)}, and kept its value.`;
+  return { text, tone: 'good' };
 }
 
 function olderLines(ballots: Ballots, shown: readonly Line[]): Line[] {
@@ -72,14 +100,17 @@ function linesIn(ballots: Ballots, slot: number): Line[] {
 function linesOf(ballots: Ballots): Line[] {
   const { tally, newestSlot } = ballots;
   const pinned = pinnedSlot(ballots);
-  const all = linesIn(ballots, pinned);
+  const contest = linesIn(ballots, pinned);
+  // An old slot that nobody has contested tells nothing.
+  const isPlain = contest.length === 1 && contest[0].poll !== undefined && pinned <= newestSlot - ROWS;
+  const all = isPlain ? [] : contest;
   const isChosen = (poll?: Poll): boolean => poll !== undefined && poll.voters.length >= tally.quorum;
   // When there are too many, the chosen ones stay, then those whose vote binds another, then the highest.
   const weight = ({ poll, ballot }: Line): number =>
     2 * Number(isChosen(poll)) +
     Number(all.slice(0, 2).some(({ poll: other }) => other?.boundBy && isSame(other.boundBy.ballot, ballot)));
   const kept = [...all.slice(0, 1), ...all.slice(1).sort((a, b) => weight(b) - weight(a))];
-  kept.length = Math.min(kept.length, newestSlot > pinned ? ROWS - 1 : ROWS);
+  kept.length = Math.min(kept.length, newestSlot > pinned ? ROWS : ROWS + 1);
   const newest: Line[] = [];
   for (let slot = newestSlot; slot > Math.max(0, newestSlot - ROWS); slot--)
     if (slot !== pinned && newest.length + kept.length < ROWS) {
@@ -87,7 +118,11 @@ function linesOf(ballots: Ballots): Line[] {
       const line = lines.find(({ poll }) => isChosen(poll)) ?? lines.at(0);
       if (line) newest.push(line);
     }
-  return [...newest, ...all.filter((line) => kept.includes(line))].sort((a, b) => b.slot - a.slot);
+  // A ballot that still asks for promises is the newest thing.
+  const asks = (line: Line): number => Number(line === all[0] && !line.poll);
+  return [...newest, ...all.filter((line) => kept.includes(line))].sort(
+    (a, b) => asks(b) - asks(a) || b.slot - a.slot,
+  );
 }
 
 function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
@@ -107,8 +142,13 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
     name: String(ballot.round),
     of: slotsText(slot),
     by: `by ${ballot.by}`,
-    values: value ? [{ text: valueText(value), colour: slot + 2 * names.indexOf(value.name) }] : [],
+    values: value ? [{ text: valueText(value), colour: 1 + names.indexOf(value.name) }] : [],
     remark: `slot ${String(slot)}${why}${isOld ? ', long ago' : ''}`,
+    inFull: {
+      name: poll || wanted !== '' ? slotsText(slot) : 'election',
+      by: `ballot ${String(ballot.round)} by ${ballot.by}`,
+      remark: poll || wanted !== '' ? why.slice(2) || undefined : `${ballot.by} wants to lead`,
+    },
     marks: [
       layer((id) => (isHigher(promised.get(id) ?? ballot, ballot) ? 'h' : ' ')),
       marked('p', asking?.promisers, asking?.forgotten),
@@ -137,5 +177,5 @@ function edgeOf(
     return { text: `${String(count)} voted`, detail: `needs ${String(tally.quorum)}`, tone: 'calm' };
   if (chosenIn(tally, slot)?.value.name !== poll.proposal.value.name)
     return { text: 'chosen too', detail: 'a second value', tone: 'bad' };
-  return { text: 'chosen', detail: `${String(count)} of ${String(members.length)}`, tone: 'good' };
+  return { text: 'chosen', detail: `${String(count)} of ${String(members.length)} voted`, tone: 'good' };
 }

@@ -1,21 +1,21 @@
 /** The board of certificates by replicas: the newest numbers, and under them the last one with two requests. */
 import { primaryOf, type Phase } from '../../../../patterns/pbft/index';
 import { counted } from '../../../serving/phrases';
-import type { BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
+import type { BoardFrame, BoardLook, BoardPicture, BoardRow } from '../../../serving/shown';
 import { caseOf, requestText } from '../../words';
 import type { Certificate, Certificates } from './certificates';
 
-const ROWS = 4;
+const ROWS = 3;
 /** So many of the newest numbers have their rows ready for somebody who steps. */
 const OLDER = 16;
 
 const LETTERS: Readonly<Record<Phase, string>> = { empty: ' ', proposed: 's', prepared: 'p', committed: 'c' };
 const LOOKS: Readonly<Record<string, BoardLook>> = {
-  s: { shape: 'ring', says: 'has signed' },
-  p: { shape: 'dot', says: 'prepared: sees enough signatures' },
-  c: { shape: 'tick', says: 'committed: sees enough prepared' },
+  s: { shape: 'ring', says: 'has signed', word: 'signed' },
+  p: { shape: 'dot', says: 'prepared: sees enough signatures', word: 'prepared' },
+  c: { shape: 'tick', says: 'committed: sees enough prepared', word: 'committed' },
 };
-const LIE: BoardLook = { shape: 'bar', tone: 'bad', says: 'lie: signed both' };
+const LIE: BoardLook = { shape: 'bar', tone: 'bad', says: 'lie: signed both', word: 'signed both' };
 
 export function drawBoard(all: Certificates): BoardPicture {
   const rowsOf = (rivals: Certificate[]): BoardRow[] => rivals.map((one) => rowOf(all, one, rivals));
@@ -26,7 +26,8 @@ export function drawBoard(all: Certificates): BoardPicture {
   return {
     frame: {
       title: 'Signatures',
-      note: argumentOf(all),
+      note: `A request counts when ${String(all.quorum)} of the ${counted(all.members.length, 'replica')} sign it.`,
+      verdict: verdictOf(all, shown),
       rowsAre: 'no.',
       valuesAre: 'request',
       columns: [...all.members],
@@ -41,16 +42,35 @@ export function drawBoard(all: Certificates): BoardPicture {
 /** Why the quorum has its size. */
 function argumentOf({ members, quorum, liars }: Certificates): string {
   const shared = 2 * quorum - members.length;
-  const needs = `A request needs ${String(quorum)} of ${String(members.length)}.`;
-  if (liars === 0) return `${needs} So few replicas tolerate no faulty one.`;
-  const [sets, both, most] = [
-    `sets of ${String(quorum)}`,
-    counted(shared, 'replica'),
-    counted(liars, 'liar'),
-  ];
-  return shared > liars
-    ? `${needs} Any two ${sets} share ${both}. With at most ${most}, one of those is honest.`
-    : `${needs} Two ${sets} may share only ${both}. With ${most}, that is too few.`;
+  if (liars === 0) return 'So few replicas tolerate no faulty one.';
+  const can = shared > liars ? 'cannot' : 'can';
+  return `With ${counted(liars, 'liar')}, two requests ${can} both get ${counted(quorum, 'signature')} for one number.`;
+}
+
+function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFrame['verdict'] {
+  const { brokenSeq, quorum, members } = all;
+  if (brokenSeq > 0)
+    return {
+      text: `Honest replicas disagree: two requests got through as number ${String(brokenSeq)}.`,
+      tone: 'bad',
+    };
+  const rivals = shown.find((some) => some.length > 1);
+  if (rivals?.filter(({ phases }) => phases.size >= quorum).length === 1) {
+    const [{ view, seq }, other] = rivals.map(({ proposal }) => proposal);
+    const enough = `Only one got ${String(quorum)} signatures.`;
+    if (view === other.view)
+      return {
+        text: `${primaryOf(members, view)} lied: it gave number ${String(seq)} to two requests. ${enough}`,
+        tone: 'good',
+      };
+  }
+  const stuck = shown.flat().filter(({ phases }) => phases.size < quorum && phases.size > 1);
+  if (!rivals && stuck.length > 1)
+    return {
+      text: `These requests lack signatures. Without ${String(quorum)}, none is carried out.`,
+      tone: 'warn',
+    };
+  return { text: argumentOf(all), tone: 'muted' };
 }
 
 function numbersShown({ byNumber, newestSeq, contestedSeq, brokenSeq }: Certificates): Certificate[][] {
@@ -79,6 +99,11 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
     by: `by ${primaryOf(members, view)}`,
     values: [{ text: requestText(request), colour: 1 + rivals.indexOf(own) }],
     ...(remark !== '' && { remark }),
+    inFull: {
+      name: `number ${String(seq)}`,
+      by: `given by ${primaryOf(members, view)}`,
+      ...(remark !== '' && { remark: rivals.length > 1 ? 'same number' : remark }),
+    },
     marks: [
       members.map((id) => (hasLied(id) ? 'l' : ' ')).join(''),
       members.map((id) => LETTERS[phases.get(id) ?? 'empty']).join(''),
@@ -86,10 +111,6 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
     framed: phases.size >= quorum ? [...phases.keys()].map((id) => members.indexOf(id)) : [],
     edge: edgeOf(all, own, rivals),
   };
-}
-
-function countIn({ phases }: Certificate, ...wanted: Phase[]): number {
-  return [...phases.values()].filter((phase) => wanted.includes(phase)).length;
 }
 
 function edgeOf(
@@ -102,10 +123,8 @@ function edgeOf(
   if (signed < quorum)
     return { text: `${String(signed)} signed`, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
   const isBroken = own.proposal.seq === brokenSeq;
-  if (countIn(own, 'committed') === 0) {
-    const prepared = countIn(own, 'prepared');
-    return { text: `${String(prepared)} prepared`, detail: needs, tone: isBroken ? 'bad' : 'calm' };
-  }
-  if (isBroken) return { text: 'committed', detail: 'replicas differ', tone: 'bad' };
+  if (![...own.phases.values()].includes('committed'))
+    return { text: 'under way', detail: `${String(signed)} signed`, tone: isBroken ? 'bad' : 'calm' };
+  if (isBroken) return { text: 'committed', detail: 'and so is its rival', tone: 'bad' };
   return { text: 'committed', detail: `${String(signed)} signed`, tone: 'good' };
 }

@@ -1,0 +1,81 @@
+/** What a board with words has around its marks: faults behind them, a tool above them, and a verdict below. */
+import { ReactFlowProvider } from '@xyflow/react';
+import { useShallow } from 'zustand/react/shallow';
+import type { BoardFrame } from '../../../nodes/serving/shown';
+import type { ShownFace } from '../../../protocol/messages';
+import { PartitionTool } from '../../canvas/partition';
+import { NONE, useLab } from '../../run/store';
+import { sayClients } from '../ring/words';
+import styles from './board.module.css';
+import type { Layout, Table } from './layout';
+
+interface Drawn {
+  table: Table;
+  layout: Layout;
+}
+
+/** Rows that break a promise, columns of nodes that are down, and the wall behind the first side of a partition. */
+export function Faults({ table: { frame, rows }, layout, side }: Drawn & { side: readonly string[] }) {
+  const { left, top, cellW, cellH } = layout;
+  // A node with a fault of its own that has no mark in the newest row takes no part either.
+  const isOut = (face: ShownFace | undefined, i: number): boolean =>
+    face?.life === 'down' || (face?.chip?.tone === 'bad' && rows.at(0)?.marks.at(-1)?.[i] === ' ');
+  const down = useLab(useShallow(({ faces }) => frame.columns.map((id, i) => isOut(faces[id], i))));
+  const height = top + rows.length * cellH;
+  const before = frame.columns.filter((id) => side.includes(id)).length;
+  const broken = rows.flatMap(({ edge, inFull }) => (edge?.tone === 'bad' ? [inFull?.name] : []));
+  return (
+    <>
+      {rows.map(
+        ({ inFull }, i) =>
+          broken.includes(inFull?.name) && (
+            <i key={i} className={styles.broken} style={{ top: top + i * cellH, height: cellH }} />
+          ),
+      )}
+      {frame.columns.map(
+        (id, i) =>
+          down[i] && (
+            <i key={id} className={styles.down} style={{ left: left + i * cellW, width: cellW, height }} />
+          ),
+      )}
+      {before > 0 && before < frame.columns.length && (
+        <i className={styles.wall} style={{ left: left + before * cellW, height }} />
+      )}
+    </>
+  );
+}
+
+/** A line between two columns splits the network. */
+export function Splitter({ table: { frame }, layout: { left, top, cellW, cellH } }: Drawn) {
+  const boxes = new Map(
+    frame.columns.map((id, i) => [id, { x: left + i * cellW, y: top, width: cellW, height: cellH }]),
+  );
+  return (
+    <ReactFlowProvider>
+      <PartitionTool boxes={boxes} />
+    </ReactFlowProvider>
+  );
+}
+
+export function Verdict({ verdict }: Pick<BoardFrame, 'verdict'>) {
+  const { says, tone } = useLab(
+    useShallow(({ opened, faces, told, step }) =>
+      sayClients(
+        (opened?.nodes ?? NONE).flatMap(({ id, isSource }) => (isSource ? (faces[id] ?? []) : [])),
+        {
+          hasLeader: Object.values(faces).some(({ leads, life }) => leads && life !== 'down'),
+          isOver: told?.rule === 'well',
+          isStepping: step !== null,
+        },
+      ),
+    ),
+  );
+  return (
+    <p className={styles.verdict}>
+      <b data-tone={verdict?.tone}>{verdict?.text}</b>
+      {verdict?.tone !== 'bad' && (
+        <span data-tone={tone}>{says === 'get answers' ? 'Clients get answers' : `Clients: ${says}`}</span>
+      )}
+    </p>
+  );
+}

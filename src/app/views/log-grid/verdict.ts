@@ -1,0 +1,50 @@
+/** What matters most about the logs of a cluster, in one sentence. Pure. */
+import type { ElectionPicture } from '../../../nodes/serving/shown';
+import { entryOf, leaderOf, rivalOf, type NodeLog } from './logs';
+
+export interface Verdict {
+  text: string;
+  tone: 'good' | 'warn' | 'bad';
+}
+
+/** Two committed entries at one place, or a log that has the entries of its leader in another order. */
+function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | undefined {
+  const leader = leaderOf(logs);
+  const leads = (log: NodeLog): number => Number(log.followers.length > 0);
+  const sorted = logs.toSorted((a, b) => leads(b) - leads(a));
+  const held = sorted.flatMap((log) =>
+    log.entries.flatMap((entry) => (shown.includes(entry.index) ? [{ log, entry }] : [])),
+  );
+  for (const { log, entry } of held.sort((a, b) => a.entry.index - b.entry.index)) {
+    const { index, epoch, short } = entry;
+    const rival = rivalOf(log, entry, sorted);
+    if (rival && leads(log) + leads(rival) === 2)
+      return `Two leaders: ${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
+    if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
+    const right = entryOf(leader, index);
+    if (leader && right?.epoch === epoch && right.short !== short)
+      return `Out of order: ${log.id} has stored ${short} where the leader ${leader.id} has ${right.short}.`;
+  }
+  return undefined;
+}
+
+/** Null while there is nothing to tell. @param shown the indices in sight */
+export function verdictOf(
+  logs: readonly NodeLog[],
+  election: ElectionPicture | null,
+  shown: readonly number[],
+): Verdict | null {
+  if (!election) return null;
+  const breach = breachOf(logs, shown);
+  if (breach) return { text: breach, tone: 'bad' };
+  const running = logs.filter(({ isUp }) => isUp).length;
+  const needs = election.counts.at(0)?.needs ?? 0;
+  if (running < needs) {
+    const few = `Only ${String(running)} of ${String(logs.length)} ${running === 1 ? 'runs' : 'run'}`;
+    return { text: `${few}, and ${String(needs)} are needed. No new entry can be committed.`, tone: 'warn' };
+  }
+  const leader = leaderOf(logs);
+  const former = election.voters.find(({ instead }) => instead?.why.startsWith('led '));
+  if (leader?.epoch !== election.epoch || !former || leader.commitIndex === 0) return null;
+  return { text: `${leader.id} has taken over from ${former.id}, and the log goes on.`, tone: 'good' };
+}
