@@ -16,6 +16,8 @@ export interface InsidesAsk {
   /** Ids of nodes, or of groups that are one card, each with the names of the parts to show. */
   cards: readonly { id: string; shows?: readonly string[] }[];
   names: Names;
+  /** The request that is being replayed. */
+  asked?: number;
 }
 
 export interface ShownInsides {
@@ -44,7 +46,7 @@ function named({ model, sim }: Session, name: string): SimNode[] {
 function watch(
   session: Session,
   node: SimNode,
-  shared: Pick<Watched, 'names' | 'recent' | 'shows' | 'members'>,
+  shared: Pick<Watched, 'names' | 'recent' | 'shows' | 'members' | 'asked'>,
 ): Watched {
   const { model, sim, playheadUs: nowUs, spec } = session;
   const { metrics } = sim.world;
@@ -124,8 +126,13 @@ function hasFault({ model, sim }: Session, { from, to }: Wire): boolean {
   return model.links.some((link, i) => isBetween(link) && sim.world.links[i].rules.length > 0);
 }
 
+/** The kind that lends a card its inside, and the name of that inside. Both are empty for a card with its own parts. */
+export function lentIn(shows: readonly string[] = []): string[] {
+  return shows.find((name) => name.includes(':'))?.split(':') ?? ['', ''];
+}
+
 /** The insides must have been loaded. Nodes that are absent or have no inside are left out. */
-export function showInsides(session: Session, { cards, names }: InsidesAsk): ShownInsides {
+export function showInsides(session: Session, { cards, ...wish }: InsidesAsk): ShownInsides {
   let entries: TraceEntry[] | undefined;
   const recent = (): TraceEntry[] => (entries ??= recentOf(session));
   const shown: Record<string, Inside> = {};
@@ -135,7 +142,13 @@ export function showInsides(session: Session, { cards, names }: InsidesAsk): Sho
     const node = members.find(({ up }) => up) ?? members.at(0);
     const kind = node && kindInsides.get(node.kind);
     if (!node || !kind) continue;
-    const asked = watch(session, node, { names, recent, shows, members });
+    const asked = watch(session, node, { ...wish, recent, shows, members });
+    const [lender, name] = lentIn(shows);
+    const lent = kindInsides.get(lender)?.lends?.[name];
+    if (lent) {
+      shown[id] = lent(asked);
+      continue;
+    }
     const parts = partsOf(kind, node, asked);
     const seen = shows.length > 0 ? asked : { ...asked, shows: [...parts.keys()] };
     const head = node.up ? kind.head?.({ ...seen, state: node.state as object }) : null;

@@ -1,6 +1,6 @@
 /** The three beats of a lab as data: its own trouble, the cure, and what the cure costs. */
 import type { KnobValues } from './build';
-import type { Invitation } from './types';
+import type { Invitation, Lab } from './types';
 
 /** A number of a run, in a window that counts from the press. */
 export interface Figure {
@@ -41,6 +41,8 @@ export interface BeatWords {
   atSec?: number;
   /** Ids of the nodes and groups that the beat is about, where several systems are drawn. They are outlined. */
   about?: readonly string[];
+  /** What this beat shows in place of the lab's first picture, or of its own lane in the chart. */
+  picture?: Pick<Lab, 'opening' | 'figure'>;
   /** The names of the two runs, as they stand behind a number: `with LRU`. */
   before?: string;
   now?: string;
@@ -60,6 +62,8 @@ interface Pressed {
 interface Opened {
   /** The knobs that switch the defence off. */
   opening?: KnobValues;
+  /** The first picture while the beats are offered, where guides and the released knobs need a wider one. */
+  picture?: Pick<Lab, 'opening'>;
   /** The line before the first press. It is true of the opening knobs. */
   invitation?: Invitation;
   /** What differs in the chart from the harm. */
@@ -76,13 +80,13 @@ export interface CureBeats extends Opened {
   /** Other knobs, or the figure of a rival that stands beside the harmed system. */
   cure: Pressed & {
     knobs?: KnobValues;
-    rival?: Figure;
+    rival?: Counted;
     /** The name of the cure, as it stands behind "with" and "without": `a budget`. */
     setting?: string;
   };
   price: Pressed & {
     figure: Figure;
-    rival?: Figure;
+    rival?: Counted;
     /** A second trouble in place of the first; empty for none. Left out, the figure is read in the same two runs. */
     inputs?: readonly string[];
     /** Knobs with which the cure is done wrong. That is compared with the cure done right. */
@@ -144,14 +148,15 @@ const CHARTED: readonly Figure['stat'][] = ['count', 'max', 'last', 'mean', 'p95
  * What the chart counts in a run of a beat. Null for failed requests, where the figure is no harm or has no course.
  * @param figure the figure of that run
  */
-export function countedOf(beats: Beats, id: Beat['id'], figure: Figure): Counted | null {
+export function countedOf(beats: Beats, id: Beat['id'], figure: Counted): Counted | null {
   const isCure = 'harm' in beats;
   const own = isCure && id === 'price' ? beats.price.chart : beats.chart;
   const isRival = isCure && id !== 'break' && figure === beats[id].rival;
   const says = figure.says.replace(/ (in the last|in|after) ([\d.]+ s|second)$/, '');
   // Words such as "after it is well" are true of the figure's window only.
   const fromSec = says === figure.says ? figure.fromSec : undefined;
-  const counted = { says, metric: figure.metric, stat: figure.stat, fromSec, ...(!isRival && own) };
+  const { metric, stat, opposite } = figure;
+  const counted = { says, metric, stat, fromSec, ...(isRival ? opposite && { opposite } : own) };
   return CHARTED.includes(counted.stat) && (isCure || own?.metric !== undefined) ? counted : null;
 }
 

@@ -137,6 +137,11 @@ function cutOf(target: string, boxes: ReadonlyMap<string, Box>) {
   const [one, other] = [boundsOf(a), boundsOf(b)];
   const [upper, lower] = one.y < other.y ? [one, other] : [other, one];
   const fewer = a.length < b.length ? a : b;
+  const [left, right] = one.x < other.x ? [one, other] : [other, one];
+  if (upper.y + upper.height > lower.y && left.x + left.width < right.x) {
+    const x = (left.x + left.width + right.x) / 2;
+    return { line: { x1: x, y1: all.y, x2: x, y2: all.y + all.height }, tinted: [], isLevel: false };
+  }
   if (upper.y + upper.height > lower.y)
     return {
       line: dividing(a.map(middleOf), b.map(middleOf)),

@@ -6,6 +6,7 @@ import { hasDrawers, loadDrawers } from '../instruments/drawers';
 import { withCode } from '../loading/on-demand';
 import { useLab } from '../run/store';
 import { useLook } from '../views/cluster/use-look';
+import { useWhy } from '../why/why-store';
 
 /** The time for which marks glide to their new places is a little longer. */
 const EVERY_MS = 140;
@@ -16,7 +17,8 @@ export const useInsides = create<{ insides: ShownInsides | null }>(() => ({ insi
 export function useFeed(cards: InsidesAsk['cards']): void {
   const names = useLab(({ lab }) => lab?.names);
   const labId = useLab((state) => state.labId);
-  const insides = useLook('insides', { cards, names: names ?? {} }, EVERY_MS);
+  const asked = useWhy(({ request }) => request ?? undefined);
+  const insides = useLook('insides', { cards, names: names ?? {}, asked }, EVERY_MS);
   useEffect(() => {
     if (!insides) return;
     let isNewest = true;

@@ -17,7 +17,7 @@ export const useShownPicture = create<{ shown: { opening: Opening | null } | nul
 /** The cards of this canvas can be opened. */
 export const CanOpen = createContext(false);
 
-const nameOf = (labId: string, opening: Opening | null): string => `${labId} ${opening ? 'first' : 'whole'}`;
+const nameOf = (labId: string, opening: Opening | null): string => `${labId} ${JSON.stringify(opening)}`;
 
 export function useOpenedCards(opening: Opening | null): readonly OpenedCard[] {
   const labId = useLab((state) => state.labId);

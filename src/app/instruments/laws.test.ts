@@ -45,41 +45,45 @@ function roomsOf({ opening }: Lab): [string, Room][] {
 }
 
 /** The run of each beat at its end. */
-function runsOf({ lab, beats }: (typeof labs)[number]): [string, Session][] {
-  return (beats ? beatsOf(beats) : []).map(({ id, now }) => [
+function runsOf({ lab, beats }: (typeof labs)[number]): [string, Session, Lab][] {
+  return (beats ? beatsOf(beats) : []).map(({ id, now, words }) => [
     id,
     play(lab, now, { seed: lab.scenario.seed, atSec: PRESS_SEC }).session,
+    { ...lab, ...beats?.picture, ...words?.picture },
   ]);
 }
 
-describe.each(labs.filter(({ lab }) => lab.opening?.opened))('the first picture of $id', (entry) => {
-  const { id, lab } = entry;
+describe.each(labs.filter(({ lab, beats }) => (beats?.picture ?? lab).opening?.opened))(
+  'the first picture of $id',
+  (entry) => {
+    const { id } = entry;
 
-  it('fits every room at every beat, and nothing in it collides or is cut off', async () => {
-    const flaws: string[] = [];
-    const folder = process.env.PICTURES;
-    for (const [i, [beat, session]] of runsOf(entry).entries()) {
-      const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
-      const moments = {
-        end: endUs,
-        early: pressUs + Math.round((endUs - pressUs) / 5),
-        ...(i === 0 && { calm: pressUs }),
-      };
-      for (const [moment, us] of Object.entries(moments)) {
-        session.seek(us);
-        const look = await lookAt(lab, session);
-        for (const [name, room] of roomsOf(lab)) {
-          const seen = look(room);
-          flaws.push(...seen.flaws.map((flaw) => `${beat}, ${moment}, ${name}: ${flaw}`));
-          if (folder === undefined) continue;
-          mkdirSync(folder, { recursive: true });
-          writeFileSync(join(folder, `${id}.${name}.${beat}-${moment}.svg`), seen.svg());
+    it('fits every room at every beat, and nothing in it collides or is cut off', async () => {
+      const flaws: string[] = [];
+      const folder = process.env.PICTURES;
+      for (const [i, [beat, session, lab]] of runsOf(entry).entries()) {
+        const [endUs, pressUs] = [session.playheadUs, PRESS_SEC * 1e6];
+        const moments = {
+          end: endUs,
+          early: pressUs + Math.round((endUs - pressUs) / 5),
+          ...(i === 0 && { calm: pressUs }),
+        };
+        for (const [moment, us] of Object.entries(moments)) {
+          session.seek(us);
+          const look = await lookAt(lab, session);
+          for (const [name, room] of roomsOf(lab)) {
+            const seen = look(room);
+            flaws.push(...seen.flaws.map((flaw) => `${beat}, ${moment}, ${name}: ${flaw}`));
+            if (folder === undefined) continue;
+            mkdirSync(folder, { recursive: true });
+            writeFileSync(join(folder, `${id}.${name}.${beat}-${moment}.svg`), seen.svg());
+          }
         }
       }
-    }
-    expect(flaws).toEqual([]);
-  }, 120_000);
-});
+      expect(flaws).toEqual([]);
+    }, 120_000);
+  },
+);
 
 /** A card of two, a low one in a column, and one on a phone. */
 const SIZES = [

@@ -22,6 +22,7 @@ interface Drawing {
   rings: ReadonlyMap<Slot, RingPlan>;
   /** The distance by which a line between cards of one lane swings out of the lane. */
   swing: number;
+  width: number;
 }
 
 /** A line, and the ways of all links that run over it. */
@@ -49,7 +50,8 @@ function heightAt(drawing: Drawing, slot: Slot, next?: Slot): number {
   const box = boxOf(drawing, slot);
   const other = next && boxOf(drawing, next);
   if (!slot.members[0]?.opened || !other || other.height >= box.height) return middleOf(box).y;
-  return Math.max(box.y + CORNER, Math.min(box.y + box.height - CORNER, middleOf(other).y));
+  const { y } = middleOf(other);
+  return y >= box.y + CORNER && y <= box.y + box.height - CORNER ? y : middleOf(box).y;
 }
 
 function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null, next?: Slot): Port {
@@ -97,7 +99,8 @@ function withinLane(drawing: Drawing, a: Slot, b: Slot, members: Members): Curve
     const curve = straight({ x, y: upper.y + upper.height }, { x, y: lower.y });
     return upper === boxA ? [curve] : reversed([curve]);
   }
-  const isLast = a.lane === drawing.slots.lanes.length - 1;
+  const hasRoom = !!a.members[0]?.opened && boxA.x + boxA.width + drawing.swing <= drawing.width + 1;
+  const isLast = a.lane === drawing.slots.lanes.length - 1 && !hasRoom;
   const side = isLast ? 'left' : 'right';
   const from = portOf(drawing, a, side, members[0]);
   const to = portOf(drawing, b, side, members[1]);
@@ -144,7 +147,7 @@ function withinRings({ rings }: Drawing, links: readonly PictureLink[]): Drawn[]
 
 /** @returns the lines, and by index of the links the way of each */
 export function drawLines(
-  { stood, edges }: Arrangement,
+  { stood, edges, width }: Arrangement,
   slots: Slots,
   links: readonly PictureLink[],
   isPhone: boolean,
@@ -162,7 +165,8 @@ export function drawLines(
         cards: new Map(body.parts.map((part) => [part.id, shifted(part)])),
       });
   }
-  const drawing: Drawing = { slots, edges, boxes, rings, swing: isPhone ? SWING.row : SWING.column };
+  const swing = isPhone ? SWING.row : SWING.column;
+  const drawing: Drawing = { slots, edges, boxes, rings, swing, width: isPhone ? 0 : width };
   const drawn = [
     ...slots.routes.flatMap((route) => alongRoute(drawing, route)),
     ...withinRings(drawing, links),

@@ -21,7 +21,8 @@ const HEIGHTS = { tile: 76, name: 40, line: 46 };
 /** `inChain`: the least width where three or more opened cards stand side by side. */
 const LEAST = { width: 220, inChain: 156, height: 38 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
-const LINKS = { opened: [56, 148], other: [32, 64] } as const;
+const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64] } as const;
+const ARC = { width: 40, from: 1000 };
 const PHONE = { share: 400, least: 104, most: 220, gap: 30, tiles: 6 };
 /** On a phone, more opened cards than this are lower and closer. */
 const MANY = { cards: 4, height: 68, gap: 14 };
@@ -65,10 +66,11 @@ function across({ lanes }: Slots, room: Room, small: Small): { widths: number[];
           ...lane.flatMap(({ members }) => members.map((one) => smallWidth(one, small))),
         ),
   );
-  const ranges = lanes.slice(1).map((_, i) => (shares[i] || shares[i + 1] ? LINKS.opened : LINKS.other));
+  const count = shares.filter(Boolean).length;
+  const atOpened = count > 3 ? LINKS.chain : LINKS.opened;
+  const ranges = lanes.slice(1).map((_, i) => (shares[i] || shares[i + 1] ? atOpened : LINKS.other));
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
   const more = sum(ranges.map(([short, long]) => long - short));
-  const count = shares.filter(Boolean).length;
   const narrowest = count > 2 ? LEAST.inChain : LEAST.width;
   // Links grow only when the opened cards have about half of the picture.
   const kept = Math.max(room.width * 0.56, LEAST.width * count);
@@ -108,10 +110,17 @@ function columnOf(
   return { slots, bodies, gaps: least.map((gap) => gap + wider), low: INSET, high, isRow: false };
 }
 
+/** A line that passes a card of the last lane gets room to its right, where it crosses no other. */
+function besideLast({ lanes, routes }: Slots, room: Room): number {
+  const last = lanes.at(-1) ?? [];
+  const passes = last.some((slot, i) => last.slice(i + 2).some((other) => areLinked(routes, slot, other)));
+  return passes && room.width >= ARC.from ? ARC.width : 0;
+}
+
 /** Lanes as columns. All of them end above the quiet buttons. */
 export function openedColumns(slots: Slots, room: Room, small: Small): OpenedFit {
   const high = room.height - Math.max(INSET / 2, room.corner?.height ?? 0);
-  const { widths, links } = across(slots, room, small);
+  const { widths, links } = across(slots, { ...room, width: room.width - besideLast(slots, room) }, small);
   const lanes = slots.lanes.map((lane, i) => columnOf(slots, lane, widths[i] ?? 0, high, small));
   const middles = alignLanes(lanes, slots.routes, (INSET + high) / 2);
   const edges = widths.map((width, i): [number, number] => {

@@ -25,7 +25,8 @@ export interface Subject {
 export function subjectOf(lab: Lab | null, beats: Beats | null, staged: StagedBeat | null): Subject {
   const beat = beats && beatsOf(beats)[staged?.index ?? 0];
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
-  const lanes = lab ? lanesOf(lab, counted?.opposite !== undefined) : [];
+  const lacksAnswers = (counted?.opposite?.says ?? 'answered') !== 'answered';
+  const lanes = lab ? lanesOf({ ...lab, ...(staged && beat?.words?.picture) }, lacksAnswers) : [];
   if (!beat || !staged) return { counted, lanes, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
   const ghost = {

@@ -1,6 +1,7 @@
 /** The views that a lab has, and those that are visible now: the choice of the user, else the lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
+import { useBeatOpening } from '../beats/picture';
 import { isStepped, useGuide } from '../guide/store';
 import { usePrefs } from '../prefs';
 import { NONE, useLab } from '../run/store';
@@ -37,7 +38,9 @@ export function useShownViews(): ShownViews {
   const mine = wanted.filter((id) => all.includes(id)).slice(0, roomy ? 2 : 1);
   const hasStep = useLab((state) => state.step !== null);
   const isStepping = useGuide(isStepped) || hasStep;
-  const first = (isStepping ? lab?.stepping : undefined) ?? lab?.opening ?? {};
+  const [ofBeats, isGuided] = [useBeatOpening(), useGuide(({ guide }) => guide !== null)];
+  const own = (isGuided ? undefined : ofBeats) ?? lab?.opening;
+  const first = (isStepping ? lab?.stepping : undefined) ?? own ?? {};
   const isFirst = mine.length === 0;
   // The views of the first picture load while the run opens.
   const firstIds = firstViews(first).join(' ');

@@ -1,47 +1,63 @@
-import type { CureBeats } from '../../scenario/beats';
+import type { Counted, CureBeats } from '../../scenario/beats';
+import { pictureOf } from './picture';
+
+const SPLIT =
+  '0s partition north-cp,north-ap,north-ca,cp1,ap1,ca1 | cp2,ap2,ca2,cp3,ap3,ca3,south-cp,south-ap,south-ca';
+
+/** A figure of the clients of one store. The chart has only their answers above its axis. */
+function ofClients(store: string, says: string, metric: string): Counted {
+  const opposite = { says: 'answered', metric: `*-${store}.answered` };
+  return { says, metric: `*-${store}.${metric}`, stat: 'count', opposite };
+}
+
+const harm = ofClients('ap', 'old prices shown', 'outdatedReads');
+const failed = ofClients('ap', 'requests failed', '{failed,unknown}');
 
 export const beats: CureBeats = {
+  opening: { 'clients.keys': 1, 'clients.writeRatio': 0.12 },
+  picture: pictureOf('ap'),
   invitation: {
-    is: 'Three stores keep the same data in the north and in the south. Each has another rule for when it answers.',
-    try: 'Split the network: answer, or refuse?',
+    is: 'A store keeps copies of a price in the north and the south.',
+    try: 'Split the network. Do both sides see the same price?',
   },
+  chart: { opposite: harm.opposite },
   break: {
     button: 'Split north from south',
-    inputs: [
-      '0s partition north-cp,north-ap,north-ca,cp1,ap1,ca1 | cp2,ap2,ca2,cp3,ap3,ca3,south-cp,south-ap,south-ca',
-    ],
+    inputs: [SPLIT],
     words: {
-      about: ['ap', 'north-ap', 'south-ap'],
       trouble: 'network is split',
       during:
-        'The network is split. AP answers on both sides, each from its own copy: {#total answer contradicts|answers contradict} another so far.',
+        'The network is split, and each side answers from its own copy. Old prices shown so far: {#total}.',
       outcome:
-        'AP answers on both sides, but the sides cannot tell each other of writes. So {#total answers} contradict another.',
+        'Both sides answer, but no change crosses the split. Users were shown {#total old price|old prices}.',
     },
   },
-  harm: { says: 'contradictions in AP', metric: '*-ap.wrongAnswers', stat: 'count', toSec: 10.5 },
+  harm,
   cure: {
-    button: 'Same split, look at CP',
-    rival: { says: 'contradictions in CP', metric: '*-cp.wrongAnswers', stat: 'count', toSec: 10.5 },
+    button: 'Same split, a consistent store',
+    rival: ofClients('cp', harm.says, 'outdatedReads'),
     words: {
-      about: ['cp', 'north-cp', 'south-cp'],
+      picture: pictureOf('cp'),
+      before: 'with AP',
+      now: 'with CP',
       during:
-        'CP answers only on the side with a majority. Contradictions: {#total.before in AP}, {#total in CP}.',
+        'This store answers only with a majority. Old prices shown: {#total.before with AP}, {#total with CP}.',
       outcome:
-        'CP answers only on the side with a majority, so there is one truth. Contradictions: {#total.before in AP}, {#total in CP}.',
+        'Only the side with a majority answers. Old prices shown: {#total.before with AP}, {#total with CP}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'requests failed in AP', metric: '*-ap.{failed,unknown}', stat: 'count', toSec: 10.5 },
-    rival: { says: 'requests failed in CP', metric: '*-cp.{failed,unknown}', stat: 'count', toSec: 10.5 },
+    button: 'Lose one more copy',
+    inputs: [SPLIT, '0s crash cp3', '0s crash ap3'],
+    figure: failed,
+    rival: ofClients('cp', failed.says, '{failed,unknown}'),
     words: {
-      about: ['cp', 'north-cp'],
-      trouble: 'network is split',
+      picture: pictureOf('cp'),
+      trouble: 'split, and a crash',
       during:
-        'CP refuses in the north, which has no majority. Requests failed: {#total.before in AP}, {#total in CP}.',
+        '{cp3} is down too, so no side has a majority. Requests failed: {#total.before with AP}, {#total with CP}.',
       outcome:
-        'The price: CP refuses everybody in the north. Requests failed: {#total.before in AP}, {#total in CP}.',
+        'The price: without a majority, nobody is served. Requests failed: {#total.before with AP}, {#total with CP}.',
     },
   },
 };

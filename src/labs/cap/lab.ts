@@ -146,6 +146,17 @@ export const lab: Lab = {
       series: byStore('answered', 'rate'),
     },
     {
+      id: 'north',
+      title: 'Answers in the north',
+      unit: '/s',
+      help: 'Operations with a good answer on the side that has one of the three copies.',
+      series: STORES.map(({ id }) => ({
+        label: id.toUpperCase(),
+        metric: `north-${id}.answered`,
+        stat: 'rate',
+      })),
+    },
+    {
       id: 'response-time',
       title: 'Response time',
       unit: 'ms',
@@ -173,6 +184,11 @@ export const lab: Lab = {
   ],
   views: ['scoreboard', 'space-time'],
   opening: { view: { id: 'scoreboard', share: 0.44 } },
+  figure: { chart: 'north', series: 'AP', title: 'AP answers in the north' },
+  names: {
+    clients: ['In the north', 'In the south'],
+    words: { title: 'Price of a ticket', noun: 'price', value: '€#' },
+  },
   stacks: STORES.map(({ id, says }) => ({
     title: id.toUpperCase(),
     says,

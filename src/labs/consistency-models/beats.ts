@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'c.model': 'eventual', 'c.moveRatio': 0, 'replicas.pullEveryMs': 1500 },
   invitation: {
-    is: 'Each user bids at one of three replicas. A replica answers at once, and gets the bids of the others later.',
-    try: 'Move users between replicas. Do they still see their own bids?',
+    is: 'Each user bids at one replica. The other replicas get the bid later.',
+    try: 'Move the users. Do they see their own bids?',
   },
   break: {
     button: 'Move users between replicas',
@@ -14,7 +14,7 @@ export const beats: CureBeats = {
       during:
         'Each request now goes to another replica. So far {#total read has|reads have} missed the user’s own bid.',
       outcome:
-        'Users bid at one replica and reloaded from another, which did not have the bid yet. {#total reads} missed the user’s own bid.',
+        'Users bid at one replica, and reloaded from another. {#total reads} missed the user’s own bid.',
     },
   },
   harm: { says: 'reads that miss one’s own write', metric: 'c.readYourWrites', stat: 'count' },
@@ -29,18 +29,26 @@ export const beats: CureBeats = {
       during:
         'Now a replica waits until it has the user’s own bids. Own bids not seen: {#total.before without waiting}, {#total with it}.',
       outcome:
-        'Each read names the user’s last bid, and the replica waits for it. Own bids not seen: {#total.before without waiting}, {#total with it}.',
+        'The replica waits for the user’s last bid. Own bids not seen: {#total.before without waiting}, {#total with it}.',
     },
   },
   price: {
     button: 'What does it cost?',
-    figure: { says: 'ms at p95', metric: 'responseTimeMs', stat: 'p95' },
-    chart: { says: 'ms for slow answers (p95)' },
+    figure: { says: 'requests had to wait', metric: 's*.waited', stat: 'count' },
     words: {
+      picture: {
+        opening: {
+          cards: ['c', 'replicas'],
+          columns: [1, 1],
+          opened: [
+            { id: 'c', wide: 0.28, shows: ['wait'] },
+            { id: 'replicas', shows: ['wait'] },
+          ],
+        },
+      },
       during:
-        'A read waits until its replica has caught up. Slow answers take {#figure.before ms without waiting}, {#figure ms with it}.',
-      outcome:
-        'The price: users wait until their replica has caught up. Slow answers take {#figure.before ms without waiting}, {#figure ms with it}.',
+        'A request waits until its replica has caught up. So far {#total request has|requests have} had to wait.',
+      outcome: 'The price: users wait until their replica has caught up. {#total requests} had to wait.',
     },
   },
 };

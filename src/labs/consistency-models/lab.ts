@@ -126,9 +126,23 @@ export const lab: Lab = {
         { label: 'unknown', metric: 'c.unknown', stat: 'rate', colour: 'warn' },
       ],
     },
+    {
+      id: 'waiting',
+      title: 'Users waiting',
+      unit: '',
+      help: 'Requests that a replica holds back until it has the writes that they need.',
+      series: [
+        {
+          label: 'waiting',
+          metric: ['s1.waiting', 's2.waiting', 's3.waiting'],
+          stat: 'mean',
+          colour: 'warn',
+        },
+      ],
+    },
   ],
   mainKnobs: ['c.model', 'c.means', 'c.writeRatio', 'c.keys'],
-  figure: { chart: 'sessions', series: 'back', title: 'Reads gone back' },
+  figure: { chart: 'waiting', title: 'Users waiting' },
   opening: {
     cards: ['c', 'replicas'],
     columns: [1, 1],

@@ -1,25 +1,26 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'models.saveTimeMs': 1 },
+  opening: {
+    'models.saveTimeMs': 0,
+    'store.serviceTimeMs': 0,
+    'bus.window': 20,
+    'models.applyTimeMs': 0,
+    'bus.pollMs': 0,
+  },
   invitation: {
-    is: 'Changes go through writer into store. Users read from a copy, balances, which bus updates a moment later.',
-    try: 'Delay the events. Do users still see their own changes?',
+    is: 'Changes go into store. Users read a copy, which bus keeps up to date.',
+    try: 'Delay the events. Do users see their changes?',
   },
   chart: { says: 'own changes not seen' },
   break: {
     button: 'Delay the events',
-    inputs: [
-      '0s latency bus->names 600ms',
-      '0s latency bus->followers 600ms',
-      '0s latency bus->balances 600ms',
-    ],
+    inputs: ['0s latency bus->balances 1s'],
     words: {
       trouble: 'events are late',
       during:
-        'Events now need 600 ms from {bus} to the read side. So far {#total read has|reads have} missed the user’s own change.',
-      outcome:
-        '{store} had each change, but the read side answered before its event came. {#total reads} missed the user’s own change.',
+        'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own change.',
+      outcome: 'The read side answered before the events came. {#total reads} missed the user’s own change.',
       atSec: 5,
     },
   },
@@ -32,21 +33,22 @@ export const beats: CureBeats = {
       before: 'without waiting',
       now: 'with waiting',
       during:
-        'Same delay, but a read waits for the user’s own change. Changes not seen: {#total.before without waiting}, {#total with it}.',
+        'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
       outcome:
-        'Same delay, but a read waits for the user’s own change to come. Changes not seen: {#total.before without waiting}, {#total with it}.',
+        'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
       atSec: 5,
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'ms a read, on average', metric: 'users.ownReadMs', stat: 'mean' },
+    button: 'Stop the events',
+    inputs: ['0s cut bus->balances'],
+    figure: { says: 'reads that wait', metric: 'balances.waits', stat: 'count' },
     words: {
-      during:
-        'The read after a change waits for its event. It takes {#figure.before ms without waiting}, {#figure ms with it}.',
+      trouble: 'events stop',
+      during: 'No event reaches {balances} any more. So far {#total read has|reads have} had to wait.',
       outcome:
-        'The price: the user waits for the event. Its read takes on average {#figure.before ms without waiting}, {#figure ms with it}.',
-      atSec: 6,
+        'The price: when the events stop, users get no answer at all. {#total read is|reads are} stuck at {balances}.',
+      atSec: 3,
     },
   },
 };

@@ -1,5 +1,8 @@
 import type { CureBeats } from '../../scenario/beats';
 
+const RESTART = ['0s..0.5s crash service-1', '0s..0.5s crash service-2'];
+const TOLD_SEC = 4;
+
 export const beats: CureBeats = {
   opening: {
     'services.snapshotEvery': 0,
@@ -7,41 +10,55 @@ export const beats: CureBeats = {
     'services.replayTimeMs': 2,
     'users.pastRatio': 0,
   },
-  invitation: {
-    is: 'An account is a list of events, and its balance is their sum. The services keep the sums in memory only.',
-    try: 'Restart them, and see how they get the sums back.',
-  },
-  break: {
-    button: 'Restart both services',
-    inputs: ['0s..1s crash service-1', '0s..1s crash service-2'],
-    words: {
-      trouble: 'services restart',
-      during: 'Both services have lost their sums. To get one back, they add up all events of the account.',
-      outcome:
-        'After the restart, each account was added up from its first event. One answer in twenty took {#figure ms} or more.',
+  picture: {
+    opening: {
+      cards: ['users', 'services', 'store'],
+      columns: [1, 2],
+      opened: [
+        { id: 'users', wide: 0.28 },
+        { id: 'services', asOne: true },
+        { id: 'store', high: 1.5 },
+      ],
     },
   },
-  harm: { says: 'ms for a slow answer', metric: 'responseTimeMs', stat: 'p95' },
+  invitation: {
+    is: 'An account is a list of events. Their sum is only in the memory of the services.',
+    try: 'Restart them. Where is the sum?',
+  },
+  break: {
+    button: 'Restart the services',
+    inputs: RESTART,
+    words: {
+      trouble: 'services restart',
+      during: 'The services have lost their sums. To get one back, they replay all events of the account.',
+      outcome:
+        'After the restart, each account was replayed from its first event. The slowest answers took {#figure ms}.',
+      atSec: TOLD_SEC,
+    },
+  },
+  harm: { says: 'ms for the slowest answers', metric: 'responseTimeMs', stat: 'p95', toSec: 5 },
   cure: {
     button: 'Keep snapshots',
     knobs: { 'services.snapshotEvery': 100 },
     setting: 'snapshots',
     words: {
-      during: 'Same restart, but a snapshot keeps the sum of the old events. Only newer ones are added.',
+      during: 'Same restart, but a snapshot keeps the sum of the old events. Only newer ones are replayed.',
       outcome:
-        'Only the events after the last snapshot were added. Slow answers: {#figure.before ms without snapshots}, {#figure ms with them}.',
+        'The replay begins at a snapshot. Slowest answers: {#figure.before ms without snapshots}, {#figure ms with them}.',
+      atSec: TOLD_SEC,
     },
   },
   price: {
     button: 'Save them without a version',
-    inputs: ['0s..1s crash service-1', '0s..1s crash service-2'],
+    inputs: RESTART,
     pitfall: { 'services.snapshotsWithoutVersion': true },
-    figure: { says: 'promise broken', metric: 'replay-matches-live', stat: 'broken' },
+    figure: { says: 'accounts rebuilt wrongly', metric: 'service-*.wrongLoads', stat: 'count' },
     words: {
       trouble: 'services restart',
       during: 'Same restart, but the snapshots do not say which events they include.',
       outcome:
-        'The pitfall: a snapshot must say up to which event it goes. Without that, a service had a wrong balance in its memory.',
+        'The pitfall: without a version, old events count twice. {#total account has|accounts have} a wrong balance.',
+      atSec: TOLD_SEC,
     },
   },
 };

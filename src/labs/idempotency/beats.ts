@@ -3,10 +3,9 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'payments.keys': 'none', 'links.lossRatio': 0 },
   invitation: {
-    is: 'Twenty customers pay through pay1, and ledger records each charge. Without an answer, they try again.',
-    try: 'Lose the answers for a second. Does anybody pay twice?',
+    is: 'Customers pay through pay1. Without an answer, they try again.',
+    try: 'Lose the answers. Does anybody pay twice?',
   },
-  figures: { known: { says: 'retries', metric: 'ledger.repeatsKeptOut', stat: 'count' } },
   break: {
     button: 'Lose the answers for 1 s',
     inputs: ['0s..1s cut pay1->clients'],
@@ -30,18 +29,23 @@ export const beats: CureBeats = {
       during:
         'The same answers are lost, but each payment has a key. Double charges: {#total.before without keys}, {#total with keys}.',
       outcome:
-        '{#known retry was|retries were} known by the key and got the first answer. Double charges: {#total.before without keys}, {#total with keys}.',
+        '{pay1} knows a retry by its key, and charges nothing. Double charges: {#total.before without keys}, {#total with keys}.',
       atSec: 3,
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'keys to store', metric: 'ledger.keysKept', stat: 'last' },
+    button: 'Retry with a new key',
+    inputs: ['0s..1s cut pay1->clients'],
+    pitfall: { 'clients.newKeyEachTime': true },
+    figure: { says: 'double charges', metric: 'ledger.chargedAgain', stat: 'count' },
     words: {
-      during: '{ledger} stores a key with every charge. It has {#figure key|keys} so far.',
+      before: 'with the same key',
+      now: 'with new keys',
+      during:
+        'Now the app makes a new key for each try. Double charges: {#total.before with the same key}, {#total with new keys}.',
       outcome:
-        'The price: {ledger} must store a key with every charge, though few are ever needed. It has {#figure keys} already.',
-      atSec: 4,
+        'The pitfall: a retry must keep its key. Double charges: {#total.before with the same key}, {#total with new keys}.',
+      atSec: 3,
     },
   },
 };

@@ -1,21 +1,23 @@
 import type { CureBeats } from '../../scenario/beats';
+import { openingOf } from './picture';
 
 export const beats: CureBeats = {
-  opening: { 'orders.events': 'after' },
+  opening: { 'orders.events': 'after', 'orders.attempts': 1, 'clients.ratePerSec': 6 },
   invitation: {
-    is: 'orders stores each order in database. Then it sends an event through broker, and shipping sends a parcel.',
-    try: 'Crash broker. Is every stored order shipped?',
+    is: 'orders stores an order, and then publishes its event for shipping.',
+    try: 'Crash broker. Is every order shipped?',
   },
+  chart: { says: 'orders never shipped' },
   break: {
-    button: 'Crash the broker for 3 s',
-    inputs: ['0s..3s crash broker'],
+    button: 'Crash the broker for 2 s',
+    inputs: ['0s..2s crash broker'],
     words: {
-      trouble: 'broker is down',
+      trouble: 'broker crashes',
       during:
-        '{broker} is down for 3 s, but {orders} goes on storing orders. So far {#total order has|orders have} no event.',
+        '{broker} is down for 2 s, but {orders} goes on storing. So far {#total order has|orders have} no event.',
       outcome:
-        'While {broker} was down, {database} got each order, but its event was lost. {#total orders} will never be shipped.',
-      atSec: 5.5,
+        'While {broker} was down, orders were stored but never announced. {#total orders} will never be shipped.',
+      atSec: 5,
     },
   },
   harm: { says: 'orders saved without an event', metric: 'orders.halfDone', stat: 'count' },
@@ -25,23 +27,24 @@ export const beats: CureBeats = {
     knobs: { 'orders.events': 'outbox' },
     words: {
       during:
-        'Same crash, but each event is stored with its order. Orders without an event: {#total.before without an outbox}, {#total with it}.',
+        'Now each event is stored with its order. Never shipped: {#total.before without an outbox}, {#total with it}.',
       outcome:
-        'The events waited in the outbox, and {relay} sent them later. Orders without an event: {#total.before without an outbox}, {#total with it}.',
-      atSec: 5.5,
+        'The outbox kept the events, and {relay} sent them later. Never shipped: {#total.before without an outbox}, {#total with it}.',
+      atSec: 5,
     },
   },
   price: {
     button: 'Lose the broker’s answers',
-    inputs: ['0s..2s cut broker->relay'],
-    figure: { says: 'events sent twice', metric: 'shipments.repeatsKeptOut', stat: 'count' },
+    inputs: ['0s cut broker->relay'],
+    figure: { says: 'repeats ignored', metric: 'shipments.repeatsKeptOut', stat: 'count' },
     words: {
+      picture: { opening: openingOf('Repeats') },
       trouble: 'answers lost',
       during:
         '{relay} hears no answer from {broker}, so it sends its events again. Repeats so far: {#total}.',
       outcome:
-        'The price: {relay} sends an event again when its answer is lost. {shipments} had to keep out {#total repeat|repeats}.',
-      atSec: 5.5,
+        'The price: {relay} sends events again when answers are lost. An inbox had to ignore {#total repeat|repeats}.',
+      atSec: 4.6,
     },
   },
 };

@@ -31,7 +31,7 @@ export const guide: Guide = {
       atSec: 14,
       caption: 'database has 150 orders, but only 146 were shipped.',
       text: 'The crash came between the two writes, so some events were never sent. The failed requests came while orders was down.',
-      look: { nodes: ['database', 'shipments'] },
+      look: { nodes: ['database', 'shipping'] },
       shows: [
         { metric: 'database.committed', stat: 'count', atMost: 150, atLeast: 150 },
         { metric: 'shipments.effects', stat: 'count', atMost: 146, atLeast: 146 },
@@ -52,7 +52,7 @@ export const guide: Guide = {
       atSec: 14,
       caption: 'database has 150 orders, and all 150 were shipped.',
       text: 'Requests still fail while orders is down, but no event is lost. The price: relay may send one twice, so shipping must ignore repeats.',
-      look: { nodes: ['database', 'shipments'] },
+      look: { nodes: ['database', 'shipping'] },
       shows: [
         { metric: 'database.committed', stat: 'count', atMost: 150, atLeast: 150 },
         { metric: 'shipments.effects', stat: 'count', atMost: 150, atLeast: 150 },

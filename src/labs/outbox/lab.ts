@@ -1,5 +1,6 @@
 import type { Lab } from '../../scenario/types';
 import { experiments } from './experiments';
+import { openingOf } from './picture';
 
 export const lab: Lab = {
   invitation: {
@@ -158,14 +159,9 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'waiting', title: 'Events in the outbox' },
+  figure: { chart: 'flow', series: 'parcels', title: 'Parcels sent' },
   mainKnobs: ['orders.events', 'database.rollbackRatio', 'relay.reads', 'relay.ticksOffFirst'],
-  opening: {
-    cards: ['orders', 'database', 'shipments', 'relay', 'broker', 'shipping'],
-    columns: [1, 2, 3],
-    opened: [{ id: 'orders', wide: 0.3 }, { id: 'database', high: 1.7 }, { id: 'shipments' }],
-  },
-  names: { words: { things: 'parcels', done: 'shipped' } },
+  opening: openingOf(''),
   views: ['space-time'],
   invariants: [
     'no-event-lost',

@@ -1,9 +1,26 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'consumers.commits': 'before', 'producers.lingerMs': 1000, 'producers.ratePerSec': 24 },
+  opening: {
+    'consumers.commits': 'before',
+    'producers.lingerMs': 1000,
+    'producers.ratePerSec': 24,
+    'controller.partitions': 3,
+  },
+  picture: {
+    opening: {
+      cards: ['brokers', 'consumers', 'group', 'results'],
+      columns: [3, 1],
+      opened: [
+        { id: 'brokers', asOne: true, high: 0.85 },
+        { id: 'consumers', asOne: true, high: 1.8 },
+        { id: 'group', high: 1.05 },
+        { id: 'results', wide: 0.28 },
+      ],
+    },
+  },
   invitation: {
-    is: 'Three consumers share six partitions. Each commits its place in the log first, and works on the records afterwards.',
+    is: 'Each consumer reads one partition of a log. It commits its place first, and works afterwards.',
     try: 'Crash c2 in between.',
   },
   break: {
@@ -14,9 +31,9 @@ export const beats: CureBeats = {
       atSec: 5.5,
       trouble: 'c2 crashes',
       during:
-        '{c2} crashed with records that it has committed, but not worked on. The others take over its partitions, from the commit on.',
+        '{c2} crashed with records that it has committed, but not worked on. Another consumer will begin after the commit.',
       outcome:
-        '{c2} committed its place first, and then crashed. The next consumer went on from that place: {#total records} were skipped for good.',
+        '{c2} committed, and crashed before the work. The next one began after the commit: {#total records} were skipped.',
     },
   },
   harm: { says: 'records skipped', metric: 'results.skipped', stat: 'count' },
@@ -30,7 +47,7 @@ export const beats: CureBeats = {
       during:
         'Same crash, but {c2} commits only after the work. Records skipped: {#total.before with commit first}, {#total with work first}.',
       outcome:
-        'The next consumer begins before the unfinished records. Skipped: {#total.before with commit first}, {#total with work first}.',
+        'Now only finished work is committed. Skipped: {#total.before with commit first}, {#total with work first}.',
     },
   },
   price: {

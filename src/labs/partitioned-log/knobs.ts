@@ -21,6 +21,7 @@ export const knobs: readonly LabKnob[] = [
   { target: 'brokers.cleanup', section: 'Old records' },
   { target: 'brokers.retentionSec', range: [0, 604_800], section: 'Old records' },
   { target: 'brokers.segmentRecords', range: [1, 1000], section: 'Old records' },
+  { target: 'controller.partitions', range: [1, 12], section: 'Brokers' },
   { target: 'brokers.replicaLagMs', range: [200, 30_000], section: 'Brokers' },
   { target: 'controller.sessionTimeoutMs', range: [500, 30_000], section: 'Brokers' },
   { target: 'producers.ratePerSec', range: [0, 200], section: 'Traffic' },

@@ -120,7 +120,7 @@ export const lab: Lab = {
     'group.sessionTimeoutMs',
     'producers.ratePerSec',
   ],
-  figure: { chart: 'lag', title: 'Behind, all rows' },
+  figure: { chart: 'flow', series: 'took effect', title: 'Records handled' },
   opening: {
     cards: ['consumers'],
     isColumn: true,

@@ -1,19 +1,20 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  opening: { 'shops.ratePerSec': 3 },
   invitation: {
-    is: 'shops publish messages, and broker sends a copy of each to its subscribers, such as mail and screen.',
-    try: 'Take screen away. What does it miss?',
+    is: 'broker sends a copy of each message to its subscribers, mail and screen.',
+    try: 'Crash screen. What does it miss?',
   },
   break: {
-    button: 'Take the screen away for 4 s',
+    button: 'Crash screen for 4 s',
     inputs: ['0s..4s crash screen'],
     words: {
-      trouble: 'screen is away',
+      trouble: 'screen crashes',
       during:
-        '{screen} is away for 4 s, and {broker} keeps nothing for it. It notices the gap only when it is back.',
+        '{screen} is down for 4 s, and {broker} keeps nothing for it. It notices the gap only when it is back.',
       outcome:
-        '{broker} kept nothing for {screen} while it was away. It has missed {#total messages} for good.',
+        '{broker} kept nothing for {screen} while it was down. It has missed {#total messages} for good.',
       atSec: 6.5,
     },
   },
@@ -26,20 +27,19 @@ export const beats: CureBeats = {
       before: 'without keeping',
       now: 'with keeping',
       during:
-        'Now {broker} keeps the copies while {screen} is away. Messages missed: {#total.before without keeping}, {#total with it}.',
+        'Now {broker} keeps the copies while {screen} is down. Messages missed: {#total.before without keeping}, {#total with it}.',
       outcome:
-        '{broker} kept the copies, and sent them when {screen} was back. Messages missed: {#total.before without keeping}, {#total with it}.',
+        '{broker} kept the copies until {screen} was back. Missed: {#total.before without keeping}, {#total with it}.',
       atSec: 6.5,
     },
   },
   price: {
     button: 'What does it cost?',
-    figure: { says: 'messages that the broker holds', metric: 'broker.waiting', stat: 'max' },
+    figure: { says: 'copies that broker holds', metric: 'broker.waiting', stat: 'last', toSec: 3.9 },
     words: {
-      during:
-        'The copies for {screen} pile up. The most that {broker} holds: {#figure.before without keeping}, {#figure with it}.',
+      during: 'The copies for {screen} pile up. {broker} holds {#figure copy|copies} so far.',
       outcome:
-        'The price: copies pile up for as long as {screen} is away. {broker} held up to {#figure.before without keeping}, {#figure with it}.',
+        'The price: copies pile up for as long as {screen} is down. {broker} holds {#figure copies} already.',
       atSec: 3.9,
     },
   },

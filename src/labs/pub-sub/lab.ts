@@ -146,7 +146,7 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'broker.waiting', stat: 'mean', colour: 'warn' }],
     },
   ],
-  figure: { chart: 'copies', series: 'lost', title: 'Messages lost' },
+  figure: { chart: 'got', series: 'screen', title: 'Copies to screen' },
   mainKnobs: ['screen.subscription', 'broker.overflow', 'broker.buffer', 'broker.window'],
   opening: {
     cards: ['shops', 'mail', 'broker', 'screen'],

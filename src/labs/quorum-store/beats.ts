@@ -1,4 +1,5 @@
 import type { CureBeats } from '../../scenario/beats';
+import { openingOf } from './picture';
 
 export const beats: CureBeats = {
   // With one copy for reads and writes, a read can miss a write even without a fault. So the writes begin at the press.
@@ -8,19 +9,19 @@ export const beats: CureBeats = {
     'clients.keys': 1,
     'clients.writeRatio': 0,
   },
+  picture: { opening: openingOf() },
   invitation: {
-    is: 's1, s3 and s5 will each keep a copy of a price. Reads and writes need only one.',
-    try: 'Split them, and set prices. Do reads find the newest?',
+    is: 'Three servers keep a copy of a price. A read or a write needs only one.',
+    try: 'Cut s3 off, and change the price.',
   },
-  chart: { says: 'stale reads' },
+  chart: { says: 'old prices read' },
   break: {
-    button: 'Split the replicas, and write',
+    button: 'Cut s3 off, and write',
     inputs: ['0s partition s2,s3 | s1,s4,s5', '0s set clients.writeRatio 0.4'],
     words: {
-      trouble: 'servers split',
-      during: '{s3} is cut off from {s1} and {s5}, and both sides answer. Stale reads so far: {#total}.',
-      outcome:
-        'One side confirmed a write, and a read asked a copy on the other side. {#total reads} got an old value.',
+      trouble: 's3 is cut off',
+      during: '{s3} is cut off from {s1} and {s5}, and both sides answer. Old prices read so far: {#total}.',
+      outcome: 'The write went to one side, and the read to the other. {#total reads} got an old price.',
     },
   },
   harm: { says: 'reads that miss a confirmed write', metric: 'c*.outdatedReads', stat: 'count' },
@@ -32,15 +33,16 @@ export const beats: CureBeats = {
       before: 'with one copy',
       now: 'with two',
       during:
-        'Same split, but reads and writes each need two of three copies. Stale reads: {#total.before with one copy}, {#total with two}.',
+        'Now reads and writes each need two of three copies. Old prices: {#total.before with one copy}, {#total with two}.',
       outcome:
-        'Two of three and two of three always share a copy, so a read meets the write. Stale reads: {#total.before with one copy}, {#total with two}.',
+        'Two majorities always overlap, so a read meets the write. Old prices: {#total.before with one copy}, {#total with two}.',
     },
   },
   price: {
     button: 'What does it cost?',
     figure: { says: 'requests failed', metric: 'c*.{failed,unknown}', stat: 'count' },
     words: {
+      picture: { opening: openingOf(['refusal']) },
       during:
         'A server that reaches too few copies cannot answer. Requests failed: {#total.before with one copy}, {#total with two}.',
       outcome:

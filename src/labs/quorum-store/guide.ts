@@ -86,7 +86,7 @@ export const guide: Guide = {
     {
       atSec: 13,
       caption: 'Both clients get answers, but some answers are out of date.',
-      text: 'Neither side sees the writes of the other. The cards count an old answer as answered. Only the broken promises at the top show it.',
+      text: 'Neither side sees the writes of the other. The phone of c1 shows an old price, and promises at the top have broken.',
       look: { nodes: ['c1', 'c2'] },
       shows: [
         { metric: 'c1.answered', stat: 'count', fromSec: 7, atLeast: 1 },

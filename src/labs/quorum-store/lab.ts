@@ -164,9 +164,10 @@ export const lab: Lab = {
       id: 'stale',
       title: 'Stale reads',
       unit: '/s',
-      help: 'Reads that returned an older value than the client knew of, and reads that missed a write of their own session.',
+      help: 'Reads that returned an older value than the client knew of, reads that missed a confirmed write of anybody, and those that missed one of their own session.',
       series: [
         { label: 'stale', metric: both('staleReads'), stat: 'rate', colour: 'bad' },
+        { label: 'any write missed', metric: both('outdatedReads'), stat: 'rate', colour: 'muted' },
         { label: 'own write missed', metric: both('ownWritesMissed'), stat: 'rate', colour: 'warn' },
       ],
     },
@@ -221,13 +222,13 @@ export const lab: Lab = {
       series: [{ label: 'returned', metric: all('revived'), stat: 'count', colour: 'bad' }],
     },
   ],
-  figure: 'hints',
+  figure: { chart: 'stale', series: 'any write missed', title: 'Reads that miss a write' },
   opening: {
     cards: ['c1', 'c2', 's1', 's3', 's5'],
     columns: [2, 3],
     opened: [{ id: 'c1', wide: 0.28 }, { id: 's1' }, { id: 's3' }, { id: 's5' }],
   },
-  names: { words: { title: 'Price of a ticket', value: '€#' } },
+  names: { words: { title: 'Price of a ticket', noun: 'price', value: '€#', unset: '€300' } },
   views: ['copies', 'operation-timeline', 'space-time'],
   invariants: ['linearizable', 'no-stale-quorum-read', 'acknowledged-writes-kept'],
   outcomes: [

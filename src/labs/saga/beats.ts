@@ -1,20 +1,37 @@
 import type { CureBeats } from '../../scenario/beats';
 
+const REFUSES = '0s..4s set shipping.refusalRatio 1';
+
 export const beats: CureBeats = {
-  opening: { 'orchestrator.compensates': false, 'participants.compensates': false },
+  opening: {
+    'orchestrator.compensates': false,
+    'participants.compensates': false,
+    'orchestrator.patience': 3,
+    'app.ratePerSec': 0,
+  },
+  picture: {
+    opening: {
+      cards: ['web', 'orchestrator', 'orders', 'payments', 'inventory', 'shipping'],
+      columns: [1, 1, 4],
+      opened: [
+        { id: 'web', shows: ['saga-orchestrator:buyer'], wide: 0.55 },
+        { id: 'orchestrator', wide: 0.7 },
+        { id: 'participants' },
+      ],
+    },
+  },
   invitation: {
-    is: 'Each row is an order, done in seven steps by four services. Nothing is undone when a step is refused.',
-    try: 'Let shipping refuse, and look at the money.',
+    is: 'An order takes steps in four services.',
+    try: 'Let shipping refuse, and watch the money.',
   },
   break: {
-    button: 'Let shipping refuse for 4 s',
-    inputs: ['0s..4s set shipping.refusalRatio 1'],
+    button: 'Let shipping refuse',
+    inputs: [REFUSES],
     words: {
+      atSec: 6,
       trouble: 'shipping refuses',
-      during:
-        'Shipping refuses for 4 s, after money is held and goods are reserved. So far {#total order is|orders are} stuck.',
-      outcome:
-        'Shipping refused, and nobody undoes the earlier steps. So {#total orders} are stuck, with the money of their buyers held.',
+      during: '{shipping} refuses, after the money is held. So far {#total order is|orders are} stuck.',
+      outcome: 'Nobody undoes the earlier steps. {#total orders} are stuck, with their money held.',
     },
   },
   harm: { says: 'orders stuck', metric: '*.abandoned', stat: 'count' },
@@ -23,22 +40,21 @@ export const beats: CureBeats = {
     knobs: { 'orchestrator.compensates': true, 'participants.compensates': true },
     setting: 'compensation',
     words: {
-      atSec: 4,
+      atSec: 6,
       during:
-        'Same refusals, but each earlier step is undone. Orders stuck: {#total.before without compensation}, {#total with it}.',
-      outcome:
-        'Each refused order is undone backwards: goods, money, order. Stuck: {#total.before without compensation}, {#total with it}.',
+        'Now each earlier step is undone. Stuck: {#total.before without compensation}, {#total with it}.',
+      outcome: 'Each earlier step is undone. Stuck: {#total.before without compensation}, {#total with it}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'steps undone', metric: '*.undone', stat: 'count' },
+    button: 'Let an undo fail',
+    inputs: [REFUSES, '0s set payments.stuckRatio 1'],
+    figure: { says: 'orders left to a person', metric: 'orchestrator.sagasToPerson', stat: 'count' },
     words: {
-      atSec: 4.6,
-      during:
-        'An undo is more work, and others may see the step before it. Steps undone: {#total.before without compensation}, {#total with it}.',
-      outcome:
-        'The price: each step needs an undo, and others can see it meanwhile. Undone: {#total.before without compensation}, {#total with it}.',
+      atSec: 6,
+      trouble: 'undos fail too',
+      during: 'Same refusals, but {payments} cannot release the money.',
+      outcome: 'The price: an undo can fail too. {#total order needs|orders need} a person now.',
     },
   },
 };

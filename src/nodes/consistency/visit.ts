@@ -54,7 +54,7 @@ function isStillMissing({ nodes }: SeenWorld, { first: { place }, then }: Visit)
   return place !== null && !(reach && place.stamp <= reach[place.site]);
 }
 
-/** One who missed their own write, or else had to wait for it, or else any. */
+/** One who missed their own write, or else had to wait for it, or else any; for the part `wait`, who waited longest. */
 export function followedVisit(seen: Watched): Visit | undefined {
   const [{ world, nowUs, secondUs }, waits] = [seen, waitsOf(seen)];
   const stepUs = HELD.sec * secondUs;
@@ -66,15 +66,23 @@ export function followedVisit(seen: Watched): Visit | undefined {
   });
   const own = all.filter(({ first }) => first.kind === 'write');
   const moved = own.filter(({ first, then }) => first.replica !== then.replica);
+  const waited = moved.filter(({ waitedUs, first, then }) => waitedUs > 0 && first.value === then.value);
+  const asked = all.find(({ then }) => then.request === seen.asked);
+  if (asked) return asked;
+  if (seen.shows.includes('wait') && waited.length > 0)
+    return waited.reduce((a, b) => (b.waitedUs > a.waitedUs ? b : a));
   const some = [
     own.filter((one) => one.isHarmed && isStillMissing(world, one)),
     own.filter(({ isHarmed }) => isHarmed),
-    moved.filter(({ waitedUs, first, then }) => waitedUs > 0 && first.value === then.value),
+    waited,
     moved.filter(({ waitedUs }) => waitedUs > 0),
     moved,
+    own.filter(({ first, then }) => first.value === then.value),
     own,
     all,
-  ].find(({ length }) => length > 0);
+  ]
+    .flatMap((ones) => [ones.filter(({ then }) => then.key === 0), ones])
+    .find(({ length }) => length > 0);
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
 }
 

@@ -1,8 +1,9 @@
 /** The user whom the cards follow: one who has moved money, and then asks a read model for the balance. */
 import type { Sent } from '../../kernel/exchange';
 import { diskOf } from '../../kernel/kinds';
-import { movementCents, type StoredEvent } from '../../patterns/event-sourcing/index';
+import { movementCents, type DomainEvent, type StoredEvent } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../serving/insides/contract';
+import { isGone } from '../serving/insides/pieces';
 import { euros } from '../serving/phrases';
 import { EVENT_STORE } from './kinds';
 import type { CommandAnswer, QueryAnswer, UserMessages } from './messages';
@@ -11,18 +12,23 @@ export interface OwnChange {
   user: string;
   model: string;
   saved: CommandAnswer;
-  answer: QueryAnswer;
+  /** Left out while the read waits. */
+  answer?: QueryAnswer;
   event: StoredEvent;
   /** Its number among the payments. */
   at: number;
+  request: number;
   askedUs: number;
-  toldUs: number;
   /** The answer lacks the change. */
   isMissing: boolean;
 }
 
 /** A change is followed for so many real seconds, and is at most so many times as old. */
 const HELD = { sec: 1.5, times: 2 };
+/** A read that has waited for so many real seconds is stuck. */
+const STUCK_SEC = 1.8;
+/** The columns of the logs of payments. */
+export const PAYMENTS = 7;
 
 /** So many of the last payments are shown. */
 const NEWEST = 100;
@@ -36,16 +42,16 @@ export function lastPayments({ world }: Watched): { at: number; event: StoredEve
 }
 
 /** The amount of a payment with its sign. */
-export function amountOf(event: StoredEvent): string {
+export function amountOf(event: DomainEvent): string {
   const cents = movementCents(event);
   return `${cents > 0 ? '+' : ''}${euros(cents)}`;
 }
 
-/** A user asks for the own change in the very event in which its answer arrives. */
-function changesOf(seen: Watched): OwnChange[] {
+/** The reads that are answered or still awaited. A user asks for the own change in the very event in which its answer arrives. */
+export function changesOf(seen: Watched): OwnChange[] {
   const moves = lastPayments(seen);
-  const [saves, asks] = [new Map<number, CommandAnswer>(), new Map<number, [CommandAnswer, number]>()];
-  const found: OwnChange[] = [];
+  const [saves, asks] = [new Map<number, CommandAnswer>(), new Map<number, OwnChange>()];
+  const givenUp = new Set<number>();
   for (const { kind, subject, atUs, event: number } of seen.recent()) {
     if (kind !== 'send' && kind !== 'deliver') continue;
     const message = subject as Sent<UserMessages>;
@@ -57,24 +63,33 @@ function changesOf(seen: Watched): OwnChange[] {
     )
       saves.set(number, message.body);
     if (message.type !== 'query') continue;
-    const [save, [saved, askedUs = 0] = []] = [saves.get(number), asks.get(message.request)];
-    if (save && kind === 'send') asks.set(message.request, [save, atUs]);
-    if (!saved || kind !== 'deliver' || message.role !== 'reply' || !message.body) continue;
-    const { to: user, from: model, body: answer } = message;
-    const move = moves.find(({ event }) => event.stream === saved.stream && event.version === saved.version);
-    const isMissing = answer.version < saved.version;
-    if (move) found.push({ ...move, user, model, saved, answer, askedUs, toldUs: atUs, isMissing });
+    const [{ request, from: user, to: model }, saved] = [message, saves.get(number)];
+    const move =
+      saved && moves.find(({ event }) => event.stream === saved.stream && event.version === saved.version);
+    if (saved && move && kind === 'send') {
+      asks.set(request, { ...move, request, user, model, saved, askedUs: atUs, isMissing: false });
+      if (isGone(message, seen.nowUs)) givenUp.add(request);
+    }
+    const asked = asks.get(request);
+    if (asked && kind === 'deliver' && message.role === 'reply' && message.body)
+      Object.assign(asked, { answer: message.body, isMissing: message.body.version < asked.saved.version });
   }
-  return found;
+  return [...asks.values()].filter(({ answer, request }) => answer !== undefined || !givenUp.has(request));
 }
 
-/** One that has fared like most recent ones. */
+/** One whose read is stuck, or else one that has fared like most recent ones. */
 export function followedChange(seen: Watched): OwnChange | undefined {
-  const stepUs = HELD.sec * seen.secondUs;
-  const all = changesOf(seen);
-  const late = all.filter(({ toldUs }) => toldUs > seen.nowUs - HELD.times * stepUs);
+  const { nowUs, secondUs, asked } = seen;
+  const changes = changesOf(seen);
+  const own =
+    changes.find(({ request }) => request === asked) ??
+    changes.find(({ answer, askedUs }) => !answer && askedUs < nowUs - STUCK_SEC * secondUs);
+  if (own) return own;
+  const stepUs = HELD.sec * secondUs;
+  const all = changes.filter(({ answer }) => answer);
+  const late = all.filter(({ askedUs }) => askedUs > nowUs - HELD.times * stepUs);
   const areMissed = 2 * late.filter(({ isMissing }) => isMissing).length > late.length;
   const some = all.filter(({ isMissing }) => isMissing === areMissed);
-  const stepOf = ({ toldUs }: OwnChange): number => Math.floor(toldUs / stepUs);
+  const stepOf = ({ askedUs }: OwnChange): number => Math.floor((2 * askedUs) / stepUs);
   return some.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
 }

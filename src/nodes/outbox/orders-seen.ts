@@ -1,8 +1,10 @@
 /** What has become of the recent orders and their events, as an observer sees it. */
 import type { Sent } from '../../kernel/exchange';
-import { diskOf, stateOf, type SeenNode } from '../../kernel/kinds';
-import { isGood } from '../../kernel/message';
+import { diskOf, stateOf } from '../../kernel/kinds';
+import { isGood, type Message } from '../../kernel/message';
 import type { Watched } from '../serving/insides/contract';
+import { LEDGER } from '../work-queue/kinds';
+import type { QueueMessages } from '../work-queue/messages';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE } from './kinds';
 import type { OutboxMessages } from './messages';
 
@@ -13,61 +15,109 @@ export interface Order {
   /** Its event was stored with it, and is still in the outbox. */
   hasEvent: boolean;
   waits: boolean;
-  /** The time at which the broker took its event. */
-  publishedUs?: number;
-  /** It has no event, and nobody tries to publish one any more. */
-  isForgotten: boolean;
-  /** Its event was in the outbox for longer than two real seconds. */
-  wasKept: boolean;
+  /** The times at which the broker took its event. */
+  publishedUs: number[];
+  /** Its event was sent to a broker that was down. */
+  metDown: boolean;
+  /** Its event came again, and had no effect, so many times. */
+  ignored: number;
+  parcels: number;
+  /** `lost`: it has no event, and nobody tries to publish one any more. `kept`: its event had to wait in the outbox. */
+  trouble?: 'lost' | 'kept' | 'repeated';
 }
 
 /** So many of the last requests are looked at. */
 const NEWEST = 250;
+/** In real seconds: an event is kept when it waits so long, and a trouble stays in sight for so long. */
+const KEPT_SEC = 1;
+const HELD_SEC = 9;
+export const COLUMNS = 7;
 
-/** The orders that a database has stored, by their number. */
-export function ordersIn(
-  database: SeenNode | undefined,
-  { recent, world, nowUs, secondUs }: Watched,
-): Order[] {
-  const disk = database && diskOf(database, OUTBOX_DATABASE);
-  if (!disk) return [];
-  const [asked, published] = [
-    new Map<number, { hasEvent: boolean; storedUs: number }>(),
-    new Map<number, number>(),
-  ];
-  const travelling = new Map<string, number>();
+type Traced = Pick<Order, 'storedUs' | 'hasEvent' | 'publishedUs' | 'metDown' | 'ignored'>;
+
+/** By request, and the requests whose events are on a wire. */
+function tracedIn({ recent }: Watched): [Map<number, Traced>, number[]] {
+  const [all, travelling] = [new Map<number, Traced>(), new Map<string, number>()];
   for (const { kind, subject, atUs } of recent()) {
     if (kind !== 'send' && kind !== 'deliver' && kind !== 'drop') continue;
-    const message = (
-      kind === 'drop' ? (subject as { message: unknown }).message : subject
-    ) as Sent<OutboxMessages>;
+    const lost = kind === 'drop' ? (subject as { message: Message; why: string }) : null;
+    const message = (lost?.message ?? subject) as Sent<OutboxMessages & QueueMessages>;
     const { request, status } = message;
+    const one = all.get(request) ?? {
+      storedUs: -1,
+      hasEvent: false,
+      publishedUs: [],
+      metDown: false,
+      ignored: 0,
+    };
+    all.set(request, one);
     if (message.type === 'commit' && message.role === 'request' && kind === 'deliver')
-      asked.set(message.body.key, { hasEvent: message.body.event !== undefined, storedUs: atUs });
+      Object.assign(one, { hasEvent: message.body.event !== undefined, storedUs: atUs });
+    if (message.type === 'booking' && message.role === 'reply' && kind === 'send')
+      one.ignored += Number(message.body?.repeated === true && message.body.times === 1);
     if (message.type !== 'event') continue;
     const id = `${String(message.link)} ${String(message.number)}`;
     if (kind === 'send') travelling.set(id, request);
     else travelling.delete(id);
-    if (status && isGood(status) && !published.has(request)) published.set(request, atUs);
+    if (lost?.why === 'down' && message.role === 'request') one.metDown = true;
+    if (kind === 'send' && status && isGood(status)) one.publishedUs.push(atUs);
   }
+  return [all, [...travelling.values()]];
+}
+
+/** The orders that the first database has stored, by their number. */
+function ordersIn(seen: Watched): Order[] {
+  const { recent, world, nowUs, secondUs, shows } = seen;
+  const disk = world.nodes.flatMap((node) => diskOf(node, OUTBOX_DATABASE) ?? []).at(0);
+  if (!disk) return [];
+  const [traced, travelling] = tracedIn(seen);
+  const ledgers = world.nodes.flatMap((node) => diskOf(node, LEDGER) ?? []);
   const tasks = world.nodes.flatMap((node) => [...(stateOf(node, PUBLISHING_SERVICE)?.hand.values() ?? [])]);
-  const open = new Set([...tasks.map(({ key }) => key), ...travelling.values()]);
+  const open = new Set([...tasks.map(({ key }) => key), ...travelling]);
   // The event of an order at the start of the trace may have been published before that start.
   const knownUs = recent()[0]?.event > 1 ? recent()[0].atUs + secondUs : 0;
-  return [...asked]
+  const isAboutRepeats = shows.some((name) => name.endsWith('Repeats'));
+  const troubleOf = (key: number, { hasEvent, publishedUs, storedUs, ignored }: Traced): Order['trouble'] => {
+    if (isAboutRepeats) return ignored > 0 || publishedUs.length > 1 ? 'repeated' : undefined;
+    if (!hasEvent) return publishedUs.length === 0 && !open.has(key) ? 'lost' : undefined;
+    return (publishedUs.at(0) ?? nowUs) - storedUs > KEPT_SEC * secondUs ? 'kept' : undefined;
+  };
+  return [...traced]
     .filter(
       ([key, { storedUs }]) => key > world.requests - NEWEST && disk.changes.has(key) && storedUs >= knownUs,
     )
-    .map(([key, { hasEvent, storedUs }]) => {
-      const publishedUs = published.get(key);
-      const isForgotten = !hasEvent && publishedUs === undefined && !open.has(key);
-      const wasKept = hasEvent && (publishedUs ?? nowUs) - storedUs > 2 * secondUs;
-      return { key, storedUs, hasEvent, publishedUs, isForgotten, wasKept, waits: disk.outbox.has(key) };
-    })
+    .map(([key, one]) => ({
+      ...one,
+      key,
+      waits: disk.outbox.has(key),
+      parcels: Math.max(0, ...ledgers.map(({ times }) => times.get(`request ${String(key)}`) ?? 0)),
+      trouble: troubleOf(key, one),
+    }))
     .sort((a, b) => a.key - b.key);
 }
 
-/** The first that was forgotten, or whose event had to wait. */
-export function troubledIn(orders: readonly Order[]): Order | undefined {
-  return orders.find(({ isForgotten }) => isForgotten) ?? orders.find(({ wasKept }) => wasKept);
+export interface SeenOrders {
+  /** Those around a trouble, or else the newest. */
+  orders: Order[];
+  troubled: Order[];
+  followed: Order | undefined;
+}
+
+export function ordersSeen(seen: Watched): SeenOrders {
+  const { nowUs, secondUs, asked } = seen;
+  const all = ordersIn(seen);
+  const troubled = all.filter(({ trouble, storedUs }) => trouble && storedUs > nowUs - HELD_SEC * secondUs);
+  const own = all.find(({ key }) => key === asked);
+  if (troubled.length === 0) {
+    const fromUs = (Math.floor(nowUs / secondUs) - 1) * secondUs;
+    const followed = own ?? all.findLast(({ storedUs }) => storedUs < fromUs) ?? all.at(0);
+    const first = followed ? Math.max(0, all.indexOf(followed) - 2) : 0;
+    return { orders: all.slice(first, first + COLUMNS), troubled, followed };
+  }
+  const [from, to] = [troubled[0], troubled[troubled.length - 1]].map((one) => all.indexOf(one));
+  return {
+    orders: all.slice(Math.max(0, from - 1), Math.max(to + 2, from - 1 + COLUMNS)),
+    troubled,
+    followed: own ?? troubled[0],
+  };
 }

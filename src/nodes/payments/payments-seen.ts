@@ -18,6 +18,9 @@ export interface SeenPayment {
   payment: Payment;
   client: string;
   service: string;
+  request: number;
+  /** The keys with which it was sent, each once. */
+  keys: string[];
   sinceUs: number;
   tries: number;
   charges: Charge[];
@@ -35,9 +38,19 @@ const HELD_SEC = { troubled: 10, calm: 2 };
 function noteSent(seen: Map<number, SeenPayment>, message: Message, atUs: number): void {
   if (message.type === 'payment' && message.role === 'request') {
     const { body: payment, from: client, to: service } = message;
-    const fresh = { sinceUs: atUs, tries: 0, charges: [], lostAnswers: 0, receipts: 0, isPaid: false };
+    const fresh = {
+      request: message.request,
+      keys: [],
+      sinceUs: atUs,
+      tries: 0,
+      charges: [],
+      lostAnswers: 0,
+      receipts: 0,
+      isPaid: false,
+    };
     const before = seen.get(payment.order) ?? fresh;
-    seen.set(payment.order, { ...before, payment, client, service, tries: before.tries + 1 });
+    const keys = [...new Set([...before.keys, payment.key])];
+    seen.set(payment.order, { ...before, keys, payment, client, service, tries: before.tries + 1 });
   } else if (message.type === 'charge' && message.role === 'reply') {
     const { receipt, repeated } = message.body ?? {};
     const charges = receipt && seen.get(receipt.order)?.charges;
@@ -64,10 +77,10 @@ export function paymentsSeen({ recent }: Watched): SeenPayment[] {
   return [...seen.values()];
 }
 
-/** The first of late that was charged twice, or else tried again, or else any. */
+/** The one that is asked about, or the first of late that was charged twice, or else tried again, or else any. */
 export function followedIn(
   all: readonly SeenPayment[],
-  { nowUs, secondUs }: Watched,
+  { nowUs, secondUs, asked }: Watched,
 ): SeenPayment | undefined {
   const since = (sec: number, back: number): SeenPayment[] => {
     const fromUs = (Math.floor(nowUs / (sec * secondUs)) - back) * sec * secondUs;
@@ -75,6 +88,7 @@ export function followedIn(
   };
   const late = since(HELD_SEC.troubled, 1);
   return (
+    all.find(({ request }) => request === asked) ??
     late.find(({ charges, isPaid }) => charges.length === 2 && isPaid) ??
     late.find(({ charges }) => charges.length > 1) ??
     late.find(({ lostAnswers, isPaid }) => lostAnswers === 1 && isPaid) ??
@@ -84,6 +98,9 @@ export function followedIn(
     all.at(-1)
   );
 }
+
+/** A list of the cards has at most so many entries. */
+export const LISTED = 5;
 
 /** The end of a key, which is enough to tell it from its neighbours. */
 export function shortKey(key: string): string {

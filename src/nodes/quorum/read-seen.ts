@@ -3,14 +3,18 @@ import type { Sent } from '../../kernel/exchange';
 import { diskOf, type SeenNode } from '../../kernel/kinds';
 import { isGood } from '../../kernel/message';
 import type { Version } from '../../patterns/quorum/index';
-import type { Watched } from '../serving/insides/contract';
+import type { Names, Watched } from '../serving/insides/contract';
+import { valueWords } from '../serving/insides/screen';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';
 import type { QuorumMessages } from './messages';
 
-/** A request of a client for the key, with a good answer. */
-export interface Answered {
+/** A request of a client for the key, with its answer. */
+interface Answered {
   type: 'read' | 'write';
   client: string;
+  /** The node that the client asked. */
+  server: string;
+  hasFailed: boolean;
   /** The value that was written, or the newest that was read. */
   value: number | undefined;
   askedUs: number;
@@ -29,9 +33,14 @@ export interface SeenRead {
 type Message = Sent<QuorumMessages>;
 
 /** The key that the cards show. */
-const KEY = 0;
+export const KEY = 0;
 /** A read is followed for so many real seconds, and is at most so many times as old. */
 const HELD = { sec: 1.5, times: 6 };
+
+/** A value in the lab's words. Its word `unset` is what the key stands for before its first write. */
+export function wordsFor(names: Names, value?: number): string {
+  return value === undefined ? (names.words?.unset ?? 'nothing') : valueWords(names, value);
+}
 
 export function newestOn(node: SeenNode): Version | undefined {
   return newestOf(diskOf(node, QUORUM_NODE)?.store.get(KEY) ?? []);
@@ -39,23 +48,6 @@ export function newestOn(node: SeenNode): Version | undefined {
 
 function newestOf(versions: readonly Version[]): Version | undefined {
   return versions.toSorted((a, b) => a.stampUs - b.stampUs).at(-1);
-}
-
-/** The recent versions of the key, the oldest first. */
-export function versionsSeen({ recent, world }: Watched): Version[] {
-  const asked = new Set<number>();
-  const sent = recent().flatMap(({ kind, subject }) => {
-    const message = subject as Message;
-    if (kind !== 'send') return [];
-    const isOperation = message.type === 'read' || message.type === 'write';
-    if (isOperation && message.role === 'request' && message.body.key === KEY) asked.add(message.request);
-    if (message.type === 'put' && message.role === 'request')
-      return message.body.key === KEY ? message.body.versions : [];
-    const isAnswer = isOperation && message.role === 'reply';
-    return isAnswer && asked.has(message.request) ? (message.body?.versions ?? []) : [];
-  });
-  const all = [...sent, ...world.nodes.flatMap((node) => newestOn(node) ?? [])];
-  return [...new Map(all.map((one) => [one.value, one])).values()].sort((a, b) => a.stampUs - b.stampUs);
 }
 
 /** The values that have been sent to the watched node, and have arrived. */
@@ -83,23 +75,24 @@ function answeredOf({ recent, world }: Watched): Answered[] {
       const { type, from, to: client } = message;
       if (message.role === 'request' && message.body.key === KEY)
         open.set(message.request, { askedUs: atUs, value: message.body.value, replicas: [] });
-      if (message.role !== 'reply' || !asked || !isFine) continue;
+      if (message.role !== 'reply' || !asked) continue;
       const value = type === 'write' ? asked.value : newestOf(message.body?.versions ?? [])?.value;
       // A coordinator with a copy of its own takes part without a message.
       const isOwn = holders.includes(from) || asked.replicas.length === 0;
       const replicas = [...(isOwn ? [from] : []), ...asked.replicas].sort();
-      found.push({ type, client, value, askedUs: asked.askedUs, toldUs: atUs, replicas });
+      const { askedUs } = asked;
+      found.push({ type, client, server: from, hasFailed: !isFine, value, askedUs, toldUs: atUs, replicas });
     }
   }
   return found;
 }
 
-/** A stale read, or else any. It is one of the watched client, or else of the first. */
+/** A stale read, or else any; for the part `refusal` one that failed. It is one of the watched client, or else of the first. */
 export function followedRead(seen: Watched): SeenRead | undefined {
   const reader = [seen.node, ...seen.world.nodes].find(({ kind }) => kind === STORE_CLIENT)?.id;
   const stepUs = HELD.sec * seen.secondUs;
   const answered = answeredOf(seen);
-  const writes = answered.filter(({ type }) => type === 'write');
+  const writes = answered.filter(({ type, hasFailed }) => type === 'write' && !hasFailed);
   const all = answered
     .filter(
       ({ type, client, toldUs }) =>
@@ -108,13 +101,27 @@ export function followedRead(seen: Watched): SeenRead | undefined {
     .map((read): SeenRead => {
       const write = writes.findLast(({ toldUs }) => toldUs < read.askedUs);
       const gotUs = read.value === undefined ? 0 : writes.find(({ value }) => value === read.value)?.toldUs;
-      return { read, write, isStale: write !== undefined && (gotUs ?? Infinity) < write.askedUs };
+      const isStale = !read.hasFailed && write !== undefined && (gotUs ?? Infinity) < write.askedUs;
+      return { read, write, isStale };
     });
+  // Those are easiest to follow that the client sends straight to a replica.
+  const isDirect = (one?: Answered): boolean =>
+    one?.client === reader && !!one?.replicas.includes(one.server);
+  const holders = seen.world.nodes.flatMap((node) => (newestOn(node) ? node.id : []));
+  const isAtHolder = ({ read }: SeenRead): boolean => holders.includes(read.server) || writes.length === 0;
+  const good = all.filter(({ read }) => !read.hasFailed);
   const some = [
-    all.filter(({ isStale }) => isStale),
-    all.filter(({ read, write }) => write && read.value === write.value),
+    seen.shows.includes('refusal') ? all.filter((one) => one.read.hasFailed && isAtHolder(one)) : [],
+    good.filter(({ isStale }) => isStale),
+    good.filter(({ read, write }) => write && read.value === write.value),
+    good,
     all,
-  ].find(({ length }) => length > 0);
+  ]
+    .flatMap((ones) => {
+      const direct = ones.filter(({ read }) => isDirect(read));
+      return [direct.filter(({ write }) => isDirect(write)), direct, ones];
+    })
+    .find(({ length }) => length > 0);
   const stepOf = ({ read }: SeenRead): number => Math.floor(read.toldUs / stepUs);
   return some?.find((one) => stepOf(one) === stepOf(some[some.length - 1]));
 }

@@ -15,6 +15,8 @@ const LOOKS: Readonly<Record<Entry['state'], Paint & { ink: Ink }>> = {
   late: { fill: 'acc2', stroke: 'acc', ink: 'ink' },
   harm: { fill: 'bad', ink: 'on-acc' },
   gap: { fill: 'bad2', stroke: 'bad', dash: [4, 4], ink: 'bad' },
+  good: { fill: 'ok', ink: 'on-acc' },
+  waits: { fill: 'warn2', stroke: 'warn', thick: 2, ink: 'warn' },
 };
 const TERMS: readonly Ink[] = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
 /** The ring of an entry that is followed lies so far outside it. */

@@ -13,6 +13,8 @@ const STATES: Readonly<Record<Entry['state'], string>> = {
   late: 'came late',
   harm: 'harmed',
   gap: 'missing',
+  good: 'went well',
+  waits: 'waits',
 };
 /** A screen reader gets so many of the newest entries of a log. */
 const SAID_ENTRIES = 6;

@@ -12,11 +12,17 @@ const SAID = 34;
 const OFF = 54;
 /** A lower place has lower rows. */
 const HIGH = 300;
+/** The rows of a list of few entries grow up to this height, which has larger words. */
+const LARGE = 62;
 
 function entryMarks(entry: Entry, width: number, height: number): Mark[] {
   const { marks, ink } = cellOf(entry, { x: 0, y: 0, width, height });
   const [y, wordings] = [height / 2, (entry.text ?? String(entry.at)).split('|')];
-  const type: Type = { size: width < 230 ? 14 : 16, ink, isBold: true };
+  const type: Type = {
+    size: height >= LARGE && width >= 160 ? 22 : width < 230 ? 14 : 16,
+    ink,
+    isBold: true,
+  };
   const endType: Type = { ...type, size: width < 230 ? 13 : 15, align: 'end' };
   let [left, right] = [10, width - 10];
   if (entry.token !== undefined) {
@@ -38,7 +44,7 @@ function entryMarks(entry: Entry, width: number, height: number): Mark[] {
 }
 
 /** The entries that fit with the folds between them: those that are followed, the chosen end, and their neighbours. */
-function chosen({ entries, shows }: List, room: number, pitch: number): Entry[] {
+function chosen({ entries, shows, most = Infinity }: List, room: number, pitch: number): Entry[] {
   const fromEnd = shows === 'oldest' ? entries : entries.toReversed();
   const followed = fromEnd.filter(({ isFollowed }) => isFollowed);
   const distance = ({ at }: Entry): number => Math.min(...followed.map((one) => Math.abs(one.at - at)));
@@ -47,7 +53,7 @@ function chosen({ entries, shows }: List, room: number, pitch: number): Entry[] 
   for (const entry of new Set([...followed, ...fromEnd.slice(0, 1), ...near.slice(0, room / pitch + 2)])) {
     const more = [...shown, entry].sort((a, b) => a.at - b.at);
     const folds = more.filter((one, i) => one.at - (more[i - 1]?.at ?? Infinity) > 1).length;
-    if (more.length * pitch + folds * FOLD - GAP <= room) shown = more;
+    if (more.length <= most && more.length * pitch + folds * FOLD - GAP <= room) shown = more;
   }
   return shown;
 }
@@ -122,5 +128,9 @@ export function drawList(list: List, size: Size): Mark[] {
   const name = list.name && take(NAME + GAP / 2, 'top');
   if (list.name && name)
     marks.push(...fitted([list.name], { x: RING, y: name.y + 10 }, free.width, { size: 15, ink: 'ink' }));
-  return [...marks, ...entriesMarks(list, free, row)];
+  const grown = list.most ? (free.height + GAP - (list.most > 2 ? FOLD : 0)) / list.most - GAP : 0;
+  return [
+    ...marks,
+    ...entriesMarks(list, free, Math.max(row, Math.min(list.most === 2 ? LARGE : 50, grown))),
+  ];
 }

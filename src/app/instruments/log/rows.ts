@@ -28,7 +28,7 @@ const NAME: Type = { size: 14, ink: 'ink', isBold: true };
 const WIDE = 440;
 const FEW = 6;
 
-const wordsOf = ({ text: words, at }: Entry): string => words ?? String(at);
+const wordsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
 
 /** The logs of the group, itself included. */
 function matesOf(log: Rows, { alike }: Place<Named<'log'>>): readonly Rows[] {
@@ -72,15 +72,19 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
   const named = Math.max(0, ...rows.map(({ name }) => (name ? widthOf(name, NAME) + 10 : 0)));
   const left = RING + 1 + named;
   const room = width - left - RING - (rows.some(({ said }) => said) ? SAID : 0);
-  const size = width < WIDE ? 13 : 16;
-  const widest = Math.max(0, ...entries.map((one) => widthOf(wordsOf(one), { size, isBold: true })));
+  const most = Math.min(...logs.map((one) => one.most ?? MOST_COLUMNS));
+  const size = width < Math.min(WIDE, 180 * most) ? 13 : 16;
+  const widest = Math.max(
+    0,
+    ...entries.map((one) => widthOf(wordsOf(one).at(-1) ?? '', { size, isBold: true })),
+  );
   const least = Math.max(width < WIDE ? 34 : 50, widest + 8);
-  const count = Math.max(1, Math.min(MOST_COLUMNS, Math.floor((room + GAP) / (least + GAP))));
+  const count = Math.max(1, Math.min(most, Math.floor((room + GAP) / (least + GAP))));
   const grid = { left, width: room, cell: (room + GAP) / count - GAP, size };
   if (entries.length === 0) return { ...grid, columns: [] };
   const positions = entries.map(({ at }) => at);
   const before = Math.min(...positions) - 1;
-  const last = Math.max(...positions) - before;
+  const last = Math.min(Math.max(...positions), ...logs.map(({ until }) => until ?? Infinity)) - before;
   const followed = entries.flatMap(({ at, isFollowed }) => (isFollowed ? [at] : []));
   const keep = [...followed, ...logs.flatMap((one) => one.keep ?? [])].map((at) => at - before);
   const columns = columnsOf(last, keep, count);
@@ -90,9 +94,9 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
 function entryMarks(entry: Entry, { cell, size }: Grid, height: number): Mark[] {
   const { marks, ink } = cellOf(entry, { x: 0, y: 0, width: cell, height });
   const middle = { x: cell / 2, y: height / 2 };
-  if (entry.state === 'gap') return [...marks, ...cross(middle)];
+  if (entry.state === 'gap' && entry.text === undefined) return [...marks, ...cross(middle)];
   const type = { size, ink, isBold: entry.state !== 'due', align: 'middle' } as const;
-  return [...marks, ...fitted([wordsOf(entry)], middle, cell, type)];
+  return [...marks, ...fitted(wordsOf(entry), middle, cell - 4, type)];
 }
 
 /** A fold counts the entries that this row has in it, and has their look when all are alike. */
@@ -159,13 +163,13 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
     const words = fitted(row.off, { x: grid.left + grid.width / 2, y }, grid.width - 12, type);
     return [...name, offPlace({ x: grid.left, y: 0, width: grid.width, height }), ...words];
   }
-  if (row.empty && grid.columns.length === 0) {
+  if (row.empty && row.entries.length === 0) {
     const { marks, ink } = cellOf({ state: 'due' }, { x: grid.left, y: 0, width: grid.width, height });
     const type = { size: 15, ink, align: 'middle' } as const;
     return [
       ...name,
       ...marks,
-      ...fitted([row.empty], { x: grid.left + grid.width / 2, y }, grid.width, type),
+      ...fitted(row.empty.split('|'), { x: grid.left + grid.width / 2, y }, grid.width, type),
     ];
   }
   const cells = grid.columns.flatMap((column, i) => {

@@ -45,17 +45,18 @@ function row(item: Item, width: number): Drawn {
 }
 
 function value(item: Item, width: number): Drawn {
-  const y = item.small ? 41 : 22;
-  const height = y + (item.end ? 38 : 22);
-  const size = [item.text.length > SHORT ? 22 : 28, 18].find(
+  const more = item.isLarge ? 10 : 0;
+  const y = more + (item.small ? 41 : 22);
+  const height = y + more + (item.end ? 38 : 22);
+  const size = [...(item.isLarge ? [44] : []), item.text.length > SHORT ? 22 : 28, 18].find(
     (one) => widthOf(item.text, { size: one, isBold: true }) <= width - 2 * PAD,
   );
-  const type: Type = { size: size ?? 15, isBold: true, ink: item.state === 'harm' ? 'bad' : 'ink' };
+  const type: Type = { size: size ?? 15, isBold: true, ink: item.state === 'good' ? 'ink' : inkOf(item) };
   const marks = [
     body(item, width, height),
     ...fitted([item.small ?? ''], { x: PAD, y: 16 }, width - PAD - 4),
     ...fitted([item.text], { x: PAD, y }, width - PAD - 4, type),
-    ...remark(item, item.end, y + 24, width),
+    ...remark(item, item.end, y + more + 24, width),
   ];
   return { height, marks };
 }

@@ -144,6 +144,7 @@ function takeIn(ctx: ServiceContext, state: AggregateServiceState, stream: strin
     live = { account: accountFrom(part, upcasts), snapshotVersion: part.snapshotVersion };
     state.live.set(stream, live);
     ctx.count('loads');
+    if (part.snapshot && part.snapshot.state.version > part.snapshot.version) ctx.count('wrongLoads');
     ctx.observe('eventsReplayed', part.events.length);
   } else {
     replay(live.account, part.events, upcasts);

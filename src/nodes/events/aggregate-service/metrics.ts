@@ -20,6 +20,12 @@ export const aggregateServiceMetrics = {
     help: 'accounts loaded into memory by a full replay',
     better: 'less',
   },
+  wrongLoads: {
+    type: 'counter',
+    unit: 'loads',
+    help: 'accounts loaded from a snapshot together with events that it includes already',
+    better: 'less',
+  },
   snapshotsTaken: {
     type: 'counter',
     unit: 'snapshots',

@@ -1,41 +1,50 @@
-/** The inside of a read model: which of the last payments of the store it has applied. */
+/** The inside of a read model: which of the last payments of the store it has applied, and the reads that wait for one. */
 import { diskOf } from '../../../kernel/kinds';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { LogEntry, LogRow, LogRows } from '../../serving/insides/log';
-import { lasting } from '../../serving/phrases';
+import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import { READ_MODEL } from '../kinds';
-import { followedChange, lastPayments, amountOf, type OwnChange } from '../own-change';
+import { amountOf, changesOf, followedChange, lastPayments, PAYMENTS, type OwnChange } from '../own-change';
 
-function noteOf({ at, isMissing, answer, askedUs, toldUs }: OwnChange): LogRow['note'] {
-  const over = { from: at, to: at };
-  if (isMissing)
-    return { ...over, words: ['it answered before your change was here', 'came too late'], stress: 'hurts' };
-  const waited = `it answered only with your change, after ${lasting(toldUs - askedUs)}`;
-  return { ...over, words: [...(answer.atLeast > 0 ? [waited] : []), 'it had your change'] };
-}
-
-function events(seen: Watched): LogRows {
+function appliedRow(seen: Watched, own: OwnChange | undefined): LogRow {
   const versions = diskOf(seen.node, READ_MODEL)?.model.entries;
-  const followed = followedChange(seen);
-  const own = followed?.model === seen.node.id ? followed : undefined;
   const entries = lastPayments(seen).map(({ at, event }): LogEntry => {
     const isFollowed = at === own?.at;
     const here = !isFollowed ? 'settled' : own.isMissing ? 'harm' : 'fresh';
     const has = event.version <= (versions?.get(event.stream)?.version ?? 0);
     return { at, text: amountOf(event), state: has ? here : 'due', isFollowed };
   });
-  return {
-    is: 'log',
-    form: 'row',
-    group: 'events',
-    rows: [{ name: 'applied', entries, note: own && noteOf(own) }],
-  };
+  const words = ['it answered before your change was here', 'came too late'];
+  const note = own?.isMissing
+    ? ({ from: own.at, to: own.at, words, stress: 'hurts' } as const)
+    : noteOver(entries, 'due', ['not here yet']);
+  return { name: 'applied', entries, note };
 }
 
-function head(seen: Watched) {
-  const { length } = events(seen).rows[0].entries.filter(({ state }) => state === 'due');
-  const says = length === 1 ? 'payment behind' : 'payments behind';
-  return { setting: 'the read side: a copy for queries', said: { value: length, says } };
+function readsRow(seen: Watched, own: OwnChange | undefined): LogRow {
+  const name = 'reads';
+  if (!seen.world.nodes.some(({ params }) => params.ownReads === 'waitForVersion'))
+    return { name, entries: [], off: ['No waiting: a read gets what is here', 'No waiting'] };
+  const entries = changesOf(seen)
+    .filter(({ model, answer, at }) => model === seen.node.id && (!answer || at === own?.at))
+    .map(({ at, answer }): LogEntry =>
+      answer ? { at, text: 'waited|✓', state: 'good' } : { at, text: 'waits', state: 'waits' },
+    )
+    .sort((a, b) => a.at - b.at);
+  const note =
+    noteOver(entries, 'good', ['your read waited here until your change came', 'your read waited']) ??
+    noteOver(entries, 'waits', ['each read waits as long as its change is missing', 'they wait'], 'warns');
+  return { name, entries, note };
 }
 
-export const inside = defineInside({ kind: READ_MODEL, head, lasting: { events } });
+function events(seen: Watched): LogRows {
+  const followed = followedChange(seen);
+  const own = followed?.model === seen.node.id ? followed : undefined;
+  const rows = [appliedRow(seen, own), readsRow(seen, own)];
+  return { is: 'log', form: 'row', group: 'events', rows, most: PAYMENTS };
+}
+
+export const inside = defineInside({
+  kind: READ_MODEL,
+  head: () => ({ setting: 'the read side: a copy for queries', said: NO_NUMBER }),
+  lasting: { events },
+});

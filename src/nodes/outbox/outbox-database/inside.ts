@@ -1,58 +1,176 @@
-/** The inside of a database with an outbox: its last orders, and below each its event. */
-import { diskOf } from '../../../kernel/kinds';
+/**
+ * The inside of a database with an outbox: some orders, and below each its event. It lends the same columns to the
+ * broker and to the consumer, and a customer's phone to the ledger.
+ */
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import {
-  keptAround,
-  NO_NUMBER,
-  noteOver,
-  type LogEntry,
-  type LogRow,
-  type LogRows,
-} from '../../serving/insides/log';
+import type { Inside, Wire } from '../../serving/insides/instruments';
+import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
+import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { counted } from '../../serving/phrases';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE } from '../kinds';
-import { ordersIn, troubledIn, type Order } from '../orders-seen';
+import { COLUMNS, ordersSeen, type Order, type SeenOrders } from '../orders-seen';
 
-function outboxRow(orders: readonly Order[], { world, node }: Watched): LogRow {
-  const waiting = diskOf(node, OUTBOX_DATABASE)?.outbox.size ?? 0;
+type Row = (all: SeenOrders, seen: Watched) => LogRow;
+
+function entriesOf({ orders }: SeenOrders, lookOf: (one: Order) => Omit<LogEntry, 'at'> | null): LogEntry[] {
+  return orders.flatMap((one) => {
+    const look = lookOf(one);
+    return look ? [{ at: one.key, ...look }] : [];
+  });
+}
+
+const stored: Row = (all) => ({
+  name: 'orders',
+  entries: entriesOf(all, (one) => ({
+    state: one.trouble ? 'fresh' : 'settled',
+    isFollowed: one === all.followed,
+  })),
+});
+
+const outbox: Row = (all, { world }) => {
   const isUsed = world.nodes.some(
     ({ kind, params }) => kind === PUBLISHING_SERVICE && params.events === 'outbox',
   );
-  if (!isUsed && waiting === 0)
+  if (!isUsed && !all.orders.some(({ waits }) => waits))
     return {
       name: 'outbox',
       entries: [],
       off: ['No outbox: the event is not stored with its order', 'No outbox'],
     };
-  const entries = orders
-    .filter(({ hasEvent }) => hasEvent)
-    .map(({ key, waits, wasKept }): LogEntry =>
-      waits
-        ? { at: key, state: 'tentative' }
-        : { at: key, text: 'sent', state: wasKept ? 'late' : 'settled' },
-    );
-  const waits = counted(waiting, 'event waits', 'events wait');
+  const entries = entriesOf(all, ({ hasEvent, waits, trouble }) =>
+    hasEvent ? { state: waits ? 'tentative' : trouble === 'kept' ? 'good' : 'settled' } : null,
+  );
   const note =
-    noteOver(entries, 'late', ['events waited here, and were sent later', 'kept, and sent later']) ??
-    noteOver(entries, 'tentative', [`${waits} to be sent`, waits]);
+    noteOver(entries, 'good', ['kept with their orders, and sent later', 'sent later']) ??
+    noteOver(entries, 'tentative', ['safe here until they are sent', 'not sent yet']);
   return { name: 'outbox', entries, note };
+};
+
+const events: Row = (all, { node }) => {
+  const entries = entriesOf(all, ({ trouble, publishedUs: { length } }) => {
+    if (length > 1 && trouble === 'repeated') return { state: 'waits', text: `${String(length)}×` };
+    return {
+      state: length > 0 ? (trouble === 'kept' ? 'late' : 'settled') : trouble === 'lost' ? 'gap' : 'due',
+    };
+  });
+  const why = all.troubled.some(({ metDown }) => metDown)
+    ? [`${node.id} was down: these events never came`]
+    : [];
+  const note =
+    noteOver(entries, 'gap', [...why, 'stored, but never announced'], 'hurts') ??
+    noteOver(entries, 'waits', ['the same events were sent again', 'sent again'], 'warns') ??
+    noteOver(entries, 'late', ['they came late, but they came', 'came late']);
+  return { name: 'events', entries, note };
+};
+
+const inbox: Row = (all) => {
+  const entries = entriesOf(all, ({ parcels, ignored }) =>
+    parcels === 1 ? (ignored > 0 ? { state: 'good', text: 'repeat|again' } : { state: 'settled' }) : null,
+  );
+  const repeats = counted(
+    all.orders.reduce((sum, { ignored }) => sum + ignored, 0),
+    'repeat',
+  );
+  return {
+    name: 'inbox',
+    entries,
+    note: noteOver(entries, 'good', [`the inbox ignored ${repeats}`, repeats], 'warns'),
+  };
+};
+
+const parcels: Row = (all) => {
+  const entries = entriesOf(all, ({ trouble, parcels: count }) => {
+    if (count > 1) return { state: 'harm', text: `${String(count)}×` };
+    return { state: count === 1 ? 'settled' : trouble === 'lost' ? 'gap' : 'due' };
+  });
+  const lost = counted(entries.filter(({ state }) => state === 'gap').length, 'order');
+  const note =
+    noteOver(entries, 'gap', [`${lost} never shipped`], 'hurts') ??
+    noteOver(entries, 'harm', ['shipped more than once'], 'hurts');
+  return { name: 'parcels', entries, note };
+};
+
+function logOf(seen: Watched, rows: readonly Row[]): LogRows {
+  const all = ordersSeen(seen);
+  const [first, last] = [all.troubled.at(0)?.key, all.troubled.at(-1)?.key];
+  const keep = first === undefined || last === undefined ? [] : [first, last, first - 1, first + 1];
+  return {
+    is: 'log',
+    form: 'row',
+    group: 'orders',
+    rows: rows.map((row) => row(all, seen)),
+    keep,
+    most: COLUMNS,
+  };
 }
 
-function tables(seen: Watched): LogRows {
-  const orders = ordersIn(seen.node, seen);
-  const troubled = troubledIn(orders);
-  const entries = orders.map((one): LogEntry => ({
-    at: one.key,
-    state: one.isForgotten ? 'harm' : 'settled',
-    isFollowed: one === troubled,
-  }));
-  const note = noteOver(entries, 'harm', ['stored, but their event was never sent', 'no event'], 'hurts');
-  const rows = [{ name: 'orders', entries, note }, outboxRow(orders, seen)];
-  return { is: 'log', form: 'row', group: 'requests', rows, keep: keptAround(troubled?.key) };
+function fateOf({ trouble, parcels: count }: Order): [ScreenItem, Screen['verdict']] {
+  if (trouble === 'lost')
+    return [
+      { form: 'hole', text: 'No parcel will come' },
+      { text: 'Never shipped.', stress: 'hurts' },
+    ];
+  if (count === 0)
+    return [
+      { form: 'row', text: 'No parcel yet', state: 'waits' },
+      { text: 'Not shipped yet.', stress: 'warns' },
+    ];
+  const item = { form: 'value', small: 'On its way to you', text: counted(count, 'parcel') } as const;
+  if (count > 1)
+    return [
+      { ...item, state: 'harm' },
+      { text: 'Shipped too often.', stress: 'hurts' },
+    ];
+  const text = trouble === 'kept' ? 'Late, but shipped.' : trouble ? 'Shipped only once.' : 'Shipped.';
+  return [item, { text, stress: 'calm' }];
 }
 
+function customer(seen: Watched): Inside {
+  const { followed } = ordersSeen(seen);
+  const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one customer', items: [] };
+  if (!followed) return { said: NO_NUMBER, instruments: [empty] };
+  const [fate, verdict] = fateOf(followed);
+  const order = {
+    form: 'value',
+    text: `Order ${String(followed.key)}`,
+    end: 'stored',
+    state: 'good',
+  } as const;
+  return { said: NO_NUMBER, instruments: [{ ...empty, items: [order, fate], verdict }] };
+}
+
+/** The two writes of the order that is followed. */
+function wires(_: readonly Wire[], seen: Watched): Wire[] {
+  const { followed } = ordersSeen(seen);
+  const service = seen.world.nodes.find(({ kind }) => kind === PUBLISHING_SERVICE);
+  if (!followed || !service) return [];
+  const [{ key: id, hasEvent, trouble }, from] = [followed, service.id];
+  const store = { id, text: hasEvent ? 'one write' : `store ${String(id)}`, look: 'asks' } as const;
+  const first = { from, to: seen.node.id, pieces: [store] };
+  if (hasEvent) return [first];
+  const publish = { id, text: `publish ${String(id)}`, look: trouble ? 'wrong' : 'asks' } as const;
+  return [first, { from, to: String(service.params.broker), pieces: [publish] }];
+}
+
+const lent =
+  (...rows: Row[]) =>
+  (seen: Watched): Inside => ({ said: NO_NUMBER, instruments: [logOf(seen, rows)] });
+
+// A name that ends with `Repeats` follows the events that were sent again.
 export const inside = defineInside({
   kind: OUTBOX_DATABASE,
   head: () => ({ said: NO_NUMBER }),
-  lasting: { tables },
+  lasting: {
+    tables: (seen) => logOf(seen, [stored, outbox]),
+    outboxRepeats: (seen) => (seen.shows.includes('outboxRepeats') ? logOf(seen, [outbox]) : null),
+  },
+  lends: {
+    events: lent(events),
+    parcels: lent(parcels),
+    customer,
+    eventsRepeats: lent(events),
+    parcelsRepeats: lent(inbox, parcels),
+    customerRepeats: customer,
+  },
+  wires,
 });

@@ -39,6 +39,13 @@ export type Effects = {
   newest: Map<number, number>;
 };
 
+/** The consumer whose records took effect last. Only for observers. */
+type Reader = {
+  reader: string;
+  /** The reader before it and the end of that one's work; the offset at which this one began, and has reached. */
+  handover?: { reader: string; done: number; committed: number; reached: number; atUs: number };
+};
+
 export type ResultsState = {
   durable: {
     producers: Map<string, Effects>;
@@ -48,6 +55,7 @@ export type ResultsState = {
     again: Map<number, { from: number; to: number }>;
     /** For each topic partition, the last run of offsets that the readers passed over. */
     skipped: Map<number, { from: number; to: number }>;
+    readers: Map<number, Reader>;
     /** Number of records that took effect after a newer one with the same key. */
     outOfOrder: number;
   };
@@ -73,6 +81,7 @@ function onWork(ctx: ResultsContext, state: ResultsState, { data }: Work): void 
   while (passed.length <= effect.partition) passed.push(0);
   passed[effect.partition] = Math.max(before, effect.to);
   noteSkipped(ctx, state, effect, before);
+  noteReader(ctx, state, message, before);
   const { effects, repeats, overtaken, outOfOrder } = tally;
   ctx.count('effects', effects);
   if (overtaken > 0) ctx.count('overtaken', overtaken);
@@ -109,6 +118,22 @@ function noteSkipped(
     skipped.set(partition, { from: passed, to: from });
     ctx.count('skipped', from - passed);
   } else if (last && from < last.to && to > last.from) skipped.delete(partition);
+}
+
+function noteReader(
+  { nowUs }: ResultsContext,
+  { durable: { readers } }: ResultsState,
+  { from: reader, body: { partition, from, to } }: Asked<LogMessages, 'effect'>,
+  done: number,
+): void {
+  const last = readers.get(partition);
+  if (!last) readers.set(partition, { reader });
+  else if (last.reader !== reader)
+    readers.set(partition, {
+      reader,
+      handover: { reader: last.reader, done, committed: from, reached: to, atUs: nowUs },
+    });
+  else if (last.handover) last.handover.reached = to;
 }
 
 function effectsOf({ durable }: ResultsState, producer: string): Effects {
@@ -214,7 +239,14 @@ export const kind = defineNodeKind({
     },
   },
   boot: (): ResultsState => ({
-    durable: { producers: new Map(), passed: [], again: new Map(), skipped: new Map(), outOfOrder: 0 },
+    durable: {
+      producers: new Map(),
+      passed: [],
+      again: new Map(),
+      skipped: new Map(),
+      readers: new Map(),
+      outOfOrder: 0,
+    },
     note: '',
   }),
   restart: (_ctx, durable) => ({ durable: durable as ResultsState['durable'], note: '' }),

@@ -1,10 +1,9 @@
 /** The inside of an account ledger: its last charges, with those that repeat an order. */
-import { diskOf } from '../../../kernel/kinds';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { ACCOUNT_LEDGER } from '../kinds';
 import { euros } from '../../serving/phrases';
-import { followedIn, paymentsSeen } from '../payments-seen';
+import { followedIn, LISTED, paymentsSeen } from '../payments-seen';
 
 function charges(seen: Watched): LogList {
   const all = paymentsSeen(seen);
@@ -24,13 +23,11 @@ function charges(seen: Watched): LogList {
       };
     })
     .sort((a, b) => a.at - b.at);
-  const tooMuch = diskOf(seen.node, ACCOUNT_LEDGER)?.tooManyCents ?? 0;
-  const said = {
-    value: euros(tooMuch),
-    says: 'charged too much',
-    stress: tooMuch > 0 ? 'hurts' : 'calm',
-  } as const;
-  return { is: 'log', form: 'list', entries, empty: 'no charge yet', said };
+  const value = Math.round(seen.count('chargedAgain', seen.nowUs));
+  const said = { value, says: 'double charges', stress: value > 0 ? 'hurts' : 'calm' } as const;
+  const last = entries.findLastIndex(({ isFollowed }) => isFollowed);
+  const shown = last < 0 ? entries : entries.slice(0, last + 3);
+  return { is: 'log', form: 'list', entries: shown, empty: 'no charge yet', said, most: LISTED };
 }
 
 export const inside = defineInside({

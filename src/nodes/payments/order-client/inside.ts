@@ -46,6 +46,7 @@ function screen(seen: Clients): Screen {
   return {
     is: 'screen',
     title: 'Your bank statement',
+    of: '',
     who: `one of ${counted(seen.params.users, 'customer')}`,
     items: one ? itemsOf(one) : [],
     verdict: one && verdictOf(one),
@@ -63,9 +64,9 @@ function wires(_: readonly Wire[], seen: Clients): Wire[] {
     {
       from: service,
       to: client,
-      pieces: isPaid ? [{ id, text: 'paid', look: 'answers' }] : [],
+      pieces: isPaid && lostAnswers === 0 ? [{ id, text: 'paid', look: 'answers' }] : [],
       ...(lostAnswers > 0 && {
-        said: { value: lostAnswers, says: lostAnswers > 1 ? 'answers lost' : 'answer lost', stress: 'hurts' },
+        said: { value: '', says: 'your answer lost', stress: 'hurts' },
       }),
     },
   ];

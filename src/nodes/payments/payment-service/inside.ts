@@ -6,7 +6,7 @@ import type { Wire } from '../../serving/insides/instruments';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { ACCOUNT_LEDGER } from '../kinds';
 import { euros } from '../../serving/phrases';
-import { followedIn, paymentsSeen, shortKey, type SeenPayment } from '../payments-seen';
+import { followedIn, LISTED, paymentsSeen, shortKey, type SeenPayment } from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
 
 type Service = Seen<PaymentServiceState, ServiceContext['params']>;
@@ -18,52 +18,58 @@ function storeOf({ params, state, world }: Service): Readonly<KeyStore> | undefi
 }
 
 function stepsOf(
-  { payment, charges, receipts }: SeenPayment,
+  { payment, keys: sent, charges, receipts }: SeenPayment,
   hasKeys: boolean,
 ): Pick<LogList, 'above' | 'below'> {
-  const name = hasKeys ? `Key ${shortKey(payment.key)}` : `Order ${String(payment.order)}`;
+  const name = hasKeys ? `Key ${shortKey(sent[0])}` : `Order ${String(payment.order)}`;
   if (charges.length === 0) return {};
   const above = { text: `${name} arrives: charge it`, state: 'settled' } as const;
-  if (charges.length > 1)
-    return { above, below: { text: 'The retry looks new: charge it again', state: 'harm' } };
+  const why = hasKeys && sent.length > 1 ? 'has a new key' : 'looks new';
+  if (charges.length > 1) return { above, below: { text: `The retry ${why}: charge it`, state: 'harm' } };
   if (receipts < 2 || !hasKeys) return { above };
-  return { above, below: { text: 'The retry has a known key: no charge', state: 'late' } };
+  return { above, below: { text: 'The retry has the same key: no charge', state: 'good' } };
 }
 
 function keys(seen: Service): LogList {
   const { params } = seen;
   const all = paymentsSeen(seen);
   const followed = followedIn(all, seen);
-  const steps = followed?.service === seen.node.id ? stepsOf(followed, params.keys !== 'none') : {};
+  const steps: Pick<LogList, 'above' | 'below'> =
+    followed?.service === seen.node.id ? stepsOf(followed, params.keys !== 'none') : {};
   const list = { is: 'log', form: 'list', ...steps } as const;
   if (params.keys === 'none')
     return { ...list, entries: [], off: { name: 'No idempotency keys', says: 'nothing is remembered' } };
   const records = storeOf(seen)?.records;
-  const entries = all
-    .filter(({ payment }) => records?.has(payment.key))
-    .map((one, at): LogEntry => {
-      const { key, cents } = one.payment;
-      const end = records?.get(key)?.answer ? `paid ${euros(cents)}` : 'open';
-      const isFollowed = one === followed;
-      return { at, text: `key ${shortKey(key)}`, end, state: isFollowed ? 'fresh' : 'settled', isFollowed };
-    });
-  return { ...list, name: 'Idempotency keys', entries, empty: 'none yet' };
-}
-
-function head(seen: Service) {
-  const { keys: place, ledger } = seen.params;
-  if (place === 'none') return { said: NO_NUMBER };
-  const says = { ledger: `keys in ${ledger}`, disk: 'keys on disk', memory: 'keys in memory' }[place];
-  return { said: { value: storeOf(seen)?.records.size ?? 0, says } };
+  const stored = all.flatMap((one) =>
+    one.keys.flatMap((key, i) => (records?.has(key) ? [{ one, key, i }] : [])),
+  );
+  const entries = stored.map(({ one, key, i }, at): LogEntry => {
+    const isFollowed = one === followed;
+    const own = i > 0 ? 'harm' : steps.below?.state === 'good' ? 'good' : 'fresh';
+    const end = records?.get(key)?.answer ? `order ${String(one.payment.order)}` : 'open';
+    return { at, text: `key ${shortKey(key)}`, end, state: isFollowed ? own : 'settled', isFollowed };
+  });
+  const last = entries.findLastIndex(({ isFollowed }) => isFollowed);
+  const shown = last < 0 ? entries : entries.slice(0, last + 2);
+  return { ...list, name: 'Idempotency keys', entries: shown, empty: 'none yet', most: LISTED };
 }
 
 function wires(_: readonly Wire[], seen: Watched): Wire[] {
   const one = followedIn(paymentsSeen(seen), seen);
   const last = one?.charges.at(-1);
   if (one?.service !== seen.node.id || !last) return [];
-  const text = last.isRepeat ? 'charge again' : `charge ${euros(last.cents)}`;
+  const text = last.isRepeat
+    ? 'charge again'
+    : one.tries > 1
+      ? 'only one charge'
+      : `charge ${euros(last.cents)}`;
   const pieces = [{ id: last.number, text, look: last.isRepeat ? 'wrong' : 'asks' } as const];
   return [{ from: one.service, to: last.ledger, pieces }];
 }
 
-export const inside = defineInside({ kind: 'payment-service', head, parts: { keys }, wires });
+export const inside = defineInside({
+  kind: 'payment-service',
+  head: () => ({ setting: 'takes payments', said: NO_NUMBER }),
+  parts: { keys },
+  wires,
+});

@@ -3,7 +3,7 @@ import { diskOf } from '../../../kernel/kinds';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import { listed } from '../../serving/phrases';
-import { copiesFor, publishedBy } from '../copies-seen';
+import { COLUMNS, copiesFor, publishedBy } from '../copies-seen';
 import { BROKER } from '../kinds';
 
 function keptRow(seen: Watched): LogRow {
@@ -12,8 +12,8 @@ function keptRow(seen: Watched): LogRow {
   const down = seen.world.nodes.flatMap(({ id, up }) => (up ? [] : id));
   for (const [id, { connected, lifetime }] of subscriptions)
     for (const { at, state } of lifetime === 'ephemeral' ? [] : copiesFor(id, seen.node, seen)) {
-      if (state === 'due' && (!connected || down.includes(id))) kept.set(at, { at, state: 'fresh' });
-      else if (state === 'late') kept.set(at, kept.get(at) ?? { at, state, text: 'sent' });
+      if (state === 'due' && (!connected || down.includes(id))) kept.set(at, { at, state: 'waits' });
+      else if (state === 'late') kept.set(at, kept.get(at) ?? { at, state: 'good' });
       else continue;
       whom.add(id);
     }
@@ -21,16 +21,22 @@ function keptRow(seen: Watched): LogRow {
   if (kept.size === 0 && unkept.length > 0)
     return { name: 'kept', entries: [], off: [`Nothing is kept for ${listed(unkept)}`, 'Nothing is kept'] };
   const [entries, names] = [[...kept.values()].sort((a, b) => a.at - b.at), listed([...whom])];
-  const { length } = entries.filter(({ state }) => state === 'fresh');
+  const { length } = entries.filter(({ state }) => state === 'waits');
   const note =
-    noteOver(entries, 'fresh', [`${String(length)} copies pile up for ${names}`, 'they pile up'], 'warns') ??
-    noteOver(entries, 'late', [`kept for ${names}, and sent later`, 'sent later']);
+    noteOver(entries, 'waits', [`${String(length)} copies pile up for ${names}`, 'they pile up'], 'warns') ??
+    noteOver(entries, 'good', [`kept for ${names}, and sent later`, 'sent later']);
   return { name: 'kept', entries, note };
 }
 
 function topic(seen: Watched): LogRows {
   const entries = publishedBy(seen.node, seen).map((at): LogEntry => ({ at, state: 'settled' }));
-  return { is: 'log', form: 'row', group: seen.node.id, rows: [{ name: 'topic', entries }, keptRow(seen)] };
+  return {
+    is: 'log',
+    form: 'row',
+    group: seen.node.id,
+    rows: [{ name: 'published', entries }, keptRow(seen)],
+    most: COLUMNS,
+  };
 }
 
 export const inside = defineInside({

@@ -1,7 +1,7 @@
 /** The inside of a subscriber: the copies that it has got, waits for, or has lost. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { keptAround, NO_NUMBER, noteOver, type LogRows } from '../../serving/insides/log';
-import { copiesFor } from '../copies-seen';
+import { COLUMNS, copiesFor } from '../copies-seen';
 import { SUBSCRIBER } from '../kinds';
 
 type Subscriber = Watched<{ broker: string; subscription: keyof typeof SETTINGS }>;
@@ -12,19 +12,36 @@ const SETTINGS = {
   resuming: 'subscriber: asks for what it missed',
 };
 
+/** A trouble stays in sight for so many further messages. */
+const HELD = 30;
+
 function copies(seen: Subscriber): LogRows {
   const { world, params, node } = seen;
   const broker = world.nodes.find(({ id }) => id === params.broker);
   const entries = broker ? copiesFor(node.id, broker, seen) : [];
   const count = (state: string): number => entries.filter((one) => one.state === state).length;
   const note =
-    noteOver(entries, 'gap', [`${String(count('gap'))} never came`], 'hurts') ??
-    noteOver(entries, 'late', [`${String(count('late'))} came late, none is lost`, 'came late']) ??
+    noteOver(
+      entries,
+      'gap',
+      [`${String(count('gap'))} messages are lost for good`, `${String(count('gap'))} lost`],
+      'hurts',
+    ) ??
+    noteOver(entries, 'late', ['they came late, but none is lost', 'came late']) ??
     (node.up || params.subscription === 'ephemeral'
       ? undefined
       : noteOver(entries, 'due', [`${String(count('due'))} wait in ${params.broker}`], 'warns'));
-  const keep = note ? [...keptAround(note.from), note.to] : [];
-  return { is: 'log', form: 'row', group: params.broker, rows: [{ name: 'received', entries, note }], keep };
+  const isLate = note && note.to > (entries.at(-1)?.at ?? 0) - HELD;
+  const keep = isLate ? [...keptAround(note.from), note.to] : [];
+  return {
+    is: 'log',
+    form: 'row',
+    group: params.broker,
+    rows: [{ name: 'received', entries, note }],
+    keep,
+    ...(isLate && { until: note.to + 1 }),
+    most: COLUMNS,
+  };
 }
 
 export const inside = defineInside({

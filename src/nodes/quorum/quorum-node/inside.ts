@@ -1,59 +1,78 @@
-/** The inside of a node of a quorum store: how far its copy of one key has come, and its part in a write and a read. */
-import { isGood, type Message } from '../../../kernel/message';
+/** The inside of a node of a quorum store: its part in one write of a key, and in the read after it. */
+import { stateOf } from '../../../kernel/kinds';
 import { neededFor } from '../../../patterns/quorum/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import { NO_NUMBER, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
-import { valueWords } from '../../serving/insides/screen';
+import { NO_NUMBER, type LogRow, type LogRows, type LogStep } from '../../serving/insides/log';
 import { QUORUM_NODE } from '../kinds';
-import { followedRead, newestOn, valuesReceived, versionsSeen, type SeenRead } from '../read-seen';
+import { followedRead, newestOn, valuesReceived, wordsFor, type SeenRead } from '../read-seen';
+import { detectsSplits } from '../sides-seen';
+import { side } from './inside-side';
 import type { QuorumParams } from './state';
 
 type Node = Watched<QuorumParams>;
 
-function noteOf(
-  { node }: Node,
-  { read, write, isStale }: SeenRead,
-  atOf: (value?: number) => number,
-): LogRow['note'] {
-  const [hasRead, hasWritten] = [read.replicas.includes(node.id), write?.replicas.includes(node.id)];
-  const at = atOf(hasRead ? (read.value ?? write?.value) : write?.value);
-  const over = { from: at, to: at };
-  if (hasRead && isStale)
-    return { ...over, words: ['answered the read without the write', 'stale read'], stress: 'hurts' };
-  if (hasRead && hasWritten)
-    return { ...over, words: ['in both: confirmed the write, answered the read', 'write and read'] };
-  if (hasRead) return { ...over, words: ['answered the read'] };
-  return hasWritten ? { ...over, words: ['confirmed the write'] } : undefined;
+function inWrite(seen: Node, { write, read, isStale }: SeenRead): LogStep {
+  const { node, names } = seen;
+  const own = newestOn(node)?.value;
+  if (!write) return { text: `has ${wordsFor(names, own)}`, state: 'settled' };
+  const value = wordsFor(names, write.value);
+  if (write.replicas.includes(node.id))
+    return { text: `confirmed the write of ${value}|wrote ${value}`, state: 'fresh' };
+  if (isStale && read.replicas.includes(node.id))
+    return { text: `had not got ${value}|lacked ${value}`, state: 'gap' };
+  return [own, ...valuesReceived(seen)].includes(write.value)
+    ? { text: `got ${value} later`, state: 'settled' }
+    : { text: `has not got ${value}|lacks ${value}`, state: 'due' };
 }
 
-function copy(seen: Node): LogRows {
-  const [versions, own, followed] = [versionsSeen(seen), newestOn(seen.node), followedRead(seen)];
-  const atOf = (value?: number): number => versions.findIndex((one) => one.value === value) + 1;
-  const note = followed && noteOf(seen, followed, atOf);
-  const received = new Set([own?.value, ...valuesReceived(seen)]);
-  const entries = versions.map(({ value, node, deleted }, i): LogEntry => {
-    const has = own !== undefined && (received.has(value) || node === seen.node.id);
-    const isFollowed = note?.from === i + 1;
-    const here = !isFollowed ? 'settled' : note.stress === 'hurts' ? 'harm' : 'fresh';
-    const text = deleted ? 'none' : valueWords(seen.names, value);
-    return { at: i + 1, text, state: has ? here : 'due', isFollowed };
-  });
-  const row = { entries, note, ...(!own && { empty: 'no value has been written here' }) };
-  return { is: 'log', form: 'row', group: seen.params.group, rows: [row] };
+function inRead({ node, names, world }: Node, { read, write, isStale }: SeenRead): LogStep {
+  if (read.hasFailed) {
+    if (read.server === node.id) return { text: 'refused the read|refused', state: 'harm' };
+    const server = world.nodes.find(({ id }) => id === read.server);
+    if (server && stateOf(server, QUORUM_NODE)?.silent.has(node.id))
+      return { text: `${read.server} cannot reach it|out of reach`, state: 'gap' };
+  }
+  if (!read.replicas.includes(node.id)) return { text: 'not needed for the read|not needed', state: 'due' };
+  if (read.hasFailed) return { text: 'answered the read|answered', state: 'settled' };
+  const value = wordsFor(names, read.value);
+  const good = write?.replicas.includes(node.id) ? 'good' : 'fresh';
+  return { text: `answered the read with ${value}|gave ${value}`, state: isStale ? 'harm' : good };
 }
 
-function head({ params, node, recent, nowUs, secondUs }: Node) {
-  const { replicas, readLevel, readCount, writeLevel, writeCount } = params;
-  const [r, w] = [neededFor(readLevel, readCount, replicas), neededFor(writeLevel, writeCount, replicas)];
-  const { length } = recent().filter(({ kind, subject, atUs }) => {
-    if (kind !== 'send' || atUs <= nowUs - 3 * secondUs) return false;
-    const { from, type, status } = subject as Message;
-    return from === node.id && (type === 'read' || type === 'write') && status !== null && !isGood(status);
-  });
-  return {
-    setting: `a write needs ${String(w)} of ${String(replicas)} copies, a read ${String(r)}`,
-    said: length > 0 ? ({ value: length, says: 'requests failed', stress: 'hurts' } as const) : NO_NUMBER,
-  };
+function needsOf({ replicas, readLevel, readCount, writeLevel, writeCount }: QuorumParams): string[] {
+  return [neededFor(readLevel, readCount, replicas), neededFor(writeLevel, writeCount, replicas)].map(String);
 }
 
-export const inside = defineInside({ kind: QUORUM_NODE, head, lasting: { copy } });
+function noteOf({ node, params }: Node, { read, write, isStale }: SeenRead): LogRow['note'] {
+  if (read.hasFailed) {
+    const words = [`it cannot reach the ${needsOf(params)[0]} copies that a read needs`, 'too few copies'];
+    return read.server === node.id ? { from: 2, to: 2, words, stress: 'hurts' } : undefined;
+  }
+  if (!read.replicas.includes(node.id)) return undefined;
+  if (isStale)
+    return { from: 1, to: 2, words: ['the read and the write share no copy', 'no overlap'], stress: 'hurts' };
+  const words = ['the read and the write overlap at this copy', 'they overlap here'];
+  return write?.replicas.includes(node.id) ? { from: 1, to: 2, words } : undefined;
+}
+
+function copy(seen: Node): LogRows | null {
+  if (detectsSplits(seen.node)) return null;
+  const followed = followedRead(seen);
+  const steps = followed ? [inWrite(seen, followed), inRead(seen, followed)] : [];
+  const entries = steps.map((step, i) => ({ ...step, at: i + 1 }));
+  const row = { entries, note: followed && noteOf(seen, followed), empty: 'nobody has read the key of late' };
+  return { is: 'log', form: 'row', group: seen.params.group, rows: [row], most: 2 };
+}
+
+function head({ params, node }: Node) {
+  if (detectsSplits(node)) return { said: NO_NUMBER };
+  const [[r, w], n] = [needsOf(params), String(params.replicas)];
+  if (r !== w) return { setting: `a write needs ${w} of ${n} copies, a read ${r}`, said: NO_NUMBER };
+  return { setting: 'has one copy', said: { value: `${r} of ${n}`, says: 'must answer' } };
+}
+
+export const inside = defineInside({
+  kind: QUORUM_NODE,
+  head,
+  lasting: { copy, side, refusal: (seen: Node) => (seen.shows.includes('refusal') ? copy(seen) : null) },
+});

@@ -33,6 +33,8 @@ export interface Watched<P = unknown> {
   names: Names;
   /** The names of the parts that the card shows. While the first two are being looked for, it is empty. */
   shows: readonly string[];
+  /** The request that *Why?* replays. A card that follows one case follows this one. */
+  asked?: number;
   /** The entries of the last few thousand events of all nodes, the oldest first. */
   recent: () => readonly TraceEntry[];
   /** The count of a metric of its nodes, or else of the run, in the last microseconds. */
@@ -59,6 +61,8 @@ export interface KindInside<S = unknown, P = unknown> {
   parts?: Readonly<Record<string, Part<Seen<S, P>>>>;
   /** Parts that are shown also while the node is down: its disk, or what the observer knows. */
   lasting?: Readonly<Record<string, Part<Watched<P>>>>;
+  /** Whole insides for the cards of other kinds, which see too little themselves. A lab names one as `kind:name`. */
+  lends?: Readonly<Record<string, (seen: Watched) => Inside>>;
   /** A message that the node has sent or will get, as it is shown beside its wire. Null leaves it out. */
   piece?: (message: Message, seen: Watched<P>) => Pick<Piece, 'text' | 'look' | 'who'> | null;
   /** Changes the wires that `piece` has filled: for a case that is followed, or for a number. */

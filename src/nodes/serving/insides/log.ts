@@ -4,7 +4,7 @@ import type { Said, Stress } from './instruments';
 export type LogEntry = {
   /** Its position. Neighbours differ by one, so that what is left out can be counted. */
   at: number;
-  /** Its position when left out. In a list, a shorter wording may follow a `|`. */
+  /** Its position when left out. A shorter wording may follow a `|`. */
   text?: string;
   /** In a list, small words before the text and words at the right: `#91`, `€30`. */
   small?: string;
@@ -16,8 +16,9 @@ export type LogEntry = {
   /**
    * `fresh`: it has just come, or the story is about it. `tentative`: it may be taken back. `due`: another log has it, and
    * this one will get it. `late`: it came later than usual. `harm`: it does harm or is lost. `gap`: it will never come.
+   * `good`: a defence has done its work. `waits`: somebody waits for it.
    */
-  state: 'settled' | 'fresh' | 'tentative' | 'due' | 'late' | 'harm' | 'gap';
+  state: 'settled' | 'fresh' | 'tentative' | 'due' | 'late' | 'harm' | 'gap' | 'good' | 'waits';
   /** It has a ring, and stays in sight. */
   isFollowed?: boolean;
 };
@@ -26,7 +27,7 @@ export type LogRow = {
   /** It stands at the left, where a card has several rows. */
   name?: string;
   entries: readonly LogEntry[];
-  /** It stands in a place of its own while the whole group has no entry. */
+  /** It stands in a place of its own while the row has no entry. */
   empty?: string;
   /** It stands at the right: `2`, `behind`. */
   said?: Said;
@@ -47,6 +48,10 @@ export type LogRows = {
   /** Logs of one group share their columns, also across cards. */
   group?: string;
   rows: readonly LogRow[];
+  /** The columns of the group end here, however long its logs are. */
+  until?: number;
+  /** The group has at most so many columns, and so wider cells. */
+  most?: number;
   /** Positions that stay in sight while the log grows, the most important first. */
   keep?: readonly number[];
 };
@@ -63,6 +68,8 @@ export type LogList = {
   entries: readonly LogEntry[];
   /** The end that stays in sight; the newest when left out. */
   shows?: 'oldest' | 'newest';
+  /** At most so many entries are shown. */
+  most?: number;
   /** It stands in place of no entries. */
   empty?: string;
   /** What the node did before and after it looked at the list. */

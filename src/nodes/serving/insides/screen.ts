@@ -12,6 +12,8 @@ export type ScreenItem = {
   small?: string;
   /** Below the text of a value, and at the right of the others. */
   end?: string;
+  /** A value that is all that the screen is about has the largest words. */
+  isLarge?: boolean;
   /** `own`: a bubble that the person has sent. */
   state?: 'harm' | 'waits' | 'good' | 'own';
 };

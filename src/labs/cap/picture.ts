@@ -1,0 +1,19 @@
+import type { Lab } from '../../scenario/types';
+
+/** One of the stores between a user in the north and one in the south. */
+export function pictureOf(store: 'ap' | 'cp'): Pick<Lab, 'opening' | 'figure'> {
+  const [north, south] = [`north-${store}`, `south-${store}`];
+  const [one, two, three] = [1, 2, 3].map((number) => `${store}${String(number)}`);
+  return {
+    opening: {
+      cards: [north, one, two, three, south],
+      columns: [1, 1, 2, 1],
+      opened: [{ id: north }, { id: one }, { id: two, high: 2.2 }, { id: three }, { id: south }],
+    },
+    figure: {
+      chart: 'north',
+      series: store.toUpperCase(),
+      title: `${store.toUpperCase()} answers in the north`,
+    },
+  };
+}

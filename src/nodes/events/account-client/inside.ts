@@ -1,0 +1,45 @@
+/** The inside of account users: the phone of one who moves money, and waits for the new balance. */
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Screen, ScreenItem } from '../../serving/insides/screen';
+import { euros, lasting } from '../../serving/phrases';
+import { accountSeen, balanceOf, type SeenAccount } from '../account-seen';
+
+function endOf({
+  answer,
+  askedUs,
+  isSlow,
+  isWrong,
+  sumCents,
+}: SeenAccount): [ScreenItem[], Screen['verdict']] {
+  const balance = { form: 'value', small: 'Your balance' } as const;
+  if (!answer)
+    return [[{ ...balance, text: 'Loading…', state: 'waits' }], { text: 'You wait.', stress: 'warns' }];
+  const shown = { ...balance, text: balanceOf(answer.balanceCents) };
+  if (isWrong)
+    return [
+      [{ ...shown, end: `should be ${balanceOf(sumCents)}`, state: 'harm' }],
+      { text: 'The balance is wrong.', stress: 'hurts' },
+    ];
+  if (!isSlow) return [[shown], { text: 'A quick answer.', stress: 'calm' }];
+  const wait = {
+    form: 'value',
+    small: 'You waited',
+    text: lasting(answer.atUs - askedUs),
+    state: 'harm',
+  } as const;
+  return [[wait, shown], { text: 'A slow answer.', stress: 'hurts' }];
+}
+
+function screen(seen: Watched): Screen {
+  const empty = { is: 'screen', title: 'Your account', of: '', who: 'one user' } as const;
+  const account = accountSeen(seen);
+  if (account?.user !== seen.node.id || !('cents' in account.body)) return { ...empty, items: [] };
+  const { kind, cents } = account.body;
+  const [items, verdict] = endOf(account);
+  const small =
+    account.answer?.accepted === false ? 'Refused' : kind === 'deposit' ? 'You pay in' : 'You take out';
+  const text = kind === 'deposit' ? `+${euros(cents)}` : euros(-cents);
+  return { ...empty, items: [{ form: 'value', small, text }, ...items], verdict };
+}
+
+export const inside = defineInside({ kind: 'account-client', lasting: { screen } });

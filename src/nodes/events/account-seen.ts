@@ -1,0 +1,141 @@
+/** The command that the cards follow, with the replay that its account needed, and the events of that account. */
+import type { Sent } from '../../kernel/exchange';
+import { diskOf } from '../../kernel/kinds';
+import { US_PER_MS } from '../../kernel/time';
+import {
+  movementCents,
+  upcast,
+  type StoredEvent,
+  type StreamPart,
+} from '../../patterns/event-sourcing/index';
+import type { Watched } from '../serving/insides/contract';
+import type { LogEntry } from '../serving/insides/log';
+import { grouped } from '../serving/phrases';
+import { EVENT_STORE } from './kinds';
+import type { CommandAnswer, CommandBody, EventMessages } from './messages';
+import { amountOf } from './own-change';
+
+interface Command {
+  request: number;
+  user: string;
+  service: string;
+  body: CommandBody;
+  askedUs: number;
+  /** What the service read, because the account was not in its memory, and the time at which that came. */
+  load?: StreamPart & { atUs: number };
+  answer?: CommandAnswer & { atUs: number };
+}
+
+export interface SeenAccount extends Command {
+  /** The events of the account up to this command, and their sum. */
+  events: readonly StoredEvent[];
+  sumCents: number;
+  /** The snapshot that was read, or else the newest: the number of events in it, and their sum. */
+  snapshot?: { events: number; cents: number; hasVersion: boolean };
+  /** The replay takes longer than half a real second. */
+  isSlow: boolean;
+  isWrong: boolean;
+  /** The version up to which the replay has come. */
+  replayed: number;
+}
+
+/** In real seconds: a command is followed for so long, and a replay for so long after it began. */
+const HELD_SEC = { command: 1.5, replay: 4 };
+
+function commandsOf({ recent }: Watched): Command[] {
+  const [all, loading] = [new Map<number, Command>(), new Set<number>()];
+  for (const { kind, subject, atUs } of recent()) {
+    if (kind !== 'send' && kind !== 'deliver') continue;
+    const message = subject as Sent<EventMessages>;
+    const { request, from, to } = message;
+    const one = all.get(request);
+    if (message.role === 'request') {
+      if (message.type === 'command' && kind === 'send' && 'cents' in message.body)
+        all.set(request, { request, user: from, service: to, body: message.body, askedUs: atUs });
+      if (message.type === 'read' && message.body.snapshot) loading.add(request);
+    } else if (one && kind === 'deliver' && message.role === 'reply') {
+      if (message.type === 'read' && message.body && loading.delete(request))
+        one.load = { ...message.body, atUs };
+      if (message.type === 'command' && message.body) one.answer = { ...message.body, atUs };
+    }
+  }
+  return [...all.values()];
+}
+
+/** The first of late that needed a replay, or else any. */
+function followedCommand(seen: Watched): Command | undefined {
+  const { nowUs, secondUs, asked } = seen;
+  const all = commandsOf(seen);
+  const stepUs = HELD_SEC.command * secondUs;
+  return (
+    all.find(({ request }) => request === asked) ??
+    all.find(({ load }) => load && load.atUs > nowUs - HELD_SEC.replay * secondUs) ??
+    all.findLast(({ answer }) => answer?.accepted && answer.atUs < Math.floor(nowUs / stepUs) * stepUs)
+  );
+}
+
+export function accountSeen(seen: Watched): SeenAccount | undefined {
+  const { world, nowUs, secondUs } = seen;
+  const command = followedCommand(seen);
+  const service = world.nodes.find(({ id }) => id === command?.service);
+  const store = world.nodes.find(({ id }) => id === service?.params.store);
+  const stream = command && store && diskOf(store, EVENT_STORE)?.streams.get(command.body.stream);
+  if (!command || !service || !stream) return undefined;
+  const { load, answer } = command;
+  const events = stream.events.items.slice(0, answer?.version ?? load?.version ?? stream.events.length);
+  const sumCents = events.reduce((sum, event) => sum + movementCents(upcast(event)), 0);
+  const kept = load
+    ? load.snapshot
+    : stream.snapshots.items
+        .slice(0, stream.snapshots.length)
+        .findLast(({ state }) => state.version <= events.length);
+  const eachUs = Number(service.params.replayTimeMs) * US_PER_MS;
+  const left =
+    load && !answer ? Math.max(0, load.events.length - (nowUs - load.atUs) / Math.max(1, eachUs)) : 0;
+  return {
+    ...command,
+    events,
+    sumCents,
+    ...(kept && {
+      snapshot: { events: kept.state.version, cents: kept.state.balanceCents, hasVersion: kept.version > 0 },
+    }),
+    isSlow: (load?.events.length ?? 0) * eachUs > secondUs / 2,
+    isWrong: answer !== undefined && answer.balanceCents !== sumCents,
+    replayed: events.length - Math.ceil(left),
+  };
+}
+
+/** Some events that stand in one column, by their versions. */
+export interface Stretch extends Pick<LogEntry, 'at' | 'text'> {
+  from: number;
+  to: number;
+}
+
+/** An account has so many columns: its old events together, and its last ones singly. */
+export const STRETCHES = 5;
+
+export function stretchesOf({ events, snapshot }: SeenAccount): Stretch[] {
+  const { length } = events;
+  const old = snapshot?.hasVersion ? snapshot.events : 0;
+  const singles = length - old < STRETCHES ? length - old : STRETCHES - (old > 0 ? 2 : 1);
+  const ends = [
+    old,
+    length - singles,
+    ...Array.from({ length: singles }, (_, i) => length - singles + i + 1),
+  ];
+  return [...new Set(ends.filter((end) => end > 0))].map((to, i, all) => {
+    const from = (all[i - 1] ?? 0) + 1;
+    const count = grouped(to - from + 1);
+    return {
+      at: i + 1,
+      from,
+      to,
+      text: to > from ? `${count} events|${count}` : amountOf(upcast(events[to - 1])),
+    };
+  });
+}
+
+/** A balance, which may have many digits. */
+export function balanceOf(cents: number): string {
+  return `${cents < 0 ? '−' : ''}€${grouped(Math.abs(cents) / 100)}`;
+}

@@ -1,0 +1,25 @@
+/** The inside of brokers: some records of the partition that is followed. */
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import { NO_NUMBER, type LogRows } from '../../serving/insides/log';
+import { LOG_BROKER } from '../kinds';
+import { entriesOf, logOf, partitionSeen } from '../partition-seen';
+
+function records(seen: Watched): LogRows | null {
+  const followed = partitionSeen(seen);
+  if (!followed) return null;
+  return logOf(followed, (one) => [
+    {
+      name: 'the log',
+      entries: entriesOf(one, (at) => ({ state: 'settled', isFollowed: at === one.followed })),
+    },
+  ]);
+}
+
+function head(seen: Watched) {
+  const one = partitionSeen(seen);
+  return one
+    ? { setting: `one of ${String(one.partitions)} partitions, oldest record first`, said: NO_NUMBER }
+    : {};
+}
+
+export const inside = defineInside({ kind: LOG_BROKER, head, lasting: { records } });

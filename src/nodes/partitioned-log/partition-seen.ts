@@ -1,0 +1,80 @@
+/** The partition that the cards follow: where its reader has changed of late, or else where it works now. */
+import { diskOf } from '../../kernel/kinds';
+import type { Watched } from '../serving/insides/contract';
+import type { LogEntry, LogRow, LogRows } from '../serving/insides/log';
+import { GROUP_COORDINATOR, LOG_BROKER, RESULTS } from './kinds';
+
+export interface SeenPartition {
+  partition: number;
+  partitions: number;
+  /** The offsets that are shown. */
+  offsets: readonly number[];
+  /** The reader, the end of its work, and the end of what it has committed. */
+  reader: string;
+  isDown: boolean;
+  done: number;
+  committed: number;
+  /** The reader that began at the commit, and the end of its work. */
+  next?: { reader: string; done: number };
+  /** The record of the customer. */
+  followed: number;
+}
+
+/** A change of readers stays in sight for so many real seconds. */
+const HELD_SEC = 6;
+const COLUMNS = 8;
+
+function range(from: number, to: number): number[] {
+  return Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);
+}
+
+export function partitionSeen({ world, nowUs, secondUs }: Watched): SeenPartition | undefined {
+  const { nodes } = world;
+  const results = nodes.flatMap((node) => diskOf(node, RESULTS) ?? []).at(0);
+  const group = nodes.flatMap((node) => diskOf(node, GROUP_COORDINATOR)?.group ?? []).at(0);
+  if (!results || !group) return undefined;
+  const logs = nodes.flatMap((node) => diskOf(node, LOG_BROKER) ?? []);
+  const all = group.committed.map((offset, partition) => {
+    const { reader = group.owners[partition], handover } = results.readers.get(partition) ?? {};
+    const passed = results.passed.at(partition) ?? 0;
+    const end = Math.max(passed, ...logs.map(({ marks }) => marks.at(partition) ?? 0));
+    const isLate = handover && handover.atUs > nowUs - HELD_SEC * secondUs;
+    const one = isLate
+      ? { ...handover, next: { reader, done: handover.reached } }
+      : { reader, done: passed, committed: Math.max(0, offset), next: undefined };
+    return { ...one, partition, end, isDown: nodes.some(({ id, up }) => id === one.reader && !up) };
+  });
+  const weightOf = ({ isDown, next, done, committed }: (typeof all)[number]): number =>
+    isDown || next ? 1 + Number(isDown) + Math.abs(done - committed) : 0;
+  const calm = all.at(Math.floor(all.length / 2));
+  if (!calm) return undefined;
+  const { end, ...one } = all.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a), calm);
+  const [low, high] = [Math.min(one.done, one.committed), Math.max(one.done, one.committed)];
+  const to = Math.min(end, Math.max(high + 2, low - 2 + COLUMNS));
+  const offsets = range(Math.max(0, Math.min(low - 2, to - COLUMNS)), to).slice(0, 200);
+  const rescued = Math.min(one.done, (one.next?.done ?? one.done) - 1);
+  const isHarmed = one.next && (one.done < one.committed || isRepeating(one));
+  return { ...one, partitions: all.length, offsets, followed: isHarmed ? low : rescued };
+}
+
+/** Tells whether the next reader has more to do again than the last record or two. */
+export function isRepeating({ done, committed }: Pick<SeenPartition, 'done' | 'committed'>): boolean {
+  return done - committed > 2;
+}
+
+/** Rows whose columns all cards of the partition share. */
+export function logOf(one: SeenPartition | undefined, rows: (one: SeenPartition) => LogRow[]): LogRows {
+  const keep = one ? [one.followed, one.done - 1, one.committed - 1, one.done, one.committed] : [];
+  return { is: 'log', form: 'row', group: 'partition', rows: one ? rows(one) : [], keep, most: COLUMNS + 1 };
+}
+
+/** An entry for each offset that has a look. */
+export function entriesOf(
+  { offsets }: SeenPartition,
+  lookOf: (at: number) => Omit<LogEntry, 'at'> | false,
+): LogEntry[] {
+  return offsets.flatMap((at) => {
+    const look = lookOf(at);
+    return look ? [{ at, ...look }] : [];
+  });
+}

@@ -1,0 +1,87 @@
+/** The inside of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
+import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Inside } from '../../serving/insides/instruments';
+import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/insides/log';
+import type { Screen, ScreenItem } from '../../serving/insides/screen';
+import { SAGA_ORCHESTRATOR } from '../kinds';
+import { orderSeen, type SeenOrder } from '../order-seen';
+import { taskOf } from '../wording';
+
+const LOOKS: Readonly<Record<StepState, Pick<LogEntry, 'state' | 'end'>>> = {
+  waiting: { state: 'due' },
+  running: { state: 'tentative' },
+  done: { state: 'settled', end: 'done' },
+  refused: { state: 'waits', end: 'refused' },
+  unknown: { state: 'waits', end: 'unknown' },
+  undoing: { state: 'tentative', end: 'undoing' },
+  undone: { state: 'good', end: 'undone' },
+  stuck: { state: 'harm', end: 'stuck' },
+};
+
+const stepOf = (name: string): number => ORDER_SAGA.findIndex(({ id }) => id === name);
+
+function endOf({ saga: { mode, steps } }: SeenOrder): LogStep | undefined {
+  if (mode === 'needsPerson') return { text: 'A person must step in|Needs a person', state: 'harm' };
+  if (!steps.includes('undone')) return undefined;
+  return { text: 'Compensation undoes them|Compensation', state: 'good' };
+}
+
+function steps(seen: Watched<{ compensates: boolean }>): LogList {
+  const order = orderSeen(seen);
+  const states = order?.saga.steps ?? [];
+  const entries = states.slice(0, states.indexOf('refused') + 1 || undefined).map((state, at): LogEntry => ({
+    at,
+    text: `${taskOf({ step: at, undo: false })}|${ORDER_SAGA[at].id}`,
+    ...LOOKS[state],
+  }));
+  const list = { is: 'log', form: 'list', entries, shows: 'oldest', empty: 'no order yet' } as const;
+  if (!seen.params.compensates)
+    return { ...list, off: { name: 'No compensation', says: 'no step is undone' } };
+  return { ...list, below: order && endOf(order) };
+}
+
+function fateOf({ saga, price, isAbandoned }: SeenOrder): [ScreenItem, Screen['verdict']] {
+  const money = { form: 'value', small: 'Your money', text: price, isLarge: true } as const;
+  const held = saga.steps[stepOf('hold')];
+  if (saga.steps[stepOf('capture')] === 'done')
+    return [
+      { ...money, end: 'paid' },
+      { text: 'Bought.', stress: 'calm' },
+    ];
+  if (held === 'undone')
+    return [
+      { ...money, end: 'given back', state: 'good' },
+      { text: 'You have lost nothing.', stress: 'calm' },
+    ];
+  if (held === 'waiting' || held === 'running' || held === 'refused')
+    return [{ ...money, end: 'not held' }, undefined];
+  if (!isAbandoned && saga.mode !== 'needsPerson') return [{ ...money, end: 'held for now' }, undefined];
+  const text = isAbandoned ? 'No goods, and no money.' : 'You must wait for a person.';
+  return [
+    { ...money, end: 'is still held', state: 'harm' },
+    { text, stress: 'hurts' },
+  ];
+}
+
+function buyer(seen: Watched): Inside {
+  const order = orderSeen(seen);
+  const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
+  if (!order) return { said: NO_NUMBER, instruments: [empty] };
+  const { id, mode, steps: states } = order.saga;
+  const small = states.includes('refused')
+    ? 'cannot be delivered'
+    : mode === 'done'
+      ? 'confirmed'
+      : 'under way';
+  const [money, verdict] = fateOf(order);
+  const items = [{ form: 'row', text: `Order ${String(id)}`, small } as const, money];
+  return { said: NO_NUMBER, instruments: [{ ...empty, items, verdict }] };
+}
+
+export const inside = defineInside({
+  kind: SAGA_ORCHESTRATOR,
+  head: () => ({ said: NO_NUMBER }),
+  lasting: { steps },
+  lends: { buyer },
+});
