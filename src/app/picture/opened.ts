@@ -94,7 +94,7 @@ function columnOf(
   const fixed = slots.map((slot) =>
     openedIn(slot) ? 0 : slot.members.length > 0 ? HEIGHTS[level] : PASSING,
   );
-  const isCrowded = slots.length > 4;
+  const isCrowded = slots.length > 4 || (slots.filter(openedIn).length > 3 && high <= 340);
   const least = slots
     .slice(1)
     .map((slot, i) =>

@@ -8,7 +8,13 @@ export function pictureOf(store: 'ap' | 'cp'): Pick<Lab, 'opening' | 'figure'> {
     opening: {
       cards: [north, one, two, three, south],
       columns: [1, 1, 2, 1],
-      opened: [{ id: north }, { id: one }, { id: two, high: 2.2 }, { id: three }, { id: south }],
+      opened: [
+        { id: north, wide: 1.08 },
+        { id: one },
+        { id: two, high: 2.2 },
+        { id: three },
+        { id: south, wide: 1.08 },
+      ],
     },
     figure: {
       chart: 'north',

@@ -12,9 +12,9 @@ export const beats: CureBeats = {
       cards: ['brokers', 'consumers', 'group', 'results'],
       columns: [3, 1],
       opened: [
-        { id: 'brokers', asOne: true, high: 0.85 },
-        { id: 'consumers', asOne: true, high: 1.8 },
-        { id: 'group', high: 1.05 },
+        { id: 'brokers', asOne: true, high: 1 },
+        { id: 'consumers', asOne: true, high: 1.85 },
+        { id: 'group', high: 1.1 },
         { id: 'results', wide: 0.28 },
       ],
     },
@@ -56,7 +56,7 @@ export const beats: CureBeats = {
     figure: { says: 'records read twice', metric: 'results.repeats', stat: 'count' },
     words: {
       atSec: 5.5,
-      trouble: 'c2 cannot commit, and crashes',
+      trouble: 'c2 fails',
       during:
         '{c2} works, but crashes before it can commit. Records read twice: {#total.before with commit first}, {#total with work first}.',
       outcome:

@@ -15,7 +15,7 @@ export const beats: CureBeats = {
       columns: [1, 1, 4],
       opened: [
         { id: 'web', shows: ['saga-orchestrator:buyer'], wide: 0.55 },
-        { id: 'orchestrator', wide: 0.7 },
+        { id: 'orchestrator', wide: 0.7, isSpare: true },
         { id: 'participants' },
       ],
     },

@@ -16,7 +16,10 @@ function committedRow(one: SeenPartition): LogRow[] {
   const note =
     noteOver(entries, early, words, early === 'harm' ? 'hurts' : 'calm') ??
     noteOver(entries, 'due', ['done, but not committed'], isDown || next ? 'warns' : 'calm') ??
-    noteOver(entries, 'fresh', [`${reader} committed only what was done`, 'done and committed']);
+    noteOver(entries, 'fresh', [
+      ...(next ? [`${reader} committed only what was done`] : []),
+      'done and committed',
+    ]);
   return [{ name: 'committed', entries, note }];
 }
 

@@ -17,7 +17,7 @@ function readerRow(one: SeenPartition): LogRow {
     noteOver(
       entries,
       'gap',
-      [`${reader} ${left} first: ${skipped} skipped`, `${skipped} skipped`],
+      [`${reader} ${left} before the work: ${skipped} skipped`, `${skipped} skipped`],
       'hurts',
     ) ??
     (isGone
@@ -32,12 +32,12 @@ function nextRow(one: SeenPartition): LogRow {
     return {
       name: 'next one',
       entries: [],
-      empty: 'if it fails, another one begins at the commit|begins at the commit',
+      empty: 'after a crash, another consumer begins after the commit|begins after the commit',
     };
   const isSafe = committed <= done && !isRepeating(one);
   const entries = entriesOf(one, (at) => {
     if (at < committed || at >= next.done) return at >= committed && { state: 'due' };
-    if (at < done) return { state: isSafe ? 'late' : 'harm' };
+    if (at < done) return isSafe ? { state: 'late', text: 'again' } : { state: 'harm' };
     return { state: isSafe ? 'good' : 'settled' };
   });
   const began = `${next.reader} began after the commit`;

@@ -69,11 +69,7 @@ function buyer(seen: Watched): Inside {
   const empty: Screen = { is: 'screen', title: 'Your order', of: '', who: 'one buyer', items: [] };
   if (!order) return { said: NO_NUMBER, instruments: [empty] };
   const { id, mode, steps: states } = order.saga;
-  const small = states.includes('refused')
-    ? 'cannot be delivered'
-    : mode === 'done'
-      ? 'confirmed'
-      : 'under way';
+  const small = states.includes('refused') ? 'no delivery' : mode === 'done' ? 'confirmed' : 'under way';
   const [money, verdict] = fateOf(order);
   const items = [{ form: 'row', text: `Order ${String(id)}`, small } as const, money];
   return { said: NO_NUMBER, instruments: [{ ...empty, items, verdict }] };
