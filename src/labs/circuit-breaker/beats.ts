@@ -4,8 +4,8 @@ export const beats: CureBeats = {
   opening: {
     'caller.breaker': false,
     'caller.fallback': true,
-    'caller.workers': 24,
-    'clients.ratePerSec': 36,
+    'caller.workers': 16,
+    'links.latencyMs': 40,
     'dependency.showsRate': true,
   },
   invitation: {

@@ -24,7 +24,7 @@ export const lab: Lab = {
     cards: ['clients', 'lb', 'servers', 'sessions'],
     columns: [1, 1, 1, 1],
     opened: [
-      { id: 'clients', wide: 0.6 },
+      { id: 'clients', wide: 0.72 },
       { id: 'servers', shows: ['logins'], isSpare: true },
       { id: 'sessions', shows: ['logins'], isSpare: true },
     ],

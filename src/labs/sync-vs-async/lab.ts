@@ -30,10 +30,10 @@ export const lab: Lab = {
     opened: [
       { id: 'sync', wide: 0.64 },
       { id: 'async', wide: 0.64 },
-      { id: 'chain', shows: ['load'], wide: 1.45, isSpare: true },
-      { id: 'desk', high: 0.3 },
-      { id: 'queue', shows: ['waiting'], high: 1.05 },
-      { id: 'worker', shows: ['load'], wide: 0.85, isSpare: true },
+      { id: 'chain', shows: ['load'], wide: 1.45 },
+      { id: 'desk', high: 0.36 },
+      { id: 'queue', shows: ['waiting'], high: 1.12 },
+      { id: 'worker', shows: ['load'], wide: 0.85 },
     ],
   },
   scenario: {

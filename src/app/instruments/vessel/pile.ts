@@ -120,7 +120,8 @@ export function drawPile(data: Vessel, place: Place<Vessel>): Mark[] {
   );
   const rim = limit ?? Infinity;
   const high = Math.min(floor - top, Math.ceil(rim / across) * cell.height + 6);
-  const body = { x: (width - inner) / 2 - 4, y: floor - high, width: inner + 8, height: high };
+  const wide = limit === null ? inner : Math.min(inner, across * cell.width + 4);
+  const body = { x: (width - wide) / 2 - 4, y: floor - high, width: wide + 8, height: high };
   if (data.isOff) return lacking(data.name, body);
   const placeOf = (i: number) => ({
     x: width / 2 + ((i % across) + 0.5 - across / 2) * cell.width,

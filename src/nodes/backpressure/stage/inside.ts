@@ -28,7 +28,7 @@ function head({ params }: Stage): Pick<Inside, 'setting' | 'said'> {
 function noteOf({ state, params, count, secondUs }: Stage): Remark {
   const level = buffered(state.buffer);
   const danger =
-    params.itemKb > 0 && params.memoryMb > 0 ? 'they fill its memory, until it crashes' : 'nobody slows down';
+    params.itemKb > 0 && params.memoryMb > 0 ? 'if this goes on, it runs out of memory' : 'nobody slows down';
   if (params.policy === 'unbounded') return level > params.bound ? remark('hurts', danger) : remark('calm');
   if (count('refused', secondUs) > 0) return remark('hurts', 'no room left: new items are refused');
   const pushesBack = params.policy === 'credits' || params.policy === 'block';

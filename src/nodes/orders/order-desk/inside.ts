@@ -7,7 +7,7 @@ import type { DeskContext, DeskState } from './state';
 export const inside = defineInside<DeskState, DeskContext['params']>({
   kind: ORDER_DESK,
   head: ({ params: { outbox, queue } }) => ({
-    setting: `puts an order into ${outbox ? 'its outbox' : queue}, and says “accepted”`,
+    setting: `says “accepted” once it is in ${outbox ? 'its outbox' : queue}`,
     said: NO_NUMBER,
   }),
 });

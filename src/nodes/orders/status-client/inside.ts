@@ -40,7 +40,7 @@ function toldOf(seen: Clients, { message, bar }: Try, checks: readonly Try[]): T
   if (status?.is !== 'ended') return told('accepted', 'good', 'It will be done later.');
   return status.declinedBy === ''
     ? told('accepted, then done', 'good', 'It is on its way.')
-    : told('accepted, then declined', 'harm', 'Sorry, we take it back.');
+    : told('accepted, then declined', 'harm', 'Sorry, cancelled.');
 }
 
 function screen(seen: Clients): Screen {

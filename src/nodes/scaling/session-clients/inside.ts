@@ -46,7 +46,7 @@ function screen(seen: Clients): Screen {
     ...phone,
     items,
     verdict: {
-      text: hasMoved(last) ? 'Another server, still logged in.' : 'You are logged in.',
+      text: hasMoved(last) ? 'You are still logged in.' : 'Logged in.',
       stress: 'calm',
     },
   };

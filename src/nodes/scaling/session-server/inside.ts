@@ -5,6 +5,7 @@ import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Inside, Piece, Said } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { seatsOf, type Seats } from '../../serving/insides/seats';
+import type { Slot, Slots } from '../../serving/insides/slots';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { LATELY_SEC, visitsOf } from '../visits';
 import type { ServerContext, SessionServerState } from './index';
@@ -26,8 +27,15 @@ function movedOf(seen: Server): { came: number[]; left: number[] } {
   return { came: clientsOf(true), left: clientsOf(false) };
 }
 
-function logins(seen: Server): Vessel | null {
-  if (!seen.params.inMemory) return null;
+function stateless({ params: { store }, named }: Server): Slots | null {
+  const slot: Slot = named(store).some(({ up }) => !up)
+    ? { id: 'store', title: 'cannot find any login', short: 'no logins', state: 'missed', isWide: true }
+    : { id: 'store', title: `asks ${store} for the login`, short: 'stateless', state: 'held', isWide: true };
+  return store === '' ? null : { is: 'slots', slots: [slot], more: 0 };
+}
+
+function logins(seen: Server): Vessel | Slots | null {
+  if (!seen.params.inMemory) return stateless(seen);
   const { came, left } = movedOf(seen);
   const items = [...seen.state.sessions].slice(-MOST_ITEMS).map((id): Piece => ({
     id,
@@ -63,9 +71,7 @@ function head(seen: Server): Pick<Inside, 'setting' | 'said'> {
   const { inMemory, store } = seen.params;
   if (inMemory) return { said: loginsSaid(seen) };
   if (store === '') return {};
-  return seen.named(store).some(({ up }) => !up)
-    ? { said: { value: '', says: 'cannot look up any login', stress: 'hurts' } }
-    : { setting: `asks ${store} for logins`, said: NO_NUMBER };
+  return { setting: 'keeps no logins', said: NO_NUMBER };
 }
 
 export const inside = defineInside<SessionServerState, ServerContext['params']>({

@@ -16,7 +16,7 @@ export function logins({ node, world, shows }: Watched): Vessel | null {
     .slice(0, MOST_ITEMS)
     .map((id) => ({ id, text: '', look: node.up ? 'asks' : 'dim' }) as const);
   const note = node.up
-    ? remark('calm', 'session store: one place for all servers', 'session store')
+    ? remark('calm', 'one session store for all', 'session store')
     : remark('hurts', 'no server can reach them');
   return { ...pile, name: 'logins', level: keys.length, items, note };
 }

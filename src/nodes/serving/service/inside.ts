@@ -7,7 +7,7 @@ import { defineInside, type Seen, type Watched } from '../insides/contract';
 import type { Inside, Piece, Said } from '../insides/instruments';
 import { NO_NUMBER } from '../insides/notes';
 import { lookOf, requestPiece } from '../insides/pieces';
-import { seatsOf, type Seats } from '../insides/seats';
+import { seatsOf, type Seat, type Seats } from '../insides/seats';
 import { BULKHEAD, SERVICE } from '../kinds';
 import { lasting, listed } from '../phrases';
 import { senderNames, senderOf } from '../senders';
@@ -23,6 +23,8 @@ function settingOf({ params, state, shows }: Service): string {
   if (params.hangRatio === 1) return 'hangs on every request';
   if (params.failureRatio === 1) return `fails every request${params.failsFast ? ' at once' : ''}`;
   if (state.sidecar && state.routes.length > 0) return `calls ${params.downstream} through its sidecar`;
+  if (params.calls !== '' && shows.includes('load'))
+    return params.takesFrom === '' ? 'calls while the user waits' : 'calls later';
   if (params.calls !== '' && state.dependencies.length <= 4) return `calls ${listed(state.dependencies)}`;
   if (state.routes.length > 0)
     return `calls ${state.routes.length > 2 ? params.downstream : state.routes.join(' or ')}`;
@@ -87,7 +89,14 @@ function load(seen: Service): Seats | null {
   const longest = senderNames(seen.world.nodes)
     .toSorted((a, b) => b.length - a.length)
     .at(0);
-  return { ...all, queue: { ...all.queue, longest }, note: loadNote(seen, all) };
+  const { params, named } = seen;
+  // A consumer's jobs wait in the queue from which it takes them.
+  const limit = params.takesFrom !== '' && all.queue.length === 0 ? 0 : all.queue.limit;
+  const isDoomed = (callee = ''): boolean => !params.retry && named(callee).some(({ up }) => !up);
+  const marked = all.seats.map((seat): Seat | null =>
+    seat && isDoomed(seat.waitsFor) ? { ...seat, look: 'wrong' } : seat,
+  );
+  return { ...all, seats: marked, queue: { ...all.queue, longest, limit }, note: loadNote(seen, all) };
 }
 
 /** Requests by their sender, where several sources share the service. */
