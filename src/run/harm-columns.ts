@@ -34,7 +34,7 @@ export interface HarmColumns {
 }
 
 /** Before any input, a time or a level is that of the last moments, and not that of the start of the run. */
-const CALM_US = 3 * US_PER_S;
+const LATELY_US = 3 * US_PER_S;
 
 const FAILURES = /^(.+)\.requests\.\{failed,rejected,timedOut,dropped\}$/;
 
@@ -69,7 +69,7 @@ export function harmColumns(
   const along = (read: Reader): number[] => columns.asked.map((_, i) => read(edges[i], edges[i + 1]) || 0);
   const read = readerOf(session, counted);
   const isRequests = counted.metric === 'errorsPerSec' || clientsOf(session, counted) !== null;
-  const calmUs = counted.stat === 'count' ? columns.fromUs : Math.max(0, playheadUs - CALM_US);
+  const calmUs = counted.stat === 'count' ? columns.fromUs : Math.max(0, playheadUs - LATELY_US);
   const fromUs = sinceUs <= playheadUs ? sinceUs + (counted.fromSec ?? 0) * US_PER_S : calmUs;
   const total = read(Math.min(fromUs, playheadUs), playheadUs);
   return {
