@@ -1,9 +1,9 @@
 /** The view of a GraphQL query, and queries that a user types. */
-import { barriers, expect, openLab, test } from './support';
+import { barriers, expect, openLab, openView, test } from './support';
 
 test('graphql-n-plus-one runs a typed query, and says why it refuses another', async ({ page }) => {
   await openLab(page, 'graphql-n-plus-one');
-  const view = page.getByRole('region', { name: 'Query rounds' });
+  const view = await openView(page, 'Query rounds');
   const editor = view.getByRole('textbox', { name: 'GraphQL query' });
   await expect(view).toContainText('One request of feed: 41 SQL queries');
 

@@ -1,11 +1,11 @@
 /** The view of a vote. */
-import { expect, openReleased, test } from './support';
+import { expect, openReleased, openView, test } from './support';
 
 test('live-voting: a tally is crashed from its row, and the display names its partition', async ({
   page,
 }) => {
   await openReleased(page, 'live-voting');
-  const view = page.getByRole('region', { name: 'Tally' });
+  const view = await openView(page, 'Tally');
   await expect(view).toContainText('still counting');
   await view.getByRole('button', { name: 'tally1' }).click();
   await page.getByRole('button', { name: 'Crash' }).first().click();

@@ -21,6 +21,8 @@ const GAP = 16;
 const BESIDE = { glyph: 24, button: 26 };
 /** A lower card that is wide enough has its head at the left of the instruments. */
 const LOW = { height: 132, width: 480, head: 156 };
+/** A still lower one has no room below its head, so it may be narrower. */
+const FLAT = { height: 50, width: 420 };
 const NAME: Type = { size: 17, ink: 'ink', isBold: true };
 
 /** The middle of the line of the name, where the glyph and the button stand too. */
@@ -125,7 +127,9 @@ export function drawInside(ask: CardAsk): Mark[] {
   const { face, insides, width, height } = ask;
   const { instruments = [], strip } = insides.cards[face.id] ?? {};
   const side = instruments.map((one) => drawerOf(one)?.headSide?.(one)).find(Boolean);
-  const isLow = (side ? side === 'left' : height < LOW.height) && width >= LOW.width;
+  const isLow =
+    (side ? side === 'left' : height < LOW.height) &&
+    width >= (height < FLAT.height ? FLAT.width : LOW.width);
   const [head, free] = (isLow ? headAtLeft : headOnTop)(headOf(ask), ask);
   const [foot, room] = withStrip(strip, free);
   const all = instrumentsOf(insides);

@@ -21,7 +21,7 @@ const HEIGHTS = { tile: 76, name: 40, line: 46 };
 /** `inChain`: the least width where three or more opened cards stand side by side. */
 const LEAST = { width: 220, inChain: 156, height: 38 };
 /** The least and the wished length of links: at an opened card they carry pieces. */
-const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64] } as const;
+const LINKS = { opened: [56, 148], chain: [44, 148], other: [32, 64], none: [6, 20] } as const;
 const ARC = { width: 40, from: 1000 };
 const PHONE = { share: 400, least: 104, most: 220, gap: 30, tiles: 6 };
 /** On a phone, more opened cards than this are lower and closer. */
@@ -56,7 +56,7 @@ function sharedOut(width: number, shares: readonly number[], least: number): num
 }
 
 /** The widths of the lanes, and of the links between them. */
-function across({ lanes }: Slots, room: Room, small: Small): { widths: number[]; links: number[] } {
+function across({ lanes, routes }: Slots, room: Room, small: Small): { widths: number[]; links: number[] } {
   const shares = lanes.map((lane) => Math.max(0, ...lane.map((slot) => openedIn(slot)?.wide ?? 0)));
   const least = lanes.map((lane, i) =>
     shares[i]
@@ -68,7 +68,12 @@ function across({ lanes }: Slots, room: Room, small: Small): { widths: number[];
   );
   const count = shares.filter(Boolean).length;
   const atOpened = count > 3 ? LINKS.chain : LINKS.opened;
-  const ranges = lanes.slice(1).map((_, i) => (shares[i] || shares[i + 1] ? atOpened : LINKS.other));
+  const ranges = lanes.slice(1).map((lane, i) => {
+    const isJoined = routes.some(({ slots }) =>
+      [lanes[i], lane].every((side) => slots.some((slot) => side?.includes(slot))),
+    );
+    return !isJoined ? LINKS.none : shares[i] || shares[i + 1] ? atOpened : LINKS.other;
+  });
   const free = room.width - sum(least) - sum(ranges.map(([short]) => short));
   const more = sum(ranges.map(([short, long]) => long - short));
   const narrowest = count > 2 ? LEAST.inChain : LEAST.width;

@@ -1,9 +1,17 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  opening: {
+    'exporter.users': 0,
+    'clerks.users': 0,
+    'supplier.users': 0,
+    'shoppers.retry': false,
+    'shoppers.breaker': false,
+    'shoppers.revalidates': false,
+  },
   invitation: {
-    is: 'shoppers read products from api. When api fails, it answers 200 OK with “success: false” in the body.',
-    try: 'Crash db. What does the dashboard of shoppers show?',
+    is: 'api always answers 200 OK, also when it fails. The monitor reads only that status.',
+    try: 'Crash db.',
   },
   break: {
     button: 'Crash the database',
@@ -13,10 +21,10 @@ export const beats: CureBeats = {
       during:
         '{db} is down, and {api} reports each failure in the body only. Failures sent as 200 OK: {#total}.',
       outcome:
-        '{api} sent {#total failures} as 200 OK. {shoppers} read only the status, so their dashboard shows no error.',
+        '{api} sent {#total failures} as 200 OK. The monitor reads only the status, so it shows no error.',
     },
   },
-  harm: { says: 'failures sent as 200', metric: 'api.failuresAs200', stat: 'count' },
+  harm: { says: 'hidden failures', metric: 'shoppers.hiddenFailures', stat: 'count' },
   cure: {
     button: 'Answer with 503',
     setting: 'an error status',
@@ -25,17 +33,19 @@ export const beats: CureBeats = {
       during:
         'Same crash, but {api} answers 503. Hidden failures: {#total.before without an error status}, {#total with it}.',
       outcome:
-        '{api} answers 503, and {shoppers} see that it fails. Hidden failures: {#total.before without an error status}, {#total with it}.',
+        '{api} answers 503, and the monitor sees that it fails. Hidden failures: {#total.before without an error status}, {#total with it}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'retries', metric: '*.retries', stat: 'count' },
+    button: 'Let the clients retry',
+    inputs: ['0s set shoppers.retry true', '0s crash db'],
+    figure: { says: 'retries', metric: 'shoppers.retries', stat: 'count' },
     words: {
+      trouble: 'db is down',
       during:
-        'A client that sees an error tries again. Retries of all clients: {#total.before without an error status}, {#total with it}.',
+        'A client that sees an error tries again. Retries: {#total.before without an error status}, {#total with it}.',
       outcome:
-        'The price: clients now retry while {db} is down. Retries of all clients: {#total.before without an error status}, {#total with it}.',
+        'The price: a 503 makes clients try again, in vain while {db} is down. Retries: {#total.before without an error status}, {#total with it}.',
     },
   },
 };

@@ -56,7 +56,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'We start again, without a fault. exporter lists all products, page by page.',
       text: 'A cursor says where the next page begins: “after product 81”. An offset says “leave out the first 20”.',
-      look: { nodes: ['exporter'] },
+      look: { views: ['topology'], nodes: ['exporter'] },
       task: { says: 'Set Paging to “by offset”.', does: 'set api.paging offset' },
       pace: 2,
       shows: [{ promise: 'pages-complete', held: true }],
@@ -65,7 +65,7 @@ export const guide: Guide = {
       atSec: 22,
       caption: 'exporter now gets some products twice, and misses others.',
       text: 'supplier adds and removes products, and that shifts all later pages. The price of a cursor: nobody can jump to page 7.',
-      look: { nodes: ['exporter', 'supplier'] },
+      look: { views: ['topology'], nodes: ['exporter', 'supplier'] },
       shows: [
         { metric: 'exporter.listedTwice', stat: 'count', atLeast: 1 },
         { promise: 'pages-complete', held: false },

@@ -13,8 +13,8 @@ export const beats: CureBeats = {
     'links.latencyMs': 15,
   },
   invitation: {
-    is: 'Readers want six popular pages. The cache has eight places, and evicts the key that was unused longest: LRU.',
-    try: 'Start scans of keys that are read only once.',
+    is: 'Readers want six popular pages, and the cache has eight places.',
+    try: 'Start scans, which read other keys only once.',
   },
   chart: { opposite: HITS },
   break: {
@@ -24,10 +24,10 @@ export const beats: CureBeats = {
       trouble: 'scans begin',
       during: 'Scans read keys that nobody will want again. Each of them takes a place in {cache}.',
       outcome:
-        'The scans push the popular pages out of {cache}. {#total reads} of evicted pages had to go to {db}.',
+        'The scans push the popular pages out of {cache}. {#total reads} of evicted pages had to wait for the database.',
     },
   },
-  harm: { says: 'misses of evicted keys', metric: 'cache.missedAgain', stat: 'count' },
+  harm: { says: 'popular pages missed', metric: 'cache.missedAgain', stat: 'count' },
   cure: {
     button: 'Evict the least often used',
     setting: 'LFU',
@@ -37,7 +37,7 @@ export const beats: CureBeats = {
       now: 'with LFU',
       during: 'The same scans, but {cache} counts uses, and evicts the key with the fewest: LFU.',
       outcome:
-        'LFU counts uses, so scans only evict each other. Misses of evicted pages: {#total.before with LRU}, {#total with LFU}.',
+        'LFU counts uses, so scans only evict each other. Popular pages missed: {#total.before with LRU}, {#total with LFU}.',
     },
   },
   price: {

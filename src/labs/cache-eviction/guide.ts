@@ -53,7 +53,7 @@ export const guide: Guide = {
     {
       atSec: 26,
       caption: 'No hits at all. LRU always evicts the key that is needed next.',
-      look: { nodes: ['cache', 'db'] },
+      look: { nodes: ['cache'] },
       shows: [{ metric: 'cache.hits', stat: 'count', fromSec: 18, atMost: 0 }],
     },
     {

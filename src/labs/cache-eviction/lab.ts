@@ -57,7 +57,7 @@ export const lab: Lab = {
     try: 'Crash db and see which reads are still answered.',
   },
   firstBreak: 'crash db',
-  opening: { cards: ['readers', 'cache', 'db'], columns: [1, 1, 1], opened: [{ id: 'cache' }] },
+  opening: { cards: ['cache'], columns: [1], opened: [{ id: 'cache' }] },
   names: { keys: [...PAGES.slice(0, 6), 'skis', 'gloves', 'coats', 'sleds', 'boots', 'socks'] },
   scenario: {
     version: 1,

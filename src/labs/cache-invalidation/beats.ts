@@ -3,9 +3,9 @@ import type { CureBeats } from '../../scenario/beats';
 const WRITES = '0s set clients.writeRatio 0.05';
 
 export const beats: CureBeats = {
-  opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 3 },
+  opening: { 'apps.onNews': 'ignore', 'apps.ttlMs': 60_000, 'clients.writeRatio': 0, 'clients.keys': 2 },
   invitation: {
-    is: 'Three servers keep their own copies of the prices in db. They ignore what the others change.',
+    is: 'Three servers keep their own copies of the prices in db.',
     try: 'Change some prices. Which price will a reader see?',
   },
   break: {
@@ -13,6 +13,7 @@ export const beats: CureBeats = {
     inputs: [WRITES],
     words: {
       trouble: 'prices change',
+      atSec: 5,
       during: 'A new price goes through one server to {db}. The other servers keep their old copies.',
       outcome:
         'A new price passes only one server, and the others keep the old one. {#total reads} got a price that {db} no longer has.',
@@ -24,6 +25,7 @@ export const beats: CureBeats = {
     setting: 'invalidation',
     knobs: { 'apps.onNews': 'invalidate' },
     words: {
+      atSec: 5,
       during: 'The same changes. Now {bus} tells the other servers to forget their copy.',
       outcome:
         '{bus} tells the other servers to forget a changed price. Stale reads: {#total.before without invalidation}, {#total with it}.',
@@ -36,6 +38,7 @@ export const beats: CureBeats = {
     isLimit: true,
     words: {
       trouble: 'bus cannot reach app2',
+      atSec: 5,
       during: 'The prices change again, but the messages of {bus} no longer reach {app2}.',
       outcome:
         'The limit: copies are only as fresh as the messages. {app2} hears nothing, and {#total read|reads} got an old price.',

@@ -11,14 +11,15 @@ export const lab: Lab = {
   },
   firstBreak: 'crash bus',
   opening: {
-    cards: ['clients', 'lb', 'apps', 'db', 'bus'],
-    columns: [2, 1, 2],
+    cards: ['bus', 'apps', 'db', 'clients'],
+    columns: [1, 1, 1, 1],
     opened: [
-      { id: 'apps', wide: 2 },
-      { id: 'db', shows: ['values'] },
+      { id: 'apps', wide: 2.6 },
+      { id: 'db', shows: ['values'], wide: 0.8 },
+      { id: 'clients', shows: ['reader'], isSpare: true },
     ],
   },
-  names: { keys: GOODS, values: PRICES },
+  names: { keys: GOODS, values: PRICES, words: { thing: 'price' } },
   scenario: {
     version: 1,
     title: 'Cache invalidation',

@@ -1,9 +1,15 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3, 'clients.keys': 6 },
+  opening: {
+    'app.strategy': 'writeBehind',
+    'clients.writeRatio': 0.3,
+    'clients.keys': 6,
+    'cache.ttlMs': 0,
+    'db.workers': 16,
+  },
   invitation: {
-    is: 'The cache confirms each new price at once, and saves it to db up to two seconds later: write-behind.',
+    is: 'The cache confirms each new price at once, and saves it to db later: write-behind.',
     try: 'Crash the cache in between.',
   },
   break: {
@@ -15,7 +21,7 @@ export const beats: CureBeats = {
       during: '{cache} has crashed with prices that {db} does not have.',
       outcome:
         '{cache} crashed before it saved its writes. {#total confirmed writes} are lost, and {db} still has the old prices.',
-      atSec: 2.5,
+      atSec: 1,
     },
   },
   harm: { says: 'confirmed writes lost', metric: 'cache.writesLost', stat: 'count' },
@@ -29,17 +35,18 @@ export const beats: CureBeats = {
       during: 'The same crash, but a write is confirmed only when {db} has it.',
       outcome:
         'Now a write is confirmed only when {db} has it. Writes lost: {#total.before with write-behind}, {#total with write-through}.',
-      atSec: 2.5,
+      atSec: 1,
     },
   },
   price: {
-    button: 'What does it cost?',
-    inputs: [],
+    button: 'Slow the database',
+    inputs: ['0s slow db 16'],
     figure: { says: 'ms for a write', metric: 'app.writeTimeMs', stat: 'mean' },
     words: {
-      during: 'No crash this time. Every write waits for {db}.',
+      trouble: 'db is slow',
+      during: 'No crash this time, but {db} is slow. Every write waits for it.',
       outcome:
-        'The price: every write waits for {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
+        'The price: every write waits for the slow {db}. It takes {#figure.before ms with write-behind}, {#figure ms with write-through}.',
     },
   },
 };

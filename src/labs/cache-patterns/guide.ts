@@ -18,7 +18,7 @@ export const guide: Guide = {
       atSec: 16,
       caption: 'db is healthy, but 147 requests failed.',
       text: 'With read-through, app has no way to read around the cache.',
-      look: { nodes: ['clients'] },
+      look: { views: ['topology'], nodes: ['clients'] },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 147, atLeast: 147 },
         { node: 'db', up: true },
@@ -57,7 +57,7 @@ export const guide: Guide = {
     {
       atSec: 16,
       caption: 'Answers are slower, but none fails. db now carries every read.',
-      look: { nodes: ['app', 'db'] },
+      look: { views: ['topology'], nodes: ['app', 'db'] },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 0 },
         { metric: 'db.reads', stat: 'rate', fromSec: 12, atLeast: 28 },
@@ -68,7 +68,7 @@ export const guide: Guide = {
       run: { knobs: { 'app.strategy': 'writeBehind', 'clients.writeRatio': 0.3 } },
       atSec: 9.9,
       caption: 'A third pattern, write-behind: the cache acknowledges writes and saves them later.',
-      text: 'Writes are fast, because they do not wait for db. Until they are flushed to db, only the cache has them: the amber keys.',
+      text: 'Writes are fast, because they do not wait for db. Until they are flushed to db, only the cache has them.',
       look: { nodes: ['cache'] },
       task: { says: 'Crash the cache again.', does: 'crash cache' },
       shows: [{ metric: 'cache.dirtyWrites', stat: 'now', atLeast: 1 }],

@@ -20,14 +20,15 @@ export const lab: Lab = {
     try: 'Crash the cache and see who still gets an answer.',
   },
   opening: {
-    cards: ['clients', 'app', 'cache', 'db'],
-    columns: [1, 1, 2],
+    cards: ['app', 'cache', 'db'],
+    columns: [1, 2],
     opened: [
+      { id: 'app', shows: ['writer'], wide: 0.32, isSpare: true },
       { id: 'cache', high: 1.15 },
       { id: 'db', shows: ['values'] },
     ],
   },
-  names: { keys: GOODS, values: PRICES },
+  names: { keys: GOODS, values: PRICES, words: { thing: 'price', writer: 'one of the sellers' } },
   scenario: {
     version: 1,
     title: 'Cache patterns',

@@ -6,18 +6,17 @@ export const beats: CureBeats = {
     'apps.loading': 'everyone',
     'cache.ttlMs': 3_600_000,
     'apps.askAgainMs': 250,
-    'apps.warmKeys': 8,
+    'apps.warmKeys': 1,
     'apps.databaseTimeoutMs': 2500,
-    'clients.keys': 8,
+    'clients.keys': 1,
     'clients.startSec': 3,
-    'clients.ratePerSec': 60,
+    'clients.ratePerSec': 45,
     'db.serviceTimeMs': 1000,
   },
   invitation: {
-    is: 'Most readers want the page home, and the cache has a copy. Loading it from db takes a second.',
-    try: 'Let that one copy expire. How many loads will db get?',
+    is: 'All readers want the page “home”. It was loaded once into the cache, so db is idle.',
+    try: 'Let that copy expire.',
   },
-  figures: { loads: { says: 'loads', metric: 'db.requests.arrived', stat: 'count' } },
   break: {
     button: 'Expire the hot key',
     inputs: ['0s do cache expire'],
@@ -25,11 +24,11 @@ export const beats: CureBeats = {
       trouble: 'home expires',
       during: 'The copy of home has expired. Every reader who misses it asks {db}.',
       outcome:
-        'The page home expired, and every reader went to load it. {#loads loads} of one page went to {db}, where one would do.',
+        'The page “home” expired, and every reader went to load it. {#total loads} of one page went to {db}, where one would do.',
       atSec: 1,
     },
   },
-  harm: { says: 'needless loads', metric: 'app*.needlessLoads', stat: 'count' },
+  harm: { says: 'loads at db', metric: 'db.requests.arrived', stat: 'count' },
   cure: {
     button: 'Let only one reader load it',
     setting: 'a lock',
@@ -37,7 +36,7 @@ export const beats: CureBeats = {
     words: {
       during: 'The same key expires. Now only the reader who gets its lock loads it, and the others wait.',
       outcome:
-        'One reader locks home and loads it, and the others wait. Loads at {db}: {#loads.before without a lock}, {#loads with it}.',
+        'One reader locks “home” and loads it, and the others wait. Loads at {db}: {#total.before without a lock}, {#total with it}.',
       atSec: 1,
     },
   },

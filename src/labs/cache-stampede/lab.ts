@@ -18,12 +18,12 @@ export const lab: Lab = {
   },
   firstBreak: 'crash cache',
   opening: {
-    cards: ['clients', 'apps', 'cache', 'db'],
-    columns: [1, 1, 2],
+    cards: ['apps', 'cache', 'db'],
+    columns: [1, 2],
     opened: [
-      { id: 'apps', wide: 0.62, isSpare: true },
-      { id: 'cache', high: 1.3 },
-      { id: 'db', shows: ['seats'], high: 2.3 },
+      { id: 'apps', shows: ['reader'], asOne: true, wide: 0.32, high: 0.5 },
+      { id: 'cache', high: 1.6 },
+      { id: 'db', shows: ['seats', 'failures'], high: 2.2 },
     ],
   },
   names: { keys: PAGES },

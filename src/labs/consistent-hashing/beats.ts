@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'router.scheme': 'modulo' },
   invitation: {
-    is: 'Five caches share 200 keys. The owner of a key is its hash modulo the number of caches.',
-    try: 'Add a sixth cache. How many keys get a new owner?',
+    is: 'Five cache nodes share 200 keys. The owner of a key is its hash modulo five.',
+    try: 'Add a sixth node.',
   },
   chart: { says: 'keys moved' },
   break: {
@@ -12,9 +12,9 @@ export const beats: CureBeats = {
     inputs: ['0s join node-5'],
     words: {
       trouble: 'node-5 joins',
-      during: 'A sixth cache joins, so {router} now divides each hash by six.',
+      during: 'A sixth node joins, so {router} now divides each hash by six.',
       outcome:
-        'One more cache, and {#total of 200 keys} have a new owner. Each of them misses there and must be loaded again.',
+        'One more node, and {#total of 200 keys} have a new owner. Each of them misses there and must be loaded again.',
       atSec: 3,
     },
   },
@@ -26,25 +26,24 @@ export const beats: CureBeats = {
     words: {
       before: 'with modulo',
       now: 'with a ring',
-      during: 'The same cache joins. On a ring, a key belongs to the next point of a cache.',
+      during: 'The same node joins. On a ring, each node owns some parts, with the keys that lie there.',
       outcome:
-        'On a ring the new cache takes only the keys before its points. Keys moved: {#total.before with modulo}, {#total with a ring}.',
+        'On a ring the new node takes only the keys in its own parts. Keys moved: {#total.before with modulo}, {#total with a ring}.',
       atSec: 3,
     },
   },
   price: {
-    button: 'Give each node only one point',
+    button: 'Give each node only one part',
     inputs: ['0s join node-5'],
     pitfall: { 'router.virtualNodes': 1 },
-    figure: { says: 'times the mean on the fullest node', metric: 'router.fullest', stat: 'last' },
-    chart: { says: 'fullest ÷ mean' },
+    figure: { says: 'keys on the fullest node', metric: 'router.mostKeys', stat: 'last' },
     words: {
       trouble: 'node-5 joins',
-      before: 'with 20 points',
+      before: 'with 20 parts',
       now: 'with one',
-      during: 'The same ring, but each cache has only one point on it.',
+      during: 'The same ring, but each node has only one part of it.',
       outcome:
-        'With few points the shares are uneven. Keys of the fullest cache, in times the mean: {#figure.before with 20 points}, {#figure with one}.',
+        'The pitfall: few parts make uneven shares. Keys on the fullest node: {#figure.before with 20 parts each}, {#figure with one}.',
       atSec: 3,
     },
   },

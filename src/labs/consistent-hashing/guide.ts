@@ -26,7 +26,7 @@ export const guide: Guide = {
       run: { knobs: { 'nodes.ttlMs': 0 }, inputs: ['16.5s join node-5'] },
       atSec: 16,
       caption: 'We start again, with keys and caches placed on a ring.',
-      text: 'Each cache has many points on it. A key belongs to the next point clockwise, so each stripe is one cache. This is consistent hashing.',
+      text: 'Each cache has many points on it. A key belongs to the next point clockwise, so each point gives its cache one part of the ring. This is consistent hashing.',
       question: {
         asks: 'node-5 joins again. How many keys move?',
         answers: [
@@ -44,7 +44,6 @@ export const guide: Guide = {
       atSec: 20,
       caption: 'Only 30 keys moved, all of them to node-5.',
       text: 'Each cache has 20 points on the ring, called virtual nodes.',
-      look: { nodes: ['node-5'] },
       task: { says: 'Give each cache only one point.', does: 'set router.virtualNodes 1' },
       shows: [
         { metric: 'router.keysMoved', stat: 'count', atMost: 30, atLeast: 30 },

@@ -18,11 +18,10 @@ export const lab: Lab = {
   },
   firstBreak: 'crash node-2',
   opening: {
-    cards: ['router', 'nodes'],
-    columns: [1, 1],
-    folded: ['nodes'],
+    cards: ['router'],
+    columns: [1],
     opened: [{ id: 'router' }],
-    view: { id: 'hash-ring', share: 0.37 },
+    view: { id: 'hash-ring', share: 0.4 },
   },
   scenario: {
     version: 1,

@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'app.users': 40 },
   invitation: {
-    is: 'Four databases get the same transfers of coins. Two make both writes in one transaction, and two do not.',
-    try: 'Crash one of their three shards.',
+    is: 'Four databases move the same coins between shards. Only two use a transaction.',
+    try: 'Crash a shard.',
   },
   break: {
     button: 'Crash a shard amid transfers',
@@ -13,7 +13,7 @@ export const beats: CureBeats = {
       trouble: 'shard2 crashes',
       during: 'A shard has crashed. Transfers to its accounts can take the coins, but cannot give them.',
       outcome:
-        'Without a transaction the first write stays, and its coins are gone. {key-value} and {wide-column} left {#total transfers} half done.',
+        'Without a transaction the coins are taken, but never given. Two databases together left {#total transfers} half done.',
     },
   },
   harm: { says: 'transfers half done', metric: 'app.halfTransfers', stat: 'count' },
@@ -39,7 +39,7 @@ export const beats: CureBeats = {
     words: {
       during: 'No crash this time. A transaction first asks each shard to prepare, and then to commit.',
       outcome:
-        'The price: each shard must prepare, then commit. Calls of the last two databases: {#total.before without transactions}, {#total with them}.',
+        'The price: shards must first prepare. All calls of {key-value} and {wide-column}: {#total.before without transactions}, {#total with them}.',
     },
   },
 };

@@ -102,10 +102,10 @@ export const lab: Lab = {
   figure: 'half-done',
   views: ['matrix', 'adviser'],
   opening: {
-    cards: ['databases', 'shards'],
-    columns: [1, 1],
-    opened: [{ id: 'databases' }],
-    folded: ['shards'],
+    cards: DATABASES.map(({ id }) => id),
+    columns: DATABASES.map(() => 1),
+    // The longest name needs a little more room.
+    opened: DATABASES.map(({ id }) => ({ id, wide: id === 'wide-column' ? 1.06 : 1 })),
   },
   invariants: ['money-conserved'],
   experiments,

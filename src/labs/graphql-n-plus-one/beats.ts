@@ -1,9 +1,10 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  opening: { 'profile.ratePerSec': 0 },
   invitation: {
-    is: 'The feed page sends one GraphQL query, and api makes 41 SQL queries of it.',
-    try: 'Slow db down, and see what that does to the pages.',
+    is: 'A page sends one GraphQL query, and api makes 41 SQL queries of it.',
+    try: 'Slow db down.',
   },
   break: {
     button: 'Slow the database',
@@ -11,9 +12,9 @@ export const beats: CureBeats = {
     words: {
       trouble: 'db is 5 times slower',
       during:
-        '{db} is five times slower, and each feed page sends it 41 queries. So far {#total page|pages} failed.',
+        '{db} is five times slower, and each page sends it 41 queries. So far {#total page|pages} failed.',
       outcome:
-        'Each row of the feed has a query of its own, and the slow {db} cannot keep up with them: {#total pages} failed.',
+        'Each row of the page has a query of its own, and the slow {db} cannot keep up with them: {#total pages} failed.',
     },
   },
   harm: { says: 'pages failed', metric: 'errorsPerSec', stat: 'count' },
@@ -31,16 +32,13 @@ export const beats: CureBeats = {
   },
   price: {
     button: 'Trust the order of the rows',
-    inputs: [],
-    pitfall: { 'api.trustsOrder': true },
-    figure: { says: 'wrong answers', metric: 'api.wrongAnswers', stat: 'count' },
+    inputs: ['0s set api.trustsOrder true'],
+    figure: { says: 'wrong pages', metric: 'api.wrongAnswers', stat: 'count' },
     words: {
-      before: 'matched by key',
-      now: 'matched by order',
-      during:
-        '{api} now matches the rows of a batch by their order. Wrong answers: {#total.before by key}, {#total by order}.',
+      trouble: 'api trusts the order',
+      during: '{api} now matches the rows of a batch by their order. Wrong pages so far: {#total}.',
       outcome:
-        'The pitfall: {db} returns the rows of a batch in any order. Wrong answers: {#total.before matched by key}, {#total by order}.',
+        'The price: the rows of a batch come in any order, and get mixed up. Wrong pages: {#total.before without batches}, {#total with them}.',
     },
   },
 };

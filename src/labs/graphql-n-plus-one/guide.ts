@@ -19,7 +19,7 @@ export const guide: Guide = {
       atSec: 10.2,
       caption: 'db is slow now. The profile page needs only one SQL query.',
       text: 'With its way to db and back, that query now takes 60 ms.',
-      look: { nodes: ['profile'] },
+      look: { views: ['topology'], nodes: ['profile'] },
       pace: 2,
       question: {
         asks: 'How long will api need for the profile page?',

@@ -1,11 +1,14 @@
 import type { CureBeats } from '../../scenario/beats';
 
+const DONE = { says: 'runs done', metric: 'results.effects' };
+
 export const beats: CureBeats = {
   opening: { 'schedulers.catchUp': 'none' },
   invitation: {
-    is: 'Only the leader launches jobs, and it renews its lease to stay the leader. Runs that are overdue are dropped.',
-    try: 'Crash the leader and see which runs are missed.',
+    is: 'One of three schedulers is the leader. Only it launches the jobs, each at its time.',
+    try: 'Crash the leader.',
   },
+  chart: { opposite: DONE },
   break: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
@@ -13,29 +16,32 @@ export const beats: CureBeats = {
       trouble: 'leader crashes',
       during: '{$leader} led, and has crashed. Nobody launches a job until its lease has run out.',
       outcome:
-        'Nobody launched a job until the lease of {$leader} had run out. The next leader dropped what was overdue: {#total runs} were missed.',
+        'After {$leader} crashed, nobody led for a while. The next leader dropped what was overdue: {#total runs} were missed.',
     },
   },
-  harm: { says: 'runs missed', metric: 'job-store.missed', stat: 'count' },
+  harm: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10 },
   cure: {
     button: 'Catch up on all runs',
     knobs: { 'schedulers.catchUp': 'all' },
+    setting: 'catch-up',
     words: {
-      before: 'without catching up',
       during:
-        'Same crash, but the next leader catches up. Runs missed: {#total.before without catching up}, {#total with it}.',
+        'Same crash, but the next leader catches up. Runs missed: {#total.before without catch-up}, {#total with it}.',
       outcome:
-        'The next leader launched all runs that were overdue. Runs missed: {#total.before without catching up}, {#total with it}.',
+        'The next leader launched all runs that were overdue. Runs missed: {#total.before without catch-up}, {#total with it}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'runs late', metric: 'results.late', stat: 'count' },
+    button: 'Crash all three for longer',
+    inputs: ['0s crash $leader', '0s..7s crash $1', '0s..7s crash $2'],
+    figure: { says: 'runs late', metric: 'results.late', stat: 'count', toSec: 12 },
+    chart: { opposite: DONE },
     words: {
+      trouble: 'no scheduler runs',
       during:
-        'Runs that are caught up come late. So far: {#total.before late without catching up}, {#total with it}.',
+        'Runs that are caught up come late. So far: {#total.before late without catch-up}, {#total with it}.',
       outcome:
-        'The price: the overdue runs happen, but after their time. Runs late: {#total.before without catching up}, {#total with it}.',
+        'The price: after a long gap, new runs wait behind old ones. Runs late: {#total.before without catch-up}, {#total with it}.',
     },
   },
 };

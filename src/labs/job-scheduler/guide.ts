@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 10.9,
       caption: 's1 leads. It launches each job at its due time, and workers run it.',
-      text: 'It keeps renewing its lease: the right to lead for 4 s more. It notes each launch in job-store. Runs end in results, which users read.',
+      text: 'It keeps renewing its lease: the right to lead for 4 s more. A minute of the timetable passes in a second.',
       look: { nodes: ['s1'] },
       task: { says: 'Crash the leader.', does: 'crash s1' },
       shows: [
@@ -18,7 +18,7 @@ export const guide: Guide = {
     {
       atSec: 17.9,
       caption: 'Nobody led until the lease ended. The new leader counted the missed runs.',
-      text: 'The notes in job-store told it where to go on. It ran only the latest due time of each job: each cross is an earlier one.',
+      text: 'Stored notes told it where to go on. It ran only the latest due time of each job. The earlier ones are missed.',
       shows: [
         { node: 's1', up: false },
         { metric: 'job-store.missed', stat: 'count', atLeast: 1 },
@@ -44,7 +44,6 @@ export const guide: Guide = {
       atSec: 107.9,
       caption: 'The clock showed the same time again, and the invoices ran twice.',
       text: 'In spring the clock skips that time, and they do not run at all.',
-      look: { nodes: ['results'] },
       shows: [{ metric: 'results.doubles', stat: 'count', atLeast: 1, atMost: 1 }],
     },
     {

@@ -157,7 +157,9 @@ export const lab: Lab = {
   figure: 'age',
   views: ['schedule', 'role-timeline', 'space-time', 'capacity'],
   opening: {
-    view: { id: 'schedule', share: 0.4 },
+    cards: ['schedulers'],
+    isColumn: true,
+    view: { id: 'schedule', share: 0.8 },
   },
   folded: ['workers'],
   parts: [

@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'log-controller.partitions': 1 },
   invitation: {
-    is: 'Ten votes a second go into a log with one partition. Each partition has one tally that counts its votes.',
-    try: 'Start the rush, and see who has to wait.',
+    is: 'Votes go into a log with one partition. Each partition has one tally that counts its votes.',
+    try: 'Start the rush.',
   },
   break: {
     button: 'Start the rush',
@@ -41,7 +41,7 @@ export const beats: CureBeats = {
       during:
         'Now the option chooses the partition. Votes that wait: {#figure.before split by voter}, {#figure split by option}.',
       outcome:
-        'The pitfall: all votes for the favourite go to one tally. Votes that wait: {#figure.before split by voter}, {#figure by option}.',
+        'The pitfall: one tally gets the favourite, and a voter can count twice. Waiting: {#figure.before by voter}, {#figure by option}.',
     },
   },
 };

@@ -68,10 +68,9 @@ export const lab: Lab = {
   figure: { chart: 'lag', title: 'Votes that wait' },
   views: ['tally', 'capacity', 'topic-partitions', 'space-time'],
   opening: {
-    cards: ['voters', 'gateways', 'intake', 'log', 'tallies'],
-    columns: [4, 1],
-    opened: [{ id: 'tallies' }],
-    view: { id: 'tally', share: 0.28 },
+    cards: ['log', 'tallies', 'display'],
+    columns: [1, 1, 1],
+    opened: [{ id: 'tallies' }, { id: 'display', wide: 0.33, isSpare: true }],
   },
   folded: ['cheats', 'gateways', 'log', 'tallies'],
   capacity,

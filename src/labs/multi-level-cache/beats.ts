@@ -10,7 +10,7 @@ export const beats: CureBeats = {
     'buffer.on': false,
   },
   invitation: {
-    is: 'A read passes six caches on its way to the disk. All six are switched off, so the disk answers every read.',
+    is: 'A read passes six caches on its way to the disk. All six are switched off.',
     try: 'Send five times as many readers.',
   },
   break: {
@@ -42,14 +42,14 @@ export const beats: CureBeats = {
     },
   },
   price: {
-    button: 'Change some values',
+    button: 'Change some pages',
     inputs: ['0s set clients.writeRatio 0.1'],
-    figure: { says: 'stale reads', metric: 'staleReads', stat: 'count' },
+    figure: { says: 'reads of an old page', metric: 'staleReads', stat: 'count' },
     words: {
-      trouble: 'one request in ten writes',
-      during: 'Now one request in ten changes a value. Copies that the write does not pass stay old.',
+      trouble: 'pages are changed',
+      during: 'Now some requests change a page. A change does not reach every cache.',
       outcome:
-        'The price: copies that a write does not pass stay old. Stale reads: {#total.before without the caches}, {#total with them}.',
+        'The price: a change does not reach every cache. Reads of an old page: {#total.before without the caches}, {#total with them}.',
     },
   },
 };

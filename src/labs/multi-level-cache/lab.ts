@@ -37,6 +37,7 @@ export const lab: Lab = {
     cards: ['clients', ...LEVELS.map(({ id }) => id), 'disk'],
     columns: [1, LEVELS.length + 1],
     opened: [
+      { id: 'clients', shows: ['reader'], wide: 0.26, high: 0.6 },
       ...LEVELS.map(({ id }) => ({
         id,
         shows: ['funnel'],
@@ -45,7 +46,17 @@ export const lab: Lab = {
       { id: 'disk', shows: ['funnel'] },
     ],
   },
-  names: { keys: [...PAGES, ...GOODS.slice(1), ...MORE_GOODS] },
+  names: {
+    keys: [...PAGES, ...GOODS.slice(1), ...MORE_GOODS],
+    words: {
+      browser: 'on the device',
+      cdn: 'in the reader’s city',
+      proxy: 'before the servers',
+      app1: 'in each server',
+      shared1: 'beside the servers',
+      buffer: 'in the database',
+    },
+  },
   scenario: {
     version: 1,
     title: 'Multi-level cache',

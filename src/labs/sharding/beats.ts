@@ -1,12 +1,13 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
+  opening: { 'pairs.ratePerSec': 0, 'reports.ratePerSec': 0, 'app.keySkew': 0 },
   invitation: {
-    is: 'A database is split into four shards. Each shard has one range of keys.',
-    try: 'Number new orders in a row, and see which shard gets them.',
+    is: 'A database is split into four shards. Each has one range of the order numbers.',
+    try: 'Send a rush of new orders.',
   },
   break: {
-    button: 'Number new orders in a row',
+    button: 'Send a rush of new orders',
     inputs: [
       '0s set app.keyOrder loop',
       '0s set app.keys 1000',
@@ -15,35 +16,37 @@ export const beats: CureBeats = {
       '0s spike app 6x',
     ],
     words: {
-      trouble: 'orders in a row',
+      trouble: 'rush of new orders',
       during:
-        'Six times the orders come, numbered in a row. Neighbouring keys lie on one shard: {#total request|requests} failed so far.',
+        'Six times the orders come, numbered in a row. Neighbouring keys lie on one shard: {#total order|orders} failed so far.',
       outcome:
-        'Keys in a row all lie in one range, so one shard gets every new order. It cannot keep up: {#total requests} failed.',
+        'A rush of new orders, with rising numbers: all lie in the range of {s4}. It cannot keep up, and {#total orders} failed.',
     },
   },
-  harm: { says: 'requests failed', metric: 'app.requests.{failed,rejected,timedOut,dropped}', stat: 'count' },
+  harm: { says: 'orders failed', metric: 'app.requests.{failed,rejected,timedOut,dropped}', stat: 'count' },
   cure: {
     button: 'Shard by hash',
     knobs: { 'planner.scheme': 'hash' },
-    setting: 'hashed keys',
+    setting: 'a hash',
     words: {
       before: 'by range',
       now: 'by hash',
       during:
-        'Same orders, but a hash of the key chooses the shard. Requests failed: {#total.before by range}, {#total by hash}.',
+        'Same orders, but a hash of the key chooses the shard. Orders failed: {#total.before by range}, {#total by hash}.',
       outcome:
-        'The hash spreads neighbouring keys over all shards. Requests failed: {#total.before by range}, {#total by hash}.',
+        'The hash spreads neighbouring orders over all shards. Orders failed: {#total.before by range}, {#total by hash}.',
     },
   },
   price: {
-    button: 'What does it cost?',
-    figure: { says: 'shards read by one report', metric: 'router.shardsAScan', stat: 'mean' },
+    button: 'Ask for reports',
+    inputs: ['0s set reports.ratePerSec 10'],
+    figure: { says: 'shards for one report', metric: 'router.shardsAScan', stat: 'mean' },
     words: {
+      trouble: 'reports begin',
       during:
-        'A report reads a range of keys. Shards that it asks: {#figure.before by range}, {#figure by hash}.',
+        'A report reads neighbouring orders. Shards that it asks: {#figure.before by range}, {#figure by hash}.',
       outcome:
-        'The price: a range of keys now lies everywhere. Shards that one report asks: {#figure.before by range}, {#figure by hash}.',
+        'The price: a report needs neighbours, which lie everywhere. Shards that it asks: {#figure.before by range}, {#figure by hash}.',
     },
   },
 };

@@ -11,7 +11,7 @@ export const guide: Guide = {
       },
       atSec: 9.9,
       caption: 'A database is split into four shards. Each has one range of the keys.',
-      text: 's1 has the lowest keys, and s4 the highest. Next, app uses only new order numbers, which count upward.',
+      text: 's1 has the lowest keys, and s4 the highest. Next come only new order numbers, which count upward.',
       question: {
         asks: 'Which shard gets most of that load?',
         answers: [
@@ -76,7 +76,6 @@ export const guide: Guide = {
     {
       atSec: 14,
       caption: 'Every report must ask all four shards.',
-      look: { nodes: ['reports'] },
       task: { says: 'Crash one shard, s2.', does: 'crash s2' },
       shows: [{ metric: 'router.shardsAScan', stat: 'mean', atLeast: 4, atMost: 4 }],
     },
@@ -84,7 +83,6 @@ export const guide: Guide = {
       atSec: 24,
       caption: 'One shard is down, and no report gets an answer.',
       text: 'Ranges keep neighbouring keys together, and a hash spreads the load. Choose by how you read.',
-      look: { nodes: ['reports'] },
       shows: [
         { metric: 'reports.requests.completed', stat: 'count', fromSec: 15, atMost: 0 },
         { metric: 'app.requests.completed', stat: 'count', fromSec: 15, atLeast: 100 },

@@ -159,7 +159,12 @@ export const lab: Lab = {
     },
   ],
   figure: 'waiting',
-  opening: { cards: ['app', 'reports', 'pairs', 'router', 'shards'], view: { id: 'shard-map', share: 0.34 } },
+  opening: {
+    cards: ['router', 'shards'],
+    columns: [1, 1],
+    opened: [{ id: 'router', wide: 0.29, isSpare: true }, { id: 'shards' }],
+  },
+  names: { words: { row: 'order' } },
   views: ['shard-map', 'statechart', 'space-time'],
   invariants: ['one-owner-a-key', 'owner-has-acknowledged-writes', 'no-stale-read'],
   outcomes: [

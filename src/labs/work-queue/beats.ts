@@ -3,8 +3,8 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'queue.delivery': 'atMostOnce', 'consumers.prefetch': 20 },
   invitation: {
-    is: 'queue hands twenty jobs a second to three consumers. It forgets each job when it sends it.',
-    try: 'Crash a busy consumer. What happens to its jobs?',
+    is: 'A queue hands jobs to three consumers, and forgets each job that it sends.',
+    try: 'Crash a busy consumer.',
   },
   break: {
     button: 'Crash a busy consumer',
@@ -12,6 +12,7 @@ export const beats: CureBeats = {
     when: { gauge: 'c1.busyWorkers', above: 2 },
     words: {
       trouble: 'c1 crashes',
+      atSec: 5.4,
       during:
         '{c1} crashed with its jobs, and {queue} kept no copy. Known to be lost so far: {#total job|jobs}.',
       outcome:
@@ -24,7 +25,7 @@ export const beats: CureBeats = {
     knobs: { 'queue.delivery': 'atLeastOnce' },
     setting: 'acknowledgements',
     words: {
-      atSec: 4.6,
+      atSec: 5.4,
       now: 'with them',
       during:
         'Now {queue} keeps each job until a consumer says that it is done. Lost: {#total.before without that}, {#total with it}.',
@@ -34,11 +35,11 @@ export const beats: CureBeats = {
   },
   price: {
     button: 'Lose the acknowledgements',
-    inputs: ['0s..2s cut c1->queue'],
-    figure: { says: 'jobs done again', metric: 'ledger.repeatsKeptOut', stat: 'count' },
+    inputs: ['0s cut c1->queue'],
+    figure: { says: 'jobs done twice', metric: 'ledger.repeatsKeptOut', stat: 'count' },
     words: {
       trouble: '“done” from c1 is lost',
-      atSec: 4.8,
+      atSec: 5.4,
       during:
         'Now {c1} does its jobs, but its “done” does not reach {queue}. Done twice so far: {#total job|jobs}.',
       outcome:

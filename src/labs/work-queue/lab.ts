@@ -18,12 +18,9 @@ export const lab: Lab = {
   },
   firstBreak: 'crash ledger',
   opening: {
-    cards: ['producers', 'queue', 'consumers', 'ledger'],
-    columns: [1, 1, 1, 1],
-    opened: [
-      { id: 'queue', wide: 1.15 },
-      { id: 'consumers', isSpare: true },
-    ],
+    cards: ['producers', 'queue', 'consumers'],
+    columns: [1, 1, 1],
+    opened: [{ id: 'queue' }, { id: 'consumers', isSpare: true }],
   },
   scenario: {
     version: 1,
@@ -181,7 +178,7 @@ export const lab: Lab = {
       series: [{ label: 'present', metric: 'autoscaler.consumers', stat: 'last', colour: 'calm' }],
     },
   ],
-  figure: { chart: 'where', title: 'Messages waiting' },
+  figure: { chart: 'time-to-done', series: 'p99', title: 'Slowest jobs' },
   mainKnobs: ['producers.ratePerSec', 'queue.maxAttempts', 'consumers.failureRatio', 'autoscaler.on'],
   views: ['space-time'],
   invariants: ['messages-conserved', 'one-holder', 'effects-once', 'groups-in-order'],

@@ -1,22 +1,36 @@
 /** Copies as slots, for the insides of caches and their levels. */
-import { diskOf, type SeenNode } from '../../kernel/kinds';
-import type { Message } from '../../kernel/message';
+import { diskOf, stateOf, type SeenNode } from '../../kernel/kinds';
+import { US_PER_S } from '../../kernel/time';
 import type { CacheEntry } from '../../patterns/cache/index';
 import type { Versioned } from '../../patterns/caching-strategies/index';
 import { versionsAt } from '../serving/acknowledged';
-import { clientFields } from '../serving/client-fields';
 import type { Watched } from '../serving/insides/contract';
 import { keyWord, rowOf, valueWord, type Slot } from '../serving/insides/slots';
 import { DATABASE } from '../serving/kinds';
+import type { Task } from './application/state';
 import { APPLICATION } from './kinds';
 
 /** Of a larger cache, only so many keys are looked at. */
 export const MOST_KEYS = 1000;
 export const KEYS_SHOWN = 6;
+/** Nobody watches such a time to live run out. */
+export const LONG_LIFE_US = 60 * US_PER_S;
 
 /** The applications that use a cache. */
 export function usersOf({ world, node }: Watched): SeenNode[] {
   return world.nodes.filter(({ kind, params }) => kind === APPLICATION && params.cache === node.id);
+}
+
+/** In real seconds: from when on a writer notices that it waits. */
+const SLOW_WRITE_SEC = 0.4;
+
+/** The writes that these applications have not confirmed yet after such a time, the oldest first. */
+export function slowWrites({ nowUs, secondUs }: Watched, applications: readonly SeenNode[]): Task[] {
+  return applications
+    .flatMap((node) => [...(stateOf(node, APPLICATION)?.tasks.values() ?? [])])
+    .filter(
+      ({ op, message }) => op === 'write' && message && nowUs - message.sentAtUs > SLOW_WRITE_SEC * secondUs,
+    );
 }
 
 /** The one database whose values a cache or a level holds. */
@@ -39,14 +53,14 @@ export function hasValues({ names }: Watched, database?: SeenNode): boolean {
 }
 
 /** What the database has instead of a value. */
-export function truthWords(seen: Watched, database: SeenNode, key: number, value: number | null): string[] {
+function truthWords(seen: Watched, database: SeenNode, key: number, value: number): string[] {
   const truth = valueWord(seen, key, rowOf(database, key).value);
-  if (value !== null && truth === valueWord(seen, key, value)) return ['another version'];
+  if (truth === valueWord(seen, key, value)) return ['another version'];
   return [`${database.id} has ${truth}`, `${database.id}: ${truth}`];
 }
 
 /** The first version after this one that was confirmed to its writer. A read that begins after that is stale. */
-export function newerVersion(
+function newerVersion(
   { world }: Watched,
   database: SeenNode,
   key: number,
@@ -63,25 +77,16 @@ export function copySlot(
   { value, version, expiresAtUs }: Versioned & Pick<CacheEntry, 'expiresAtUs'>,
   ttlUs: number,
 ): Slot {
-  const isStale =
-    database !== undefined &&
-    rowOf(database, key).version > version &&
-    newerVersion(seen, database, key, version) !== undefined;
+  const isBehind = database !== undefined && rowOf(database, key).version > version;
+  const isStale = isBehind && newerVersion(seen, database, key, version) !== undefined;
   return {
     id: key,
     title: keyWord(seen, key),
-    state: isStale ? 'stale' : 'held',
+    state: isStale ? 'stale' : isBehind ? 'loading' : 'held',
+    ...(isBehind && { note: ['is being changed', 'changes'] }),
     ...(hasValues(seen, database) && { value: valueWord(seen, key, value) }),
     ...(isStale && { note: [...truthWords(seen, database, key, value), 'stale'] }),
-    ...(expiresAtUs < Infinity && { life: Math.min(1, (expiresAtUs - seen.nowUs) / ttlUs) }),
+    ...(expiresAtUs < Infinity &&
+      ttlUs < LONG_LIFE_US && { life: Math.min(1, (expiresAtUs - seen.nowUs) / ttlUs) }),
   };
-}
-
-/** The key of the request that a reply answers; undefined when that is too long ago. */
-export function keyAnswered({ to, call }: Message, { recent }: Watched): number | undefined {
-  const asked = recent().findLast(({ kind, subject }) => {
-    const other = subject as Message;
-    return kind === 'send' && other.role === 'request' && other.from === to && other.call === call;
-  });
-  return asked && clientFields(asked.subject as Message).key;
 }

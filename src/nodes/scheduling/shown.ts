@@ -18,7 +18,7 @@ export type ScheduleRow = {
   when: string;
   isDaily: boolean;
   /** One for each minute, with the worst fate of its runs. `wasRefused`: the storage has refused a launch with an old token. */
-  cells: ({ fate: Fate; runs: number; wasRefused: boolean } | null)[];
+  cells: ({ fate: Fate; runs: number; lateMin: number; wasRefused: boolean } | null)[];
   totals: Totals;
   /** Runs that are overdue now. */
   overdue: number;

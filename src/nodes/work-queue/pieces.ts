@@ -4,7 +4,7 @@ import type { Piece } from '../serving/insides/instruments';
 import type { DeliveryBody } from '../serving/messages';
 
 export function messageName(id: number): string {
-  return String(id % 100);
+  return String(id % 1000);
 }
 
 export function deliveryPiece({ body }: Message): Pick<Piece, 'text' | 'look'> {

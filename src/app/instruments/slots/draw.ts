@@ -1,23 +1,28 @@
 /** Slots: named things in their places. */
+import type { Box } from '../../canvas/geometry';
 import { formatNumber } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import { box, type Mark } from '../marks';
-import { fitted, saidWords, STRESS } from '../type';
+import { fitted, STRESS } from '../type';
 import { funnelMarks } from './funnel';
-import { gridMarks } from './grid';
+import { columnMarks, gridMarks } from './grid';
+import { listsMarks } from './lists';
 import { shelfMarks } from './shelf';
 import { slotWords } from './slot';
 
 type Slots = Named<'slots'>;
 
-const CAPTION = { height: 22, needs: 50, pad: 5 };
+const CAPTION = { height: 22, needs: 50, pad: 10 };
 
 function draw(data: Slots, place: Place<Slots>): Mark[] {
-  const { slots, more, caption, shelf, funnel } = data;
+  const { slots, more, caption, shelf, funnel, lists } = data;
   const { width, height } = place;
-  if (shelf) return shelfMarks(slots, shelf, place);
+  if (shelf) return shelfMarks(data, shelf, place);
+  if (data.columns !== undefined) return columnMarks(slots, data.columns, place);
   if (funnel) return funnelMarks(data, funnel, place);
-  if (!caption || height < CAPTION.needs) return gridMarks(slots, more, { x: 0, y: 0, width, height });
+  const fill = (room: Box, widest?: number): Mark[] =>
+    lists ? listsMarks(lists, room) : gridMarks(slots, more, room, widest);
+  if (!caption || height < CAPTION.needs) return fill({ x: 0, y: 0, width, height });
   const { words, stress = 'calm', frame } = caption;
   const type = {
     size: 15,
@@ -32,15 +37,15 @@ function draw(data: Slots, place: Place<Slots>): Mark[] {
   return [
     ...fitted(words, { x: 0, y: 9 }, width, type),
     ...(frame ? [box(whole, 12, paint)] : []),
-    ...gridMarks(slots, more, room, frame ? Infinity : undefined),
+    ...fill(room, frame ? Infinity : undefined),
   ];
 }
 
-function say({ slots, more, caption, shelf, funnel }: Slots): string[] {
+function say({ slots, more, caption, shelf, funnel, lists = [] }: Slots): string[] {
   const sentences = [
     caption?.words[0],
     funnel && `${formatNumber(Math.round(funnel.reach))} requests a second reach it`,
-    funnel?.said && saidWords(funnel.said),
+    ...lists.map(({ title, note = '' }) => `${title} ${note}`.trim()),
     shelf && `${formatNumber(slots.length)} of ${formatNumber(shelf.places)} places are taken`,
     shelf?.out.length && `Evicted last: ${shelf.out.map(({ title }) => title).join(', ')}`,
     more > 0 && `It holds ${formatNumber(more)} more than these`,
@@ -51,5 +56,6 @@ function say({ slots, more, caption, shelf, funnel }: Slots): string[] {
 export const drawer: Drawer<Slots> = {
   wants: () => ({ least: 190, grows: 1 }),
   draw,
+  headSide: ({ columns }) => (columns === undefined ? undefined : 'left'),
   say,
 };

@@ -1,14 +1,16 @@
 /** Slots in fixed places: in a row, or in several where the place is high. */
 import type { Box } from '../../canvas/geometry';
+import type { Size } from '../../charts/use-size';
 import { formatNumber } from '../../format';
-import { group, type Mark } from '../marks';
+import { around, box, group, type Mark } from '../marks';
 import { fitted } from '../type';
 import { leastWidth, slotMarks, type Slot } from './slot';
 
 const GAP = 6;
-const CELL = { width: 240, height: 150, lowest: 64 };
+const CELL = { width: 260, height: 150, lowest: 64 };
 /** The room for the number of further keys. */
 const MORE = 48;
+const LEAST_COLUMN = 64;
 
 const spanOf = ({ isWide }: Slot): number => (isWide ? 2 : 1);
 
@@ -57,4 +59,17 @@ export function gridMarks(slots: readonly Slot[], more: number, room: Box, wides
     return hidden > 0 ? [...marks, ...fitted([`+ ${formatNumber(hidden)}`], at, MORE - 8)] : marks;
   }
   return [];
+}
+
+/** The last columns that fit. One without a slot has a short stroke. */
+export function columnMarks(slots: readonly Slot[], columns: number, { width, height }: Size): Mark[] {
+  const count = Math.min(columns, Math.floor(width / LEAST_COLUMN));
+  const size = { width: width / count - GAP / 2, height: Math.min(height, 96) };
+  return Array.from({ length: count }, (_, i) => {
+    const slot = slots.find(({ column }) => column === columns - count + i);
+    const at = { x: ((i + 0.5) * width) / count, y: height / 2 };
+    return slot
+      ? group(`slot ${String(slot.id)}`, at, slotMarks(slot, size))
+      : box(around(at, 12, 2), 1, { fill: 'line2' });
+  });
 }

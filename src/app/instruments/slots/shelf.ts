@@ -3,13 +3,13 @@ import type { Size } from '../../charts/use-size';
 import type { Named } from '../drawers';
 import { group, line, text, type Mark, type Type } from '../marks';
 import { pieceMarks, pieceWidth } from '../signs';
-import { fitted, widthOf } from '../type';
+import { fitted, STRESS, widthOf } from '../type';
 import { slotMarks, type Slot } from './slot';
 
 type Shelf = NonNullable<Named<'slots'>['shelf']>;
 
 const LABEL: Type = { size: 15, ink: 'ink', isBold: true };
-const ROWS = { ends: 26, out: 62, reads: 74 };
+const ROWS = { caption: 30, ends: 26, out: 62, reads: 74 };
 const GAP = 6;
 /** Below this width of a place, the shelf has two boards. */
 const NARROW = 60;
@@ -41,13 +41,14 @@ function endMarks([first, last]: Shelf['ends'], width: number, y: number): Mark[
 
 /** The newest victim tips over the edge. It has the key of its place on the shelf, so it glides from there. */
 function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
-  const [size, pitch] = [{ width: 70, height: 36 }, 78];
+  const pitch = width > 800 ? 112 : 78;
+  const size = { width: pitch - 8, height: width > 800 ? 42 : 36 };
   const shown = out.slice(-Math.max(1, Math.floor((width - 80) / pitch)));
   const marks = shown.map((slot, i): Mark => {
     const at = { x: width - (shown.length - i - 0.5) * pitch, y };
     return {
       ...group(`slot ${String(slot.id)}`, at, slotMarks(slot, size)),
-      turn: i === shown.length - 1 ? 12 : 0,
+      turn: i === shown.length - 1 ? 8 : 0,
     };
   });
   const x = width - shown.length * pitch - 6;
@@ -69,12 +70,31 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
     return group(`read ${String(read.id)}`, at, [...pieceMarks(read), end]);
   });
   return [
-    ...fitted(['The last reads, newest at the right', 'The last reads'], { x: 0, y: top + 14 }, width),
+    ...fitted(
+      ['The last reads, newest at the right. A miss must wait for the database.', 'The last reads'],
+      { x: 0, y: top + 14 },
+      width,
+    ),
     ...marks,
   ];
 }
 
-export function shelfMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
+/** The caption stands above the shelf, where there is room. */
+export function shelfMarks(
+  { slots, caption }: Named<'slots'>,
+  shelf: Shelf,
+  { width, height }: Size,
+): Mark[] {
+  if (!caption || height < 240 + ROWS.caption) return boardMarks(slots, shelf, { width, height });
+  const type: Type = { ...LABEL, size: 20, align: 'middle', ink: STRESS[caption.stress ?? 'calm'] };
+  const boards = boardMarks(slots, shelf, { width, height: height - ROWS.caption });
+  return [
+    ...fitted(caption.words, { x: width / 2, y: 14 }, width, type),
+    group('boards', { x: 0, y: ROWS.caption }, boards),
+  ];
+}
+
+function boardMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Size): Mark[] {
   const boards = width / shelf.places < NARROW && height >= 110 ? 2 : 1;
   const across = Math.ceil(shelf.places / boards);
   const [ends, out, reads] = [
@@ -90,7 +110,7 @@ export function shelfMarks(slots: readonly Slot[], shelf: Shelf, { width, height
     title: 'free',
     state: 'absent',
   }));
-  const places = [...free, ...slots].map((slot, i) => {
+  const places = [...slots, ...free].map((slot, i) => {
     const at = { x: ((i % across) + 0.5) * wide, y: top + (Math.floor(i / across) + 0.5) * high - 3 };
     return group(
       `slot ${String(slot.id)}`,
@@ -100,7 +120,7 @@ export function shelfMarks(slots: readonly Slot[], shelf: Shelf, { width, height
   });
   const floor = top + high * boards;
   return [
-    ...(ends > 0 ? endMarks(shelf.ends, width, top - 14) : []),
+    ...(ends > 0 ? endMarks(shelf.ends, boards > 1 ? width : wide * slots.length, top - 14) : []),
     line(
       [
         [0, floor - 2],

@@ -1,7 +1,9 @@
 /** One slot. The lower it is, the fewer lines it has. */
+import type { Point } from '../../canvas/geometry';
 import type { Size } from '../../charts/use-size';
 import type { Named } from '../drawers';
-import { around, box, ORIGIN, text, type Ink, type Mark, type Paint, type Type } from '../marks';
+import { around, box, disc, group, line, ORIGIN, text } from '../marks';
+import type { Ink, Leg, Mark, Paint, Type } from '../marks';
 import { inkOf } from '../signs';
 import { broken, widthOf } from '../type';
 
@@ -21,9 +23,10 @@ const LOOKS: Readonly<Record<Slot['state'], { paint: Paint; ink: Ink; note?: Ink
 };
 const SIZES = [24, 20, 17, 15, 14, 13, 12];
 const LEAD = 4;
+const PADLOCK = 52;
 /** From this height on, a long name is broken into lines. */
 const TWO_LINES = 46;
-const DOT = { most: 12, least: 5 };
+const DOT = { most: 16, least: 5 };
 /** The last part of a life is amber. */
 const NEARLY_OVER = 0.2;
 
@@ -42,14 +45,11 @@ const heightOf = (lines: readonly Line[]): number =>
   lines.reduce((sum, { size }) => sum + size + LEAD, -LEAD);
 
 /** The fullest words that fit. */
-function linesOf(
-  { title, short = title, state, value, note = [], isWide }: Slot,
-  room: number,
-  height: number,
-): Line[] {
+function linesOf(slot: Slot, room: number, height: number): Line[] {
+  const { title, short = title, state, value, note = [], isWide } = slot;
   const { ink, note: noteInk = ink } = LOOKS[state];
   const bold: Type = { ink, isBold: true };
-  const remark = lineOf(note, room, state === 'held' ? 13 : 15, { ink: noteInk });
+  const remark = lineOf(note, room, state === 'held' && room < 160 ? 13 : 15, { ink: noteInk });
   const small = lineOf(note, room, 13, { ink: noteInk });
   const name = (most: number): Line[] => lineOf([title, short], room, most, bold);
   const wrapped = broken(title, room, { ...bold, size: 15 }).flatMap((part) =>
@@ -57,11 +57,16 @@ function linesOf(
   );
   const whole = wrapped.map(({ words }) => words).join(' ') === title ? wrapped : name(15);
   const first =
-    wrapped.length > 1 || state === 'off'
+    wrapped.length > 1 || (state === 'off' && room < 160)
       ? whole
       : name(isWide && height > 50 ? 24 : height <= 50 ? 15 : 20 - (room < 90 ? 3 : 0));
   const told = value === undefined ? [] : [`${title}: ${value}`, `${short}: ${value}`];
-  const both = lineOf([...told, title, short], room, 15, bold);
+  const both = lineOf(
+    [...told, ...(slot.column === undefined ? [title, short] : [value ?? title])],
+    room,
+    15,
+    bold,
+  );
   const choices =
     value === undefined
       ? [[...first, ...remark], [...whole, ...small], [...both, ...small], both]
@@ -91,18 +96,41 @@ function dotMarks({ dots = [] }: Slot, { width, height }: Size, top: number): Ma
   });
 }
 
+function padlock({ x, y }: Point, ink: Ink): Mark[] {
+  const shackle: Leg[] = [
+    [x - 9, y - 4],
+    [x - 9, y - 25, x + 9, y - 25, x + 9, y - 4],
+  ];
+  return [
+    line(shackle, { stroke: ink, thick: 4 }),
+    box(around({ x, y: y + 8 }, 32, 26), 5, { fill: ink }),
+    disc({ x, y: y + 8 }, 3.5, { fill: 'ground' }),
+  ];
+}
+
 /** A slot around the origin. */
-export function slotMarks(slot: Slot, { width, height }: Size): Mark[] {
+export function slotMarks(slot: Slot, size: Size): Mark[] {
+  const { width, height } = size;
+  const { paint, ink } = LOOKS[slot.state];
+  const body = box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), paint);
+  if (!slot.hasLock || width < 260 || height < 56) return [body, ...contentOf(slot, size)];
+  const content = group(
+    'content',
+    { x: PADLOCK / 2, y: 0 },
+    contentOf(slot, { width: width - PADLOCK, height }),
+  );
+  return [body, ...padlock({ x: 32 - width / 2, y: 0 }, ink), content];
+}
+
+function contentOf(slot: Slot, { width, height }: Size): Mark[] {
   const { life, dots } = slot;
   const hasBar = life !== undefined && height >= 72;
-  const words = (room: number): Line[] => linesOf(slot, width - 8, room);
+  const words = (room: number): Line[] => linesOf(slot, width - (width > 100 ? 16 : 8), room);
   const free = height - 6 - (hasBar ? 12 : 0);
   const lines = words(dots && height >= 64 ? Math.max(36, Math.min(free - 24, free * 0.6)) : free);
   const under = dots && height >= 64 ? Math.min(64, free - heightOf(lines) - 10) : 0;
   let y = -(heightOf(lines) + under + (hasBar ? 10 : 0)) / 2;
-  const marks: Mark[] = [
-    box(around(ORIGIN, width - 2, height - 2), Math.min(10, height / 4), LOOKS[slot.state].paint),
-  ];
+  const marks: Mark[] = [];
   for (const { words: one, ...type } of lines) {
     marks.push(text(one, { x: 0, y: y + type.size / 2 }, { ...type, align: 'middle' }));
     y += type.size + LEAD;

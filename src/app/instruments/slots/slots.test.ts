@@ -23,10 +23,12 @@ const sum = (values: readonly number[]): number => values.reduce((all, value) =>
 const dotsOf = ({ slots }: Named<'slots'>, look?: string): number =>
   sum(slots.flatMap(({ dots = [] }) => dots.map((some) => (!look || some.look === look ? some.count : 0))));
 
-it('the servers show every load of the expired key', async () => {
-  const { of, value } = await seenIn('cache-stampede', 0, 0.3);
+it('the database counts every load of the expired key, also those that it refuses', async () => {
+  const { cards, of, value } = await seenIn('cache-stampede', 0, 1);
   expect(of('cache').slots[0]).toMatchObject({ title: 'home', state: 'missed' });
-  expect(sum(['app1', 'app2', 'app3'].map((id) => dotsOf(of(id))))).toBe(value + 1);
+  expect(cards.db?.said).toMatchObject({ value, says: 'loads of home' });
+  // Four workers and a queue of 16 have the others.
+  expect((cards.db?.instruments[1] as Named<'slots'>).lists?.[0]?.pieces).toHaveLength(value - 20);
 });
 
 it('scans evict popular keys under LRU, and only each other under LFU', async () => {
@@ -62,17 +64,21 @@ it('the router marks the keys that have moved', async () => {
 });
 
 it('the databases show one transfer, and count those that are half done', async () => {
-  const { cards, of, value } = await seenIn('database-choice', 0);
-  const ids = ['relational', 'document', 'key-value', 'wide-column'];
-  expect(sum(ids.map((id) => Number(cards[id]?.said?.value)))).toBe(value);
-  expect(
-    new Set(
-      ids.map((id) =>
-        of(id)
-          .slots.map(({ title }) => title)
-          .join(),
-      ),
-    ).size,
-  ).toBe(1);
-  expect(ids.map((id) => of(id).slots[0].value)).toEqual(['undone', 'undone', 'done', 'done']);
+  const { cards, value } = await seenIn('database-choice', 0);
+  const all = Object.values(cards).map((card) => card?.instruments[0] as Named<'coins'>);
+  expect(sum(all.map(({ lost }) => lost.value))).toBe(value);
+  expect(new Set(all.map(({ purses }) => JSON.stringify(purses))).size).toBe(1);
+  expect(all.map(({ are }) => are)).toEqual(['kept', 'kept', 'lost', 'lost']);
+});
+
+it('orders in a row lie on one shard by range, and by hash a report lies on all', async () => {
+  const shardsIn = async (index: number, title: string) => {
+    const { of } = await seenIn('sharding', index, 3);
+    return ['s1', 's2', 's3', 's4'].map((id) => of(id).slots.filter((slot) => slot.title === title).length);
+  };
+  expect((await shardsIn(0, 'order')).slice(0, 3)).toEqual([0, 0, 0]);
+  expect(Math.max(...(await shardsIn(1, 'order')))).toBeLessThan(8);
+  const reports = await shardsIn(2, 'report');
+  expect(reports[0]).toBeGreaterThan(0);
+  expect(new Set(reports).size).toBe(1);
 });

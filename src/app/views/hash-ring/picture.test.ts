@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RingPicture } from '../../../nodes/placement/shown';
-import { headlineOf, hex, lookOf, movedFrom, ownerOf, sayModulo, sayMove, saySpread } from './picture';
+import { hex, lookOf, movedFrom, ownerOf, sayModulo, sayMove, saySpread, spotOf } from './picture';
 
 const picture: RingPicture = {
   scheme: 'ring',
@@ -57,8 +57,8 @@ it('no two of sixteen nodes look alike', () => {
 
 describe('the number in the ring', () => {
   it('counts the keys out of reach, else those that moved, else all', () => {
-    expect(headlineOf(picture, ['a', 'c'])).toMatchObject({ count: 2, isBad: true });
-    expect(headlineOf(picture, ['db'])).toMatchObject({ count: 1, isBad: false });
-    expect(headlineOf({ ...picture, last: null }, [])).toMatchObject({ count: 3, lines: ['keys'] });
+    expect(spotOf(picture, ['a', 'c'])).toMatchObject({ count: 2, tone: 'bad' });
+    expect(spotOf(picture, ['db'])).toMatchObject({ count: 1 });
+    expect(spotOf({ ...picture, last: null }, [])).toMatchObject({ count: 3, lines: ['keys'] });
   });
 });

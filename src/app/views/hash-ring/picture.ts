@@ -68,21 +68,55 @@ export function lookOf(place: number): NodeLook {
   return { colour: `var(--r${String((place % COLOURS) + 1)})`, second: place >= COLOURS };
 }
 
+/** A hash that is small enough to do the sum. */
+const EXAMPLE = 23;
+
+/** How a key finds its owner without a ring, in lines. */
+export function sayFormula({ scheme, ids }: RingPicture): string {
+  if (scheme !== 'modulo' || ids.length === 0) return 'A formula picks\nthe owner of each key';
+  const rest = EXAMPLE % ids.length;
+  return `A key with hash ${String(EXAMPLE)}:\n${String(EXAMPLE)} modulo ${String(ids.length)} = ${String(rest)},\nso ${ids[rest] ?? ''} owns it`;
+}
+
+/** The nodes that stand out, and the one number of the ring. */
+export interface Spot {
+  nodes: readonly string[];
+  tone: 'bad' | 'warn' | 'ink';
+  count: number;
+  lines: string[];
+}
+
+/** A node with so many times the mean number of keys stands out. */
+const OVERFULL = 1.8;
+
 /**
- * The one number of the ring: the keys whose owners cannot be asked, else those that moved last, else all.
+ * The keys whose owners cannot be asked, else those of a node that has far too many, else those that moved last, else all.
  * @param out nodes that cannot be asked
  */
-export function headlineOf(
-  { ids, keys, shares, last }: RingPicture,
+export function spotOf(
+  { ids, keys, shares, last, before, points }: RingPicture,
   out: readonly string[],
-): { count: number; lines: string[]; isBad: boolean } {
+): Spot {
   const gone = ids.filter((id) => out.includes(id));
   const ofAll = `of ${formatNumber(keys)} keys`;
   if (gone.length > 0) {
     const count = gone.reduce((sum, id) => sum + (shares.counts[ids.indexOf(id)] ?? 0), 0);
     const whose = gone.length === 1 ? gone.join() : counted(gone.length, 'node');
-    return { count, lines: [ofAll, `are on ${whose},`, 'out of reach'], isBad: true };
+    return { nodes: gone, tone: 'bad', count, lines: [ofAll, `are on ${whose},`, 'out of reach'] };
   }
-  if (last) return { count: last.moved, lines: [ofAll, 'got a new owner'], isBad: false };
-  return { count: keys, lines: ['keys'], isBad: false };
+  if (shares.maxByMean > OVERFULL) {
+    const count = Math.max(...shares.counts);
+    const fullest = ids[shares.counts.indexOf(count)] ?? '';
+    return { nodes: [fullest], tone: 'warn', count, lines: [`keys belong to ${fullest}`] };
+  }
+  if (!last) return { nodes: [], tone: 'ink', count: keys, lines: ['keys'] };
+  const nodes = ids.filter((id) => before && !before.ids.includes(id));
+  if (!points || nodes.length !== 1)
+    return { nodes: [], tone: 'ink', count: last.moved, lines: [ofAll, 'got a new owner'] };
+  return {
+    nodes,
+    tone: 'bad',
+    count: last.moved,
+    lines: ['keys moved to the', `parts of ${nodes.join()}`],
+  };
 }

@@ -2,50 +2,45 @@ import type { CSSProperties } from 'react';
 import type { Fate, Schedule, ScheduleRow } from '../../../nodes/scheduling/shown';
 import { counted } from '../../../scenario/wording';
 import { usePromisePicture } from '../cluster/use-promise-picture';
-import { Aside, Empty, KeyList } from '../frame';
+import { Aside, Empty } from '../frame';
 import styles from './schedule.module.css';
-import { leadSpans, sayRule, sayTotals } from './words';
+import { bracketOf, CATCH_UP, isBehind, leadSpans, sayDaily } from './words';
 
-const FATES: Readonly<Record<Fate, { says: string; sign?: string }>> = {
-  ahead: { says: 'due' },
-  waits: { says: 'due' },
-  onTime: { says: 'ran on time' },
-  overdue: { says: 'overdue' },
-  late: { says: 'ran late' },
-  skipped: { says: 'skipped by rule', sign: '–' },
-  replaced: { says: 'replaced by rule', sign: '›' },
-  missed: { says: 'missed', sign: '×' },
-  lost: { says: 'lost, and nobody knows', sign: '?' },
-  double: { says: 'ran twice', sign: '2' },
+/** `word` stands in the cell, and `sign` in one that is too narrow for it. */
+const FATES: Readonly<Record<Fate, { says: string; word?: string; sign?: string }>> = {
+  ahead: { says: 'due', word: 'due' },
+  waits: { says: 'due', word: 'due' },
+  onTime: { says: 'ran on time', word: 'ran', sign: '✓' },
+  overdue: { says: 'overdue', word: 'waits', sign: '…' },
+  late: { says: 'ran late', word: 'late' },
+  skipped: { says: 'skipped by rule', word: 'skipped', sign: '–' },
+  replaced: { says: 'replaced by rule', word: 'replaced', sign: '›' },
+  missed: { says: 'missed', word: 'missed', sign: '×' },
+  lost: { says: 'lost, and nobody knows', word: 'lost', sign: '?' },
+  double: { says: 'ran twice', word: 'twice', sign: '2' },
 };
-const KEY: readonly Fate[] = [
-  'ahead',
-  'onTime',
-  'overdue',
-  'late',
-  'skipped',
-  'replaced',
-  'missed',
-  'lost',
-  'double',
-];
-const REFUSED = 'old leader refused';
 
 /** The schedule board: a row for each job, a column for each minute, and above them who led. */
 export function View() {
   const board = usePromisePicture<Schedule>('schedule');
   if (!board) return <Empty label="Schedule">There is no schedule to show yet.</Empty>;
-  const { clock, minutes, now, rows } = board;
-  const cells = rows.flatMap((row) => row.cells);
-  const shown = KEY.filter((fate, index) => index < 2 || cells.some((cell) => cell?.fate === fate));
+  const { clock, minutes, now, rows, catchUp } = board;
+  const bracket = bracketOf(board);
   return (
-    <Aside label="Schedule" title={`Berlin, ${clock} · one minute a second`}>
-      <div className={styles.board} style={{ '--minutes': minutes.length } as CSSProperties}>
+    <Aside
+      label="Schedule"
+      title={`It is ${clock.slice(0, 5)} in Berlin. A minute passes in a second. ${sayDaily(board)}`}
+    >
+      <div
+        className={styles.board}
+        data-behind={isBehind(rows) || undefined}
+        style={{ '--minutes': minutes.length } as CSSProperties}
+      >
         <div className={styles.row} aria-hidden>
           <span />
           {minutes.map(({ time, isAfterChange }, index) => (
             <span key={index} className={styles.time} data-change={isAfterChange || undefined}>
-              {/[05]$/.test(time) && index < minutes.length - 2 && time}
+              {/[05]$/.test(time) && index < minutes.length - 1 && time}
             </span>
           ))}
         </div>
@@ -58,33 +53,31 @@ export function View() {
               data-nobody={leader === '' || undefined}
               style={{ gridColumn: `span ${String(length)}` }}
             >
-              {leader === '' ? length > 2 && 'none' : length > 1 && leader}
+              {leader === '' ? length > 2 && 'no leader' : leader}
+              {leader !== '' && length > 2 && <span className={styles.word}> launches the jobs</span>}
             </span>
           ))}
         </div>
-        {rows.map((row) => (
-          <Row key={row.job} row={row} minutes={minutes} now={now} />
-        ))}
-      </div>
-      <div className={styles.key}>
-        <KeyList>
-          {shown.map((fate) => (
-            <li key={fate}>
-              <Mark fate={fate} wasRefused={false} />
-              {FATES[fate].says}
-            </li>
+        {rows
+          .filter(({ cells }) => cells.some(Boolean))
+          .map((row) => (
+            <Row key={row.job} row={row} minutes={minutes} now={now} />
           ))}
-          {cells.some((cell) => cell?.wasRefused) && (
-            <li>
-              <Mark fate="late" wasRefused />
-              {REFUSED}
-            </li>
+        <div className={`${styles.row} ${styles.below}`}>
+          {bracket && (
+            <span
+              className={styles.bracket}
+              data-harm={bracket.isHarm || undefined}
+              style={{ gridColumn: `${String(bracket.from + 2)} / ${String(bracket.to + 3)}` }}
+            >
+              {bracket.says}
+            </span>
           )}
-        </KeyList>
+        </div>
+        <p className={styles.rule} data-off={catchUp === 'none' || undefined}>
+          <b>{CATCH_UP[catchUp][0]}:</b> {CATCH_UP[catchUp][1]}
+        </p>
       </div>
-      <p className={styles.words}>
-        {sayTotals(board)} <b>{sayRule(board)}</b>
-      </p>
     </Aside>
   );
 }
@@ -97,7 +90,7 @@ function Row({ row, minutes, now }: { row: ScheduleRow } & Pick<Schedule['pictur
         <small>{row.when}</small>
       </span>
       {row.cells.map((cell, index) => {
-        const refusal = cell?.wasRefused ? `, ${REFUSED}` : '';
+        const refusal = cell?.wasRefused ? ', old leader refused' : '';
         const many = cell && cell.runs > 1 ? `, the worst of ${counted(cell.runs, 'run')}` : '';
         const label = cell
           ? `${minutes[index]?.time ?? ''}${many}: ${FATES[cell.fate].says}${refusal}`
@@ -111,7 +104,7 @@ function Row({ row, minutes, now }: { row: ScheduleRow } & Pick<Schedule['pictur
             aria-label={label}
             title={label}
           >
-            {cell && <Mark fate={cell.fate} wasRefused={cell.wasRefused} />}
+            {cell && <Mark {...cell} />}
           </span>
         );
       })}
@@ -119,10 +112,14 @@ function Row({ row, minutes, now }: { row: ScheduleRow } & Pick<Schedule['pictur
   );
 }
 
-function Mark({ fate, wasRefused }: { fate: Fate; wasRefused: boolean }) {
+function Mark({ fate, lateMin, wasRefused }: NonNullable<ScheduleRow['cells'][number]>) {
+  const { word, sign } = FATES[fate];
+  const isLate = fate === 'late' && lateMin > 0;
   return (
     <i className={styles.mark} data-fate={fate} aria-hidden>
-      {FATES[fate].sign ?? (wasRefused && '!')}
+      {isLate && <span className={styles.word}>{lateMin} min</span>}
+      <span className={styles.word}>{wasRefused ? 'fenced' : word}</span>
+      <span className={styles.sign}>{wasRefused ? '!' : isLate ? lateMin : sign}</span>
     </i>
   );
 }

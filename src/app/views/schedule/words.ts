@@ -1,5 +1,5 @@
 /** The words of the schedule board. Pure. */
-import type { Fate, Schedule, Totals } from '../../../nodes/scheduling/shown';
+import type { Fate, Schedule } from '../../../nodes/scheduling/shown';
 import { counted } from '../../../scenario/wording';
 
 /** The minutes up to now, joined where the same scheduler led. */
@@ -15,40 +15,55 @@ export function leadSpans({ minutes, now }: Schedule['picture']): { leader: stri
 
 const TIMES = ['has not run', 'has run once', 'has run twice'];
 
-/** The sums since the start, and how often each daily job that was due has run. */
-export function sayTotals({ rows }: Schedule['picture']): string {
-  const sum = (what: keyof Totals): number => rows.reduce((all, { totals }) => all + totals[what], 0);
-  const late = sum('late') > 0 ? ` (${String(sum('late'))} of them late)` : '';
-  const others: [number, string][] = [
-    [sum('double'), 'twice'],
-    ...(['skipped', 'replaced', 'missed', 'lost'] as const).map((what): [number, string] => [
-      sum(what),
-      what,
-    ]),
-    [rows.reduce((all, { overdue }) => all + overdue, 0), 'overdue'],
-  ];
-  const troubles = others.flatMap(([count, what]) => (count > 0 ? `, ${String(count)} ${what}` : []));
-  const daily = rows
+/** How often each daily job that was due has run. */
+export function sayDaily({ rows }: Schedule['picture']): string {
+  return rows
     .filter(({ isDaily, totals: { ran, lost } }) => isDaily && ran + lost > 0)
     .map(
-      ({ job, totals: { ran } }) => ` The job ${job} ${TIMES.at(ran) ?? `has run ${counted(ran, 'time')}`}.`,
-    );
-  return `Runs so far: ${String(sum('ran'))} done${late}${troubles.join('')}.${daily.join('')}`;
+      ({ job, totals: { ran } }) => `The job ${job} ${TIMES.at(ran) ?? `has run ${counted(ran, 'time')}`}.`,
+    )
+    .join(' ');
 }
 
-const CATCH_UP = {
-  none: 'After a gap, the leader only finishes open launches. It counts the other runs as missed.',
-  latest:
-    'After a gap, the leader finishes open launches, and starts the latest due run of each job late. It counts the others as missed.',
-  all: 'After a gap, the leader runs the due times that have passed, late.',
-};
+export const CATCH_UP = {
+  none: ['No catch-up', 'a new leader drops the runs that it finds overdue'],
+  latest: ['Catch-up of the latest', 'a new leader launches only the last overdue run of each job'],
+  all: ['Catch-up', 'a new leader launches every overdue run'],
+} as const;
 
-/** The rule behind the marks on the board; empty while all is well. */
-export function sayRule({ rows, catchUp }: Schedule['picture']): string {
-  const shows = (...fates: Fate[]): boolean =>
-    rows.some(({ cells }) => cells.some((cell) => cell && fates.includes(cell.fate)));
-  if (shows('skipped')) return 'A run is skipped while the last run of its job still goes.';
-  if (shows('replaced')) return 'A run that still goes is replaced when the next one is due.';
-  if (shows('missed')) return CATCH_UP[catchUp];
-  return shows('overdue') ? 'An overdue run will run late, or the leader will count it as missed.' : '';
+/** Tells whether runs still wait although their time is over. */
+export function isBehind(rows: Schedule['picture']['rows']): boolean {
+  return rows.some(({ overdue }) => overdue > 0);
+}
+
+/** The worst first. */
+const TOLD: readonly (readonly [Fate, string, boolean])[] = [
+  ['double', 'ran twice', true],
+  ['lost', 'lost', true],
+  ['missed', 'missed', true],
+  ['late', 'late', false],
+  ['skipped', 'skipped', false],
+  ['replaced', 'replaced', false],
+];
+
+/** The columns with the worst fate on the board, and how many runs have met it. */
+export function bracketOf({
+  rows,
+}: Schedule['picture']): { from: number; to: number; says: string; isHarm: boolean } | null {
+  for (const [fate, what, isHarm] of TOLD) {
+    const found = rows.flatMap(({ cells }) =>
+      cells.flatMap((cell, column) => (cell?.fate === fate ? { column, runs: cell.runs } : [])),
+    );
+    if (found.length === 0) continue;
+    const columns = found.map(({ column }) => column);
+    // A cell of several runs has only the fate of its worst.
+    const count = found.every(({ runs }) => runs === 1) ? counted(found.length, 'run') : 'Runs';
+    return {
+      from: Math.min(...columns),
+      to: Math.max(...columns),
+      says: `${count} ${fate === 'late' && !isBehind(rows) ? 'caught up' : what}`,
+      isHarm,
+    };
+  }
+  return null;
 }

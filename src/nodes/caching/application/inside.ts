@@ -1,26 +1,19 @@
 /** The inside of an application: the readers that load a key, and those that wait for them. */
-import type { SeenNode } from '../../../kernel/kinds';
-import type { LostMessage } from '../../../kernel/message';
 import { defineInside, type Seen } from '../../serving/insides/contract';
+import { NO_NUMBER } from '../../serving/insides/notes';
+import type { Screen } from '../../serving/insides/screen';
 import { keyWord, type Slot, type Slots } from '../../serving/insides/slots';
+import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
+import { reader as readerOf } from '../../serving/traffic-source/inside-reader';
 import { APPLICATION } from '../kinds';
+import { lostLoads } from '../lost-loads';
+import { writer } from './inside-writer';
 import { LOADING } from './params';
 import type { ApplicationContext, ApplicationState } from './state';
 
 type Application = Seen<ApplicationState, ApplicationContext['params']>;
-
-/** The loads that it still waits for, although a link has lost their question or their answer. */
-function lostLoads(node: SeenNode, { recent }: Application): number {
-  return recent().filter(({ kind, subject }) => {
-    if (kind !== 'drop') return false;
-    const { from, to, type, role, call, callSlot } = (subject as LostMessage).message;
-    return (
-      type === 'read' && (role === 'reply' ? to : from) === node.id && node.calls.at(callSlot)?.id === call
-    );
-  }).length;
-}
 
 function loadsOf(seen: Application): Slot {
   const { loads } = seen.state;
@@ -63,14 +56,22 @@ function readers(seen: Application): Slots | null {
   return { is: 'slots', slots: [loadsOf(seen), waitersOf(seen)], more: 0 };
 }
 
+/** The phone of a reader whom these applications serve. */
+function reader(seen: Application): Screen | null {
+  const node = seen.world.nodes.find(
+    ({ kind, params }) => kind === TRAFFIC_SOURCE && seen.named(String(params.to)).includes(seen.node),
+  );
+  return node ? readerOf({ ...seen, node }) : null;
+}
+
 export const inside = defineInside<ApplicationState, ApplicationContext['params']>({
   kind: APPLICATION,
-  head: ({ params: { strategy, loading }, state }) => ({
+  head: ({ params: { strategy, loading }, state, members }) => ({
     setting:
       strategy === 'cacheAside' && loading !== 'everyone'
         ? LOADING[loading].title
         : STRATEGIES[strategy].title,
-    said: { value: state.tasks.size + state.sharing, says: 'requests open' },
+    said: members.length > 1 ? NO_NUMBER : { value: state.tasks.size + state.sharing, says: 'requests open' },
   }),
-  parts: { readers },
+  parts: { readers, reader, writer },
 });

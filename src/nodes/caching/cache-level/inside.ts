@@ -3,22 +3,13 @@ import { stateOf } from '../../../kernel/kinds';
 import type { Message } from '../../../kernel/message';
 import { peek } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
-import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
-import {
-  ago,
-  firstKeys,
-  keysAsked,
-  keyWord,
-  valueWord,
-  type Slot,
-  type Slots,
-} from '../../serving/insides/slots';
-import { TRAFFIC_SOURCE } from '../../serving/kinds';
+import { NO_NUMBER } from '../../serving/insides/notes';
+import { firstKeys, keysAsked, keyWord, type Slot, type Slots } from '../../serving/insides/slots';
 import { counted } from '../../serving/phrases';
-import { copySlot, databaseOf, keyAnswered, KEYS_SHOWN, MOST_KEYS, newerVersion } from '../copies';
+import { copySlot, databaseOf, KEYS_SHOWN, MOST_KEYS } from '../copies';
 import { CACHE_LEVEL } from '../kinds';
-import type { LevelAnswer } from '../messages';
 import type { CacheLevelState, LevelContext } from './state';
 
 type Params = LevelContext['params'];
@@ -43,9 +34,10 @@ function copiesOf(seen: Level): Map<number, Slot> {
 }
 
 function head(seen: Level): Pick<Inside, 'setting' | 'said'> {
-  const { params, shows, members, rate } = seen;
+  const { params, shows, members, names, node } = seen;
   const setting = `${members.length > 1 ? `${String(members.length)} × ` : ''}${counted(params.capacity, 'place')}`;
-  if (shows.includes('funnel')) return { setting, said: { value: Math.round(rate('hits')), says: 'hits/s' } };
+  // A lab may say where each level is.
+  if (shows.includes('funnel')) return { setting: names.words?.[node.id] ?? setting, said: NO_NUMBER };
   const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
   const says = value === 1 ? 'stale copy' : 'stale copies';
   return {
@@ -60,7 +52,7 @@ function isNews({ type, role }: Message): boolean {
 
 /** The place of invalidation: off, or the last news that has arrived. */
 function newsOf(seen: Level): Slot[] {
-  const { params, node, nowUs, recent } = seen;
+  const { params, node, recent } = seen;
   const id = 'news';
   if (params.tells === '' || params.versioned) return [];
   if (params.onNews === 'ignore') return [{ id, title: 'no invalidation', state: 'off' }];
@@ -70,9 +62,9 @@ function newsOf(seen: Level): Slot[] {
   });
   if (!last) return [{ id, title: 'no news', state: 'absent' }];
   if (last.kind === 'drop')
-    return [{ id, title: 'hears nothing', state: 'missed', note: ['the news is lost', 'lost'] }];
-  const note = [ago(nowUs - last.atUs)];
-  return [{ id, title: newsWords(last.subject as Message, seen), state: 'loading', note }];
+    return [{ id, title: 'hears nothing', state: 'missed', note: ['messages are lost', 'lost'] }];
+  const title = params.onNews === 'update' ? 'update' : 'invalidation';
+  return [{ id, title, state: 'loading', note: [`“${newsWords(last.subject as Message, seen)}”`] }];
 }
 
 function newsWords(news: Message, seen: Watched<Params>): string {
@@ -96,57 +88,34 @@ function copies(seen: Level): Slots {
   };
 }
 
+/** What the level does with the requests that reach it, unless it serves old copies. */
+function shareOf(seen: Level, share: number): Slot {
+  const old = [...copiesOf(seen)]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([, { title, state }]) => (state === 'stale' ? title : []));
+  if (old.length > 0) return { id: 'share', title: `old copy of “${old[0]}”`, state: 'stale' };
+  return { id: 'share', title: `answers ${String(Math.round(100 * share))} % of them`, state: 'held' };
+}
+
 function funnel(seen: Level): Slots | null {
-  const { params, rate, shows } = seen;
+  const { params, rate, shows, world, node } = seen;
   if (shows.length === 0) return null;
-  const [held, reach, hits] = [copiesOf(seen), rate('requests.arrived'), rate('hits')];
-  const slots = firstKeys([...held.keys()], KEYS_SHOWN)
-    .flatMap((key) => held.get(key) ?? [])
-    .map(({ id, title, state }): Slot => ({
-      id,
-      title: state === 'stale' ? `stale ${title}` : title,
-      state,
-    }));
-  const said = params.on ? { value: Math.round(hits), says: 'hits/s' } : undefined;
-  const flow = { reach, passed: Math.max(0, reach - hits), said };
-  return { is: 'slots', slots: params.on ? slots : [OFF], more: held.size - slots.length, funnel: flow };
+  const [reach, hits] = [rate('requests.arrived'), rate('hits')];
+  const above = world.nodes.filter(
+    (one) => one.kind === CACHE_LEVEL && seen.named(String(one.params.next)).includes(node),
+  );
+  const isQuiet = above.length > 0 && above.every((one) => !one.params.on);
+  const slot = params.on ? shareOf(seen, Math.min(1, hits / Math.max(1, reach))) : OFF;
+  return {
+    is: 'slots',
+    slots: [slot],
+    more: 0,
+    funnel: { reach, passed: Math.max(0, reach - hits), isQuiet },
+  };
 }
-
-/** Tells whether a write of this version was confirmed to its client before the request of an answer began. */
-function isConfirmedBefore(version: number, { request }: Message, { recent, world }: Watched): boolean {
-  let hasBegun = false;
-  for (const { kind, subject, node } of recent()) {
-    const message = subject as Message;
-    hasBegun ||= kind === 'send' && message.request === request;
-    const isConfirmation =
-      kind === 'deliver' &&
-      message.type === 'write' &&
-      message.role === 'reply' &&
-      world.nodes[node].kind === TRAFFIC_SOURCE;
-    if (isConfirmation && (message.body as LevelAnswer | null)?.version === version) return !hasBegun;
-  }
-  return true;
-}
-
-/** News, and answers to reads. The answer to a stale read is wrong. */
-const piece: KindInside<CacheLevelState, Params>['piece'] = (message, seen) => {
-  if (isNews(message))
-    return message.to === seen.node.id && seen.params.onNews !== 'ignore'
-      ? { text: newsWords(message, seen), look: 'note' }
-      : null;
-  if (message.from !== seen.node.id || message.type !== 'read' || message.status !== 'completed') return null;
-  const [key, database] = [keyAnswered(message, seen), databaseOf(seen)];
-  if (key === undefined) return null;
-  const { value = 0, version = 0 } = message.body as LevelAnswer;
-  const newer = database && newerVersion(seen, database, key, version);
-  const look = newer !== undefined && isConfirmedBefore(newer, message, seen) ? 'wrong' : 'answers';
-  const shown = seen.names.values ? ` ${valueWord(seen, key, value)}` : '';
-  return { text: `${keyWord(seen, key)}${shown}`, look };
-};
 
 export const inside = defineInside<CacheLevelState, Params>({
   kind: CACHE_LEVEL,
   head,
   parts: { copies, funnel },
-  piece,
 });

@@ -14,6 +14,7 @@ import {
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
+import { NO_NUMBER } from '../../serving/insides/notes';
 import {
   ago,
   firstKeys,
@@ -25,38 +26,35 @@ import {
 } from '../../serving/insides/slots';
 import type { Slot, Slots } from '../../serving/insides/slots';
 import { counted, lasting } from '../../serving/phrases';
-import { copySlot, databaseOf, hasValues, KEYS_SHOWN, MOST_KEYS } from '../copies';
-import { truthWords, usersOf } from '../copies';
+import { copySlot, databaseOf, hasValues, KEYS_SHOWN, LONG_LIFE_US, MOST_KEYS } from '../copies';
+import { slowWrites, usersOf } from '../copies';
 import { APPLICATION, CACHE } from '../kinds';
-import type { GetAnswer } from '../messages';
 import { evictionOptions } from './eviction-options';
+import { lockOf } from './lock';
 import type { cacheParams } from './params';
-import { readsOf, SHELF_PLACES, shelfOf } from './shelf';
+import { SHELF_PLACES, shelfOf } from './shelf';
 import { LOSSES, type CacheNodeState, type Losses } from './state';
 
 type Params = ParamsOf<typeof cacheParams>;
 type Cache = Seen<CacheNodeState, Params>;
 
+const VICTIMS: Partial<Record<Params['policy'], string>> = {
+  lru: 'least recently used',
+  lfu: 'least frequently used',
+};
+
 function settingOf({ capacity, policy, ttlMs }: Params): string {
   const title = evictionOptions.find(({ value }) => value === policy)?.title ?? '';
-  if (capacity <= SHELF_PLACES || ttlMs === 0) return `${counted(capacity, 'place')}, evicts by ${title}`;
-  const minutes = Math.round(ttlMs / 60_000);
-  return `keeps a copy for ${minutes >= 2 ? `${String(minutes)} min` : lasting(ttlMs * US_PER_MS)}`;
+  if (capacity > SHELF_PLACES && (ttlMs === 0 || ttlMs >= LONG_LIFE_US / US_PER_MS)) return 'keeps copies';
+  const victim = VICTIMS[policy];
+  if (capacity <= SHELF_PLACES)
+    return victim ? `evicts the ${victim} (${title})` : `${counted(capacity, 'place')}, evicts by ${title}`;
+  return `keeps a copy for ${lasting(ttlMs * US_PER_MS)}`;
 }
 
-/** The time of a write where the cache takes the writes, and else the hit ratio. */
-function head(seen: Cache): Pick<Inside, 'setting' | 'said'> {
-  const { params, mean, count, secondUs } = seen;
-  const [setting, users, strategy] = [settingOf(params), usersOf(seen), strategyOf(seen)];
-  const takesWrites = strategy === STRATEGIES.writeBehind || strategy === STRATEGIES.writeThrough;
-  const writeMs = takesWrites && users.length === 1 ? mean(`${users[0].id}.writeTimeMs`) : 0;
-  if (writeMs > 0) return { setting, said: { value: Math.round(writeMs), says: 'ms to confirm a write' } };
-  // A small cache is read in phases, such as scans, so its ratio is read over a longer time.
-  const overUs = 4 * secondUs;
-  if (params.capacity > SHELF_PLACES || count('lookups', overUs) === 0) return { setting };
-  const value = Math.round((100 * count('hits', overUs)) / count('lookups', overUs));
-  const hurts = value < 50 && count('missedAgain', overUs) > 0;
-  return { setting, said: { value, says: '% hits', stress: hurts ? 'hurts' : 'calm' } };
+/** The slots tell what happens, and the chart has the numbers. */
+function head({ params }: Cache): Pick<Inside, 'setting' | 'said'> {
+  return { setting: settingOf(params), said: NO_NUMBER };
 }
 
 /** A key without a copy. It is missed while somebody loads it. */
@@ -77,9 +75,22 @@ function slotOf(seen: Cache, database: SeenNode | undefined, key: number): Slot 
     return {
       id: key,
       title: keyWord(seen, key),
-      state: 'warns',
+      state: 'loading',
       value: valueWord(seen, key, unsaved.value),
       note,
+    };
+  }
+  const waiting = slowWrites(seen, usersOf(seen)).find(
+    (task) => task.key === key && task.strategy === 'writeThrough',
+  );
+  if (waiting && database) {
+    const value = valueWord(seen, key, waiting.writes);
+    return {
+      id: key,
+      title: keyWord(seen, key),
+      state: 'warns',
+      value,
+      note: [`waits for ${database.id}`, 'waits'],
     };
   }
   if (!entry || entry.expiresAtUs <= nowUs) return emptySlot(seen, key);
@@ -99,59 +110,56 @@ function captionOf(seen: Cache, database?: SeenNode): Slots['caption'] {
   const strategy = strategyOf(seen);
   if (!strategy || !database || !hasValues(seen, database)) return undefined;
   const [{ title }, dirty] = [strategy, dirtyCount(seen.state.buffer)];
-  const only = `${counted(dirty, 'confirmed write is', 'confirmed writes are')} only here`;
   if (dirty > 0 || strategy === STRATEGIES.writeBehind)
-    return { words: [`${title}: ${only}`, only], stress: 'warns' };
-  return { words: [`${title}: a write is confirmed when ${database.id} has it`, title] };
+    return { words: [`${title}: the cache confirms a write, and saves it to ${database.id} later`, title] };
+  const stress = slowWrites(seen, usersOf(seen)).length > 0 ? 'warns' : 'calm';
+  return { words: [`${title}: a write waits until ${database.id} has it`, title], stress };
 }
 
 function copies(seen: Cache): Slots {
-  const { state, params, nowUs, secondUs } = seen;
+  const { state, params } = seen;
   const database = databaseOf(seen);
   if (params.capacity <= SHELF_PLACES) return shelfOf(seen, (key) => slotOf(seen, database, key));
   const held = state.cache.keys.slice(1, MOST_KEYS).filter((key) => state.cache.slotOf.has(key));
+  const lock = seen.world.nodes.some((node) => Number(node.params.hotRatio) > 0) ? lockOf(seen) : [];
   const keys = firstKeys([...held.map(Number), ...keysAsked(seen)], KEYS_SHOWN);
-  const reads = readsOf(seen);
-  const hasHotKey = seen.world.nodes.some((node) => Number(node.params.hotRatio) > 0);
-  const slots = keys.map((key): Slot => {
-    const slot = slotOf(seen, database, key);
-    if (key !== 0 || !hasHotKey) return slot;
-    const wants = reads.filter((one) => one.key === key && one.atUs > nowUs - secondUs && one.isHit).length;
-    return {
-      note: [
-        `the hot key: ${counted(wants, 'hit')} just now`,
-        `${counted(wants, 'hit')} just now`,
-        'the hot key',
-      ],
-      ...slot,
+  if (lock.length > 0) {
+    const hot: Slot = {
+      note: ['the hot key: readers get this copy', 'the hot key'],
+      ...slotOf(seen, database, 0),
       isWide: true,
     };
-  });
+    return { is: 'slots', slots: [hot, ...lock], more: 0 };
+  }
   const more = sizeOf(state.cache) - keys.filter((key) => state.cache.slotOf.has(key)).length;
+  const slots = keys.map((key) => slotOf(seen, database, key));
   return { is: 'slots', slots, more, caption: captionOf(seen, database) };
 }
 
 /** What a cache that is down has taken with it. */
 function losses(seen: Watched<Params>): Slots {
-  const database = databaseOf(seen);
   const { count = 0, writes = [] } =
     (seen.world.notes.get(LOSSES) as Losses | undefined)?.get(seen.node.id) ?? {};
   const slots = firstKeys([...writes.map(({ key }) => key), ...keysAsked(seen)], KEYS_SHOWN).map(
     (key): Slot => {
       const [title, lost] = [keyWord(seen, key), writes.findLast((one) => one.key === key)];
-      const note =
-        database && hasValues(seen, database) ? truthWords(seen, database, key, lost?.value ?? null) : [];
-      if (!lost) return { id: key, title, state: 'absent', note: [...note, 'no copy'] };
-      return { id: key, title, state: 'stale', value: `${valueWord(seen, key, lost.value)} lost`, note };
+      if (!lost) return { id: key, title, state: 'absent', note: ['only a copy', 'no copy'] };
+      return {
+        id: key,
+        title,
+        state: 'stale',
+        value: valueWord(seen, key, lost.value),
+        note: ['never saved', 'lost'],
+      };
     },
   );
   const lost = `${counted(count, 'confirmed write is', 'confirmed writes are')} lost`;
   const caption: Slots['caption'] =
     count > 0
-      ? { words: [lost], stress: 'hurts' }
+      ? { words: [`${strategyOf(seen)?.title ?? 'crashed'}: ${lost}`, lost], stress: 'hurts' }
       : {
           words: [
-            `${strategyOf(seen)?.title ?? 'no write waited here'}: only copies are gone`,
+            `${strategyOf(seen)?.title ?? 'no write waited here'}: only copies are gone, and no confirmed write`,
             'only copies are gone',
           ],
         };
@@ -164,10 +172,6 @@ function slots(seen: Watched<Params>): Slots {
 }
 
 const piece: KindInside<CacheNodeState, Params>['piece'] = (message: Message, seen) => {
-  if (message.type === 'get' && message.role === 'reply' && message.status === 'completed') {
-    const { hit, locked } = message.body as GetAnswer;
-    return hit ? null : locked ? { text: 'locked', look: 'note' } : { text: 'miss', look: 'wrong' };
-  }
   const { key, value = 0 } = clientFields(message);
   if (message.role !== 'request' || typeof key !== 'number' || usersOf(seen).length > 0) return null;
   if (message.type.startsWith('write'))
@@ -182,7 +186,4 @@ export const inside = defineInside<CacheNodeState, Params>({
   head,
   lasting: { slots },
   piece,
-  // Many applications have many wires, and one answer on each says enough.
-  wires: (sampled, seen) =>
-    usersOf(seen).length > 1 ? sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })) : sampled,
 });

@@ -13,7 +13,7 @@ import type { CacheNodeState } from './state';
 type Cache = Seen<CacheNodeState, ParamsOf<typeof cacheParams>>;
 
 export const SHELF_PLACES = 12;
-const SHOWN = { out: 6, scansOut: 3, reads: 12 };
+const SHOWN = { out: 6, scansOut: 2, reads: 12 };
 /** In real seconds: how long a hit is lit, and from when an entry counts as unused. */
 const HIT_SEC = 0.3;
 const UNUSED_SEC = 5;
@@ -31,7 +31,7 @@ const SAFEST: Partial<Record<EvictionPolicy, string>> = {
 type Read = { id: number; key: number; atUs: number; isHit: boolean };
 
 /** The last lookups, the oldest first. A hit is answered in the event of its lookup. */
-export function readsOf({ node, recent }: Pick<Cache, 'node' | 'recent'>): Read[] {
+function readsOf({ node, recent }: Pick<Cache, 'node' | 'recent'>): Read[] {
   const reads: Read[] = [];
   for (const { kind, subject, node: index, event, atUs } of recent()) {
     if (kind === 'work' && index === node.index) {
@@ -45,6 +45,25 @@ export function readsOf({ node, recent }: Pick<Cache, 'node' | 'recent'>): Read[
       last.isHit ||= ((subject as Message).body as { hit?: boolean } | null)?.hit === true;
   }
   return reads;
+}
+
+function captionOf(slots: readonly Slot[], out: readonly Slot[]): Slots['caption'] {
+  const has = (all: readonly Slot[], state: Slot['state']): boolean =>
+    all.some((slot) => slot.state === state);
+  if (out.length === 0) return { words: ['All keys that were read have a place'] };
+  if (!has(out, 'missed'))
+    return { words: ['Scans evict only each other: the popular keys stay', 'Scans evict each other'] };
+  if (has(slots, 'warns'))
+    return {
+      words: ['Idle keys keep their places, and wanted keys are evicted', 'Idle keys keep their places'],
+      stress: 'hurts',
+    };
+  if (has(slots, 'dim'))
+    return {
+      words: ['Scans are read only once, but they push the popular keys out', 'Scans push popular keys out'],
+      stress: 'hurts',
+    };
+  return { words: ['More keys are read than there are places'] };
 }
 
 /** @param slotOf the slot of a key that the cache holds */
@@ -94,5 +113,6 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
   });
   const safest = SAFEST[params.policy] ?? 'safest';
   const ends = [safest, safest === '' ? '' : 'next to go'] as const;
-  return { is: 'slots', slots, more: 0, shelf: { places: params.capacity, ends, out, reads } };
+  const caption = captionOf(slots, out);
+  return { is: 'slots', slots, more: 0, caption, shelf: { places: params.capacity, ends, out, reads } };
 }

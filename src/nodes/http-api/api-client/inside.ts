@@ -14,24 +14,26 @@ function dashboard({ count }: Watched): Screen {
     {
       id: 'errors',
       form: 'value',
-      small: 'Errors counted',
+      small: 'Errors seen',
       text: String(errors),
       state: errors > 0 ? 'waits' : 'good',
     },
-    {
-      id: 'retries',
-      form: 'row',
-      text: 'Retries',
-      end: String(retries),
-      ...(retries > 0 && { state: 'waits' }),
-    },
   ];
+  if (retries > 0)
+    items.push({ id: 'retries', form: 'value', small: 'Retries', text: String(retries), state: 'harm' });
   if (hidden > 0)
-    items.push({ id: 'hidden', form: 'hole', text: `${counted(hidden, 'failure')} not seen`, state: 'harm' });
+    items.push({
+      id: 'hidden',
+      form: 'hole',
+      text: `${counted(hidden, 'request')} got no data`,
+      small: 'and nobody is told',
+      state: 'harm',
+    });
   return {
     is: 'screen',
-    title: `Dashboard, ${String(LATELY_SEC)} s`,
-    who: 'reads only the status',
+    title: 'Monitor',
+    of: '',
+    who: `counts error statuses of the last ${String(LATELY_SEC)} s`,
     items,
     verdict:
       errors > 0 ? { text: 'Alarm: it fails.', stress: 'warns' } : { text: '“All is well.”', stress: 'calm' },

@@ -6,46 +6,55 @@ import { httpResponseIn } from '../../serving/http';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Piece } from '../../serving/insides/instruments';
 import type { LogEntry, LogList } from '../../serving/insides/log';
+import { NO_NUMBER } from '../../serving/insides/notes';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { API_SERVICE } from '../kinds';
 import type { ApiState } from './index';
 import type { ApiParams } from './params';
 
-const LISTED = 8;
-const ROWS_A_SECOND = 2;
+const LISTED = 6;
+const STEPS_A_SECOND = 2;
 
-/** The first response of each half second. */
-function responses({ node, params, recent, secondUs }: Watched<ApiParams>): LogList {
-  const sampled = new Map<number, Message>();
-  for (const { kind, subject, atUs } of entriesOf(node, recent)) {
-    const step = Math.floor((atUs * ROWS_A_SECOND) / secondUs);
-    if (kind === 'send' && !sampled.has(step) && (subject as Message).role === 'reply')
-      sampled.set(step, subject as Message);
-  }
-  const last = [...sampled].slice(-LISTED);
-  const entries = last.flatMap(([, { body }], i): LogEntry[] => {
+/** The last responses before the current half second. */
+function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>): LogList {
+  const stepUs = secondUs / STEPS_A_SECOND;
+  const last = entriesOf(node, recent)
+    .filter(
+      ({ kind, subject, atUs }) =>
+        kind === 'send' && (subject as Message).role === 'reply' && atUs <= nowUs - (nowUs % stepUs),
+    )
+    .slice(-LISTED);
+  const entries = last.flatMap(({ subject }, at): LogEntry[] => {
+    const { body, attempt } = subject as Message;
     const response = httpResponseIn(body);
     if (!response) return [];
     const { status } = response;
-    const says = hidesFailure(response) ? 'success: false' : status >= 400 ? 'the error' : 'the data';
+    const isVain = attempt > 1 && status >= 500;
+    const says = hidesFailure(response)
+      ? 'body: “success: false”'
+      : status >= 400
+        ? 'body: the error'
+        : 'body: the data';
     return [
       {
-        at: last[0][0] + i,
+        at,
         text: `${String(status)} ${reasonOf(status)}|${String(status)}`,
-        end: response.body === '' ? undefined : says,
-        state: hidesFailure(response) ? 'harm' : status >= 500 ? 'late' : 'settled',
+        end: isVain ? `the same request, try ${String(attempt)}` : response.body === '' ? undefined : says,
+        state: hidesFailure(response) || isVain ? 'harm' : status >= 500 ? 'late' : 'settled',
       },
     ];
   });
   return {
     is: 'log',
     form: 'list',
-    name: 'status, and what the body has',
+    name: 'Its last answers',
     empty: 'no response yet',
     entries,
     ...(params.errors === 'always200'
       ? { off: { name: 'No error status', says: 'a failure is sent as 200 OK' } }
-      : { below: { text: 'A failure is sent as 503', state: 'late' } }),
+      : {
+          below: { text: 'Error status: a failure is sent as 503|A failure is sent as 503', state: 'late' },
+        }),
   };
 }
 
@@ -54,8 +63,13 @@ function piece({ role, body }: Message): Pick<Piece, 'text' | 'look'> | null {
   if (!response) return null;
   return {
     text: String(response.status),
-    look: hidesFailure(response) ? 'wrong' : response.status >= 400 ? 'repeat' : 'answers',
+    look: hidesFailure(response) ? 'wrong' : 'answers',
   };
 }
 
-export const inside = defineInside<ApiState, ApiParams>({ kind: API_SERVICE, lasting: { responses }, piece });
+export const inside = defineInside<ApiState, ApiParams>({
+  kind: API_SERVICE,
+  head: () => ({ said: NO_NUMBER }),
+  lasting: { responses },
+  piece,
+});

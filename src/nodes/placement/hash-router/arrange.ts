@@ -65,8 +65,9 @@ function coldAfter({ layout, cold }: HashRouterState, before: Layout): Uint8Arra
 }
 
 export function showShares(ctx: RouterContext, { layout }: HashRouterState): void {
-  const { cv, expectedCv, maxByMean } = sharesOf(layout, ctx.params.virtualNodes);
+  const { cv, expectedCv, maxByMean, counts } = sharesOf(layout, ctx.params.virtualNodes);
   ctx.gauge('spread', cv);
   ctx.gauge('expectedSpread', expectedCv);
   ctx.gauge('fullest', maxByMean);
+  ctx.gauge('mostKeys', Math.max(0, ...counts));
 }

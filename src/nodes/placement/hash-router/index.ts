@@ -100,6 +100,13 @@ export const kind = defineNodeKind({
       help: 'spread to expect from random placement',
       better: 'neither',
     },
+    mostKeys: {
+      type: 'gauge',
+      of: 'knowledge',
+      unit: 'keys',
+      help: 'keys of the node with the most keys',
+      better: 'less',
+    },
     fullest: {
       type: 'gauge',
       of: 'knowledge',

@@ -1,6 +1,7 @@
 /** The inside of a hash router: the keys of each node, and those of them that the last change has moved there. */
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
+import { NO_NUMBER } from '../../serving/insides/notes';
 import type { Slot, Slots } from '../../serving/insides/slots';
 import { counted } from '../../serving/phrases';
 import { HASH_ROUTER } from '../kinds';
@@ -13,17 +14,12 @@ const MOST_DOTS = 400;
 /** A node with so many times the mean number of keys is marked. */
 const OVERFULL = 1.8;
 
-function head({ state: { layout, last }, params }: Router): Pick<Inside, 'setting' | 'said'> {
+function head({ state: { layout }, params }: Router): Pick<Inside, 'setting' | 'said'> {
   const rules: Partial<Record<string, string>> = {
-    modulo: `owner = hash mod ${String(layout.ids.length)}`,
-    ring: `a ring with ${counted(params.virtualNodes, 'point')} a node`,
+    modulo: `owner = hash modulo ${String(layout.ids.length)}`,
+    ring: `a ring: each node has ${counted(params.virtualNodes, 'part')} of it`,
   };
-  const [setting, keys] = [rules[params.scheme] ?? `owner by ${params.scheme}`, layout.owners.length];
-  if (!last) return { setting, said: { value: keys, says: 'keys' } };
-  return {
-    setting,
-    said: { value: last.moved, says: 'keys moved', stress: last.moved > keys / 2 ? 'hurts' : 'calm' },
-  };
+  return { setting: rules[params.scheme] ?? `owner by ${params.scheme}`, said: NO_NUMBER };
 }
 
 function owners({ state: { layout, last } }: Router): Slots {
@@ -34,30 +30,46 @@ function owners({ state: { layout, last } }: Router): Slots {
   }
   const unit = Math.ceil(layout.owners.length / MOST_DOTS);
   const mean = layout.owners.length / layout.ids.length;
+  const most = Math.max(...counts.map(({ kept, moved }) => kept + moved));
   const slots = layout.ids.map((id, place): Slot => {
     const { kept, moved } = counts[place];
     const isNew = last !== null && !last.from.ids.includes(id);
     return {
       id,
       title: isNew ? `${id}, new` : id,
-      state: isNew ? 'loading' : moved > kept ? 'stale' : kept + moved > OVERFULL * mean ? 'warns' : 'held',
-      value: counted(kept + moved, 'key'),
-      note: last
-        ? [moved > 0 ? `${String(moved)} moved here` : 'none moved here', `${String(moved)} moved`]
-        : [],
+      state: isNew
+        ? 'loading'
+        : moved > kept
+          ? 'stale'
+          : kept + moved === most && most > OVERFULL * mean
+            ? 'warns'
+            : 'held',
+      note: [moved > 0 ? `${String(moved)} keys moved here` : counted(kept, 'key'), String(kept + moved)],
       dots: [
         { look: 'asks', count: Math.ceil(kept / unit) },
         { look: 'wrong', count: Math.ceil(moved / unit) },
       ],
     };
   });
-  const shares = counts.map(({ kept, moved }) => kept + moved);
-  const range = `${String(Math.min(...shares))} to ${String(Math.max(...shares))} keys`;
+  return { is: 'slots', slots, more: 0, caption: captionOf(counts, most, mean) };
+}
+
+function captionOf(
+  counts: readonly { kept: number; moved: number }[],
+  most: number,
+  mean: number,
+): Slots['caption'] {
+  const moved = counts.reduce((sum, one) => sum + one.moved, 0);
+  if (most > OVERFULL * mean) {
+    const words = `One node has ${String(most)} keys`;
+    return { words: [`${words}, where ${String(Math.round(mean))} would be fair`, words], stress: 'warns' };
+  }
+  if (moved === 0)
+    return { words: ['Each node caches the keys that it owns. A dot is a key.', 'A dot is a key'] };
+  const words = `${counted(moved, 'key')} moved`;
   return {
-    is: 'slots',
-    slots,
-    more: 0,
-    caption: shares.length > 1 ? { words: [`A node owns ${range}`, range] } : undefined,
+    words: [`${words}: their readers miss, and wait for the database`, words],
+    stress: moved > (mean * counts.length) / 2 ? 'hurts' : 'calm',
   };
 }
 

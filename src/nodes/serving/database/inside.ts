@@ -1,26 +1,17 @@
 /** The inside of a database: the keys of the queries that it works on, and the values that it has. */
 import { diskOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import type { LostMessage, Message } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
+import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../insides/contract';
-import type { Inside, Said } from '../insides/instruments';
-import { seatsOf, type Seats } from '../insides/seats';
-import {
-  ago,
-  firstKeys,
-  keysAsked,
-  keyWord,
-  rowOf,
-  valueWord,
-  type Slot,
-  type Slots,
-} from '../insides/slots';
+import type { Inside } from '../insides/instruments';
 import { NO_NUMBER } from '../insides/notes';
+import { seatsOf, type Seats } from '../insides/seats';
+import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../insides/slots';
 import { logins } from './inside-logins';
 import { DATABASE } from '../kinds';
-import { grouped, lasting } from '../phrases';
-import { waitingCount } from '../station';
+import { counted, grouped, lasting } from '../phrases';
 import type { ParamsOf } from '../../../kernel/params';
 import type { DatabaseState } from './index';
 import type { databaseParams } from './params';
@@ -43,16 +34,66 @@ function readsOf({ state: { station } }: Database): Map<number, Message[]> {
   return reads;
 }
 
+/** The reads of a key that were refused since a time. */
+function refusedSince({ recent, node }: Database, key: number, fromUs: number): number {
+  let [count, arrivedIn] = [0, -1];
+  for (const { kind, subject, atUs, event } of recent()) {
+    if (atUs < fromUs || (kind !== 'deliver' && kind !== 'send')) continue;
+    const message = subject as Message;
+    if (kind === 'deliver' && message.to === node.id && clientFields(message).key === key) arrivedIn = event;
+    if (kind === 'send' && event === arrivedIn && message.status === 'rejected') count++;
+  }
+  return count;
+}
+
+/** The key with the most reads in the database, their number, and that of its reads that were refused meanwhile. */
+function hottest(seen: Database): { key: number; inside: number; refused: number } {
+  const [key, reads] = [...readsOf(seen)].reduce((a, b) => (b[1].length > a[1].length ? b : a), [0, []]);
+  return {
+    key,
+    inside: reads.length,
+    refused: reads.length > 0 ? refusedSince(seen, key, reads[0].sentAtUs) : 0,
+  };
+}
+
 function head(seen: Database): Pick<Inside, 'setting' | 'said'> {
-  const { params, rate, shows } = seen;
+  const { params, rate, shows, state } = seen;
   const said = { value: Math.round(rate('reads')), says: 'reads/s' };
-  const setting = `${lasting(params.serviceTimeMs * US_PER_MS)} a read`;
-  if (!shows.includes('seats')) return { setting: shows.includes('values') ? 'the truth' : setting, said };
-  const [key, { length }] = [...readsOf(seen)].reduce((a, b) => (b[1].length > a[1].length ? b : a), [0, []]);
-  if (length === 0 || (length === 1 && seen.state.station.busy > 1)) return { setting, said };
-  if (length === 1) return { setting, said: { value: 1, says: `load of ${keyWord(seen, key)}` } };
-  const stress = length > params.workers ? 'hurts' : 'calm';
-  return { setting, said: { value: length, says: `loads of ${keyWord(seen, key)} at once`, stress } };
+  const setting = `the database: ${lasting(params.serviceTimeMs * US_PER_MS)} a read`;
+  if (shows.includes('funnel') && shows.length === 1) return { setting: 'has all the data', said: NO_NUMBER };
+  if (!shows.includes('seats'))
+    return shows.includes('values') ? { setting: 'the database', said: NO_NUMBER } : { setting, said };
+  if (state.station.busy === 0) return { setting, said: { value: '', says: 'idle' } };
+  const { key, inside, refused } = hottest(seen);
+  if (inside === 0 || (inside === 1 && state.station.busy > 1)) return { setting, said };
+  const says = `${inside + refused === 1 ? 'load' : 'loads'} of ${keyWord(seen, key)}`;
+  return {
+    setting,
+    said: { value: inside + refused, says, stress: inside > params.workers ? 'hurts' : 'calm' },
+  };
+}
+
+/** The reads that have found no place in the queue, or else those that a link has lost while their caller still waits. */
+function failures(seen: Database): Slots | null {
+  const { node, nowUs, recent, shows } = seen;
+  if (shows.length === 0) return null;
+  const { key, refused } = hottest(seen);
+  const lost = recent()
+    .flatMap(({ kind, subject }) => (kind === 'drop' ? (subject as LostMessage).message : []))
+    .filter(({ to, type, deadlineUs }) => to === node.id && type === 'read' && deadlineUs > nowUs);
+  const texts =
+    refused > 0 ? Array<string>(refused).fill(keyWord(seen, key)) : lost.map((one) => textOf(one, seen));
+  const title =
+    refused > 0
+      ? `${String(refused)} of them refused`
+      : `${counted(lost.length, 'load')} lost on the way here`;
+  const pieces = texts.map((text) => ({ text, look: 'wrong' }) as const);
+  return {
+    is: 'slots',
+    slots: [],
+    more: 0,
+    lists: [texts.length > 0 ? { title, stress: 'hurts', pieces } : { title: 'No load is refused', pieces }],
+  };
 }
 
 function textOf(message: Message, seen: Watched): string {
@@ -80,40 +121,38 @@ function values(seen: Watched<Params>): Slots {
   const keys = firstKeys([...written, ...keysAsked(seen)], ROWS_SHOWN);
   const slots = keys.map((key): Slot => {
     const { value, version } = rowOf(node, key);
-    const when = ago(nowUs - version);
+    const isNew = version > 0 && nowUs - version < 0.3 * secondUs;
+    const isOld = versionsAt(seen.world, node.id, key).some((one) => one > version);
     return {
       id: key,
       title: keyWord(seen, key),
-      state: version > 0 && nowUs - version < 0.3 * secondUs ? 'hit' : 'held',
+      state: isOld ? 'dim' : isNew ? 'hit' : 'held',
+      note: isOld ? [`the old ${seen.names.words?.thing ?? 'value'}`, 'old'] : isNew ? ['just changed'] : [],
       value: valueWord(seen, key, value),
-      note: version > 0 ? [`changed ${when}`, when] : [],
     };
   });
   return { is: 'slots', slots, more: table.size - keys.filter((key) => table.has(key)).length };
 }
 
 /** The end of a chain of caches. */
-function funnel({ rate, shows, state, params }: Database): Slots | null {
+function funnel({ rate, shows, params, world, node }: Database): Slots | null {
   if (shows.length === 0) return null;
-  const [refused, waiting] = [Math.round(rate('requests.rejected')), waitingCount(state.station)];
-  const said: Said =
-    refused > 0
-      ? { value: refused, says: 'refused/s', stress: 'hurts' }
-      : { value: Math.round(rate('reads')), says: 'reads/s' };
   const [reach, limit] = [
     rate('requests.arrived'),
     (params.workers * 1000) / Math.max(1, params.serviceTimeMs),
   ];
-  const slots: Slot[] = [
-    {
-      id: 'limit',
-      title: `${grouped(Math.round(limit))}/s at most`,
-      state: reach > limit ? 'stale' : 'dim',
-      isWide: true,
-      ...(waiting > 0 && { value: `${grouped(waiting)} queued` }),
-    },
-  ];
-  return { is: 'slots', slots, more: 0, funnel: { reach, passed: Math.min(reach, limit), limit, said } };
+  const most = `${grouped(Math.round(limit))}/s`;
+  const slot: Slot =
+    reach > limit
+      ? { id: 'limit', title: `overloaded: can serve ${most}`, short: 'overloaded', state: 'stale' }
+      : { id: 'limit', title: `can serve ${most}`, state: 'dim' };
+  const isQuiet = world.nodes.some((above) => above.params.next === node.id && above.params.on === false);
+  return {
+    is: 'slots',
+    slots: [slot],
+    more: 0,
+    funnel: { reach, passed: Math.min(reach, limit), limit, isQuiet },
+  };
 }
 
 /** Tells whether a read was sent while the answer to another read of its key was still awaited. */
@@ -131,16 +170,18 @@ function isNeedless(read: Message, { recent }: Watched): boolean {
 }
 
 const piece: KindInside<DatabaseState, Params>['piece'] = (message, seen) => {
-  if (message.role !== 'request') return null;
+  if (message.role !== 'request' || !seen.shows.includes('seats')) return null;
   if (message.type === 'write') return { text: textOf(message, seen), look: 'asks' };
-  if (message.type !== 'read' || !seen.shows.includes('seats')) return null;
+  if (message.type !== 'read') return null;
   return { text: textOf(message, seen), look: isNeedless(message, seen) ? 'repeat' : 'asks' };
 };
 
 export const inside = defineInside<DatabaseState, Params>({
   kind: DATABASE,
   head: (seen) => (seen.shows.includes('logins') ? { said: NO_NUMBER } : head(seen)),
-  parts: { seats, funnel },
+  parts: { seats, funnel, failures },
   lasting: { values, logins },
   piece,
+  // The wires of many callers lie close to each other, and one of them says enough.
+  wires: (sampled) => sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) })),
 });

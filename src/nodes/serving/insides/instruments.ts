@@ -1,6 +1,7 @@
 /** What an opened card shows, as plain data. No instrument knows a kind or a lab. This file has only types. */
 import type { Attempts } from './attempts';
 import type { Circle } from './circle';
+import type { Coins } from './coins';
 import type { Crowd } from './crowd';
 import type { Gates } from './gates';
 import type { Lease } from './lease';
@@ -14,7 +15,20 @@ import type { Vessel } from './vessel';
 /** Each is drawn by the folder of its name in `app/instruments`. */
 export type Instrument =
   // One in a line, in the order of the alphabet.
-  Attempts | Circle | Crowd | Gates | Lanes | Lease | Log | Parts | Screen | Seats | Shares | Slots | Vessel;
+  | Attempts
+  | Circle
+  | Coins
+  | Crowd
+  | Gates
+  | Lanes
+  | Lease
+  | Log
+  | Parts
+  | Screen
+  | Seats
+  | Shares
+  | Slots
+  | Vessel;
 
 /** A request, message or item with an identity. It looks the same on a wire and in every instrument. */
 export type Piece = {

@@ -5,7 +5,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { clientFields } from '../client-fields';
 import { DATABASE, TRAFFIC_SOURCE } from '../kinds';
 import type { Watched } from './contract';
-import type { Piece, Said, Stress } from './instruments';
+import type { Piece, Stress } from './instruments';
 
 export type Slot = {
   id: number | string;
@@ -27,6 +27,10 @@ export type Slot = {
   dots?: readonly { look: Piece['look']; count: number }[];
   /** It is the case that is followed, and twice as wide. */
   isWide?: boolean;
+  /** It has a padlock at its left. */
+  hasLock?: boolean;
+  /** Its place in a row that has `columns`. */
+  column?: number;
 };
 
 /** All places of a small cache, the next victim last. */
@@ -39,8 +43,17 @@ export type Shelf = {
   reads: readonly (Piece & { isHit: boolean })[];
 };
 
-/** The requests a second that reach a level, and those that go on to the next one. `limit`: the most that it can serve. */
-export type Funnel = { reach: number; passed: number; limit?: number; said?: Said };
+/** The requests a second that reach a level, and those that go on to the next one. `limit`: the most that it can serve.
+ * `isQuiet`: its number would repeat that of the level above. */
+export type Funnel = { reach: number; passed: number; limit?: number; isQuiet?: boolean };
+
+/** Pieces side by side under a heading. Those that do not fit are counted. */
+export type List = {
+  title: string;
+  note?: string;
+  stress?: Stress;
+  pieces: readonly Pick<Piece, 'text' | 'look'>[];
+};
 
 export type Slots = {
   is: 'slots';
@@ -49,6 +62,10 @@ export type Slots = {
   more: number;
   /** A line above the slots, in wordings from long to short. `frame` encloses them, or shows the place for that. */
   caption?: { words: readonly string[]; stress?: Stress; frame?: 'on' | 'off' };
+  /** The slots stand in so many columns, which several cards share. In a narrow card the first are left out. */
+  columns?: number;
+  /** In place of slots. */
+  lists?: readonly List[];
   shelf?: Shelf;
   funnel?: Funnel;
 };

@@ -1,23 +1,17 @@
 /** The inside of a database: one transfer that all databases got, with its two writes. */
 import type { SeenNode } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
 import { AMOUNT, shardOf, type Family } from '../../../patterns/access-paths/index';
-import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
-import type { Inside } from '../../serving/insides/instruments';
-import type { Slot, Slots } from '../../serving/insides/slots';
-import { counted } from '../../serving/phrases';
+import type { Coins, Purse } from '../../serving/insides/coins';
+import { defineInside, type Watched } from '../../serving/insides/contract';
+import { NO_NUMBER } from '../../serving/insides/notes';
 import { STORE_FRONT } from '../kinds';
 import { TRANSFERS, type Transfer, type Transfers } from '../transfers';
 import type { FrontContext, FrontState } from './state';
 
 type Params = FrontContext['params'];
 
-const SHAPES: Readonly<Record<Family, string>> = {
-  relational: 'rows in tables',
-  document: 'whole documents',
-  keyValue: 'values by their key',
-  wideColumn: 'sorted rows by key',
-};
+/** These families write one row at a time, unless they are told otherwise. A transaction is extra work for them. */
+const SINGLE_WRITERS: readonly Family[] = ['keyValue', 'wideColumn'];
 
 function transfersOf({ world }: Watched): Transfers {
   return (world.notes.get(TRANSFERS) ?? new Map()) as Transfers;
@@ -54,66 +48,69 @@ function followed(seen: Watched<Params>): Transfer | undefined {
   return (split ?? settled.at(-1) ?? cases.at(0))?.mine ?? own.at(-1);
 }
 
-function writesOf(seen: Watched<Params>, transfer: Transfer): Slot[] {
-  const { accounts, status, trips, isTransaction } = transfer;
-  const shards = shardsOf(seen, transfer);
-  return accounts.map((account, id): Slot => {
-    const title = `${id === 0 ? 'take' : 'give'} ${String(AMOUNT)} coins ${id === 0 ? 'from' : 'to'} account ${String(account)}`;
-    const short = `${id === 0 ? '−' : '+'}${String(AMOUNT)}`;
-    if (status === 'completed' || id < trips)
-      return { id, title, short, value: 'done', state: status === 'completed' ? 'held' : 'hit' };
-    const shard = shards[id];
-    const why = shard?.up === false ? `${shard.id} is down` : undefined;
-    if (trips > 0) return { id, title, short, value: why ?? 'no answer', state: 'stale' };
-    const other =
-      status === 'timedOut' ? 'no answer' : isTransaction ? 'undone' : id === 0 ? 'failed' : 'not tried';
-    return { id, title, short, value: why && (isTransaction || id === 0) ? why : other, state: 'absent' };
-  });
+type Pieces = Coins['steps'][number]['pieces'];
+
+/** The calls of a write that has worked, or else what has become of it. @param step 0 takes the coins, and 1 gives them */
+function piecesOf(seen: Watched<Params>, transfer: Transfer, step: number): Pieces {
+  const { status, trips, isTransaction } = transfer;
+  if (status === 'completed' && isTransaction)
+    return [
+      { text: 'prepare', look: SINGLE_WRITERS.includes(seen.params.family) ? 'repeat' : 'asks' },
+      { text: 'commit', look: 'asks' },
+    ];
+  if (status === 'completed' || step < trips) return [{ text: 'write', look: 'asks' }];
+  if (trips > 0) return [{ text: 'no answer', look: 'wrong' }];
+  if (status === 'timedOut' || shardsOf(seen, transfer)[step]?.up === false)
+    return [{ text: step > 0 && !isTransaction ? 'not tried' : 'no answer', look: 'dim' }];
+  return [{ text: isTransaction ? 'undone' : step === 0 ? 'failed' : 'not tried', look: 'dim' }];
 }
 
-/** What a transfer has cost, as far as the trace reaches back. */
-function costOf({ node, recent }: Watched, { request, startedAtUs, isTransaction }: Transfer): string[] {
-  const how = isTransaction ? 'prepare, then commit' : 'one write, then the other';
-  if ((recent().at(0)?.atUs ?? Infinity) > startedAtUs) return [how];
-  const calls = recent().filter(({ kind, subject }) => {
-    const message = subject as Message;
-    return (
-      kind === 'send' && message.request === request && message.from === node.id && message.role === 'request'
-    );
-  });
-  const cost = `${counted(calls.length, 'call')} to shards`;
-  return [`${cost} (${how})`, cost];
+function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] {
+  const { status, trips, isTransaction } = transfer;
+  if (status !== 'completed' && trips > 0)
+    return { words: ['The first write stays', 'Half done'], stress: 'hurts' };
+  if (status !== 'completed')
+    return {
+      words: isTransaction ? ['Both writes or neither', 'Both or neither'] : ['It has failed'],
+      stress: 'calm',
+    };
+  const calls = `${String(isTransaction ? 2 * new Set(shardsOf(seen, transfer)).size : 2)} calls`;
+  return calls === '4 calls' && SINGLE_WRITERS.includes(seen.params.family)
+    ? { words: [`${calls} to shards, in place of 2`, `${calls}, not 2`], stress: 'warns' }
+    : { words: [`${calls} to shards`, calls], stress: 'calm' };
 }
 
-function transfer(seen: Watched<Params>): Slots {
+function transfer(seen: Watched<Params>): Coins {
   const one = followed(seen);
-  const isTransaction = one?.isTransaction ?? seen.params.transactions;
-  const [name, frame] = isTransaction
-    ? (['One transaction', 'on'] as const)
-    : (['No transaction', 'off'] as const);
-  if (!one) {
-    const slots: Slot[] = [{ id: 0, title: 'no transfer yet', state: 'absent' }];
-    return { is: 'slots', slots, more: 0, caption: { words: [name], frame } };
-  }
-  const failed = isTransaction
-    ? 'both writes or neither'
-    : one.trips > 0
-      ? 'the first write stays'
-      : 'it has failed';
-  const words = [
-    ...(one.status === 'completed' ? costOf(seen, one) : [failed]).map((how) => `${name}: ${how}`),
+  const isOn = one?.isTransaction ?? seen.params.transactions;
+  const shards = one ? shardsOf(seen, one) : [];
+  const purse = (name: string, shard?: SeenNode): Purse => ({
     name,
-  ];
-  const stress = one.status !== 'completed' && one.trips > 0 ? 'hurts' : 'calm';
-  return { is: 'slots', slots: writesOf(seen, one), more: 0, caption: { words, stress, frame } };
-}
-
-function head(seen: Seen<FrontState, Params>): Pick<Inside, 'setting' | 'said'> {
+    place: shard?.id ?? 'a shard',
+    isDown: shard?.up === false,
+  });
   const value = transfersOf(seen).get(seen.node.id)?.halfDone ?? 0;
   return {
-    setting: SHAPES[seen.params.family],
-    said: { value, says: 'half done', stress: value > 0 ? 'hurts' : 'calm' },
+    is: 'coins',
+    amount: AMOUNT,
+    purses: [purse('payer', shards.at(0)), purse('receiver', shards.at(1))],
+    are: one?.status === 'completed' ? 'given' : one?.trips ? 'lost' : 'kept',
+    frame: { name: isOn ? 'One transaction' : 'No transaction', isOn },
+    steps: ['take', 'give'].map((verb, step) => ({
+      name: `${verb} ${String(AMOUNT)}`,
+      pieces: one ? piecesOf(seen, one, step) : [],
+    })),
+    verdict: one ? verdictOf(seen, one) : { words: ['No transfer yet'], stress: 'calm' },
+    lost: {
+      value,
+      says: `${value === 1 ? 'transfer' : 'transfers'} half done`,
+      stress: value > 0 ? 'hurts' : 'calm',
+    },
   };
 }
 
-export const inside = defineInside<FrontState, Params>({ kind: STORE_FRONT, head, lasting: { transfer } });
+export const inside = defineInside<FrontState, Params>({
+  kind: STORE_FRONT,
+  head: () => ({ setting: 'database', said: NO_NUMBER }),
+  lasting: { transfer },
+});

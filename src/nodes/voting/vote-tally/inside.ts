@@ -3,7 +3,8 @@ import { diskOf, stateOf } from '../../../kernel/kinds';
 import { OPTIONS, partitionFor } from '../../../patterns/tally/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';
-import { grouped, listed } from '../../serving/phrases';
+import { NO_NUMBER } from '../../serving/insides/notes';
+import { listed } from '../../serving/phrases';
 import { TALLY_STORE, VOTE_INTAKE, VOTE_TALLY } from '../kinds';
 import type { TallyContext, TallyState } from './counting';
 
@@ -27,30 +28,28 @@ function waiting({ state, params, world, rate }: Tally): Crowd {
     noun: 'votes',
     size: ROOM_SEC * params.votesPerSec,
     form: 'presses',
-    parts: isKnown ? [{ state: count > params.votesPerSec ? 'harmed' : 'waits', count, says }] : [],
+    parts: isKnown ? [{ state: count > params.votesPerSec ? 'harmed' : 'reached', count, says }] : [],
     door: { inPerSec: rate('counted'), refusedPerSec: 0, says: 'counted' },
-    ...(state.readings.size === 0 && { off: 'no partition to count' }),
+    ...(state.readings.size === 0 && { off: 'idle: the log has no partition for it' }),
   };
 }
 
-function settingOf({ state, params, world }: Tally): string {
+function settingOf({ state, world }: Tally): string {
   const intake = world.nodes.find(({ kind }) => kind === VOTE_INTAKE);
   const partitions = intake && diskOf(intake, VOTE_INTAKE)?.partitions;
   const isOwn = (option: number): boolean =>
     state.readings.has(partitionFor({ voter: 0, option }, 'option', partitions ?? 1));
   const options = intake?.params.partitionBy === 'option' ? OPTIONS.filter((_, option) => isOwn(option)) : [];
-  if (options.length > 0) return `gets all votes for ${listed(options)}`;
-  return `counts up to ${grouped(params.votesPerSec)} votes a second`;
+  if (state.readings.size === 0) return '';
+  if (partitions === 1) return 'counts the only partition: all votes';
+  const own = `counts ${String(state.readings.size)} of ${String(partitions ?? 1)} partitions`;
+  return options.length > 0
+    ? `${own}: all votes for ${listed(options)}`
+    : `${own}, split by ${String(intake?.params.partitionBy)}`;
 }
 
 export const inside = defineInside<TallyState, Tally['params']>({
   kind: VOTE_TALLY,
-  head: (seen) => ({
-    setting: settingOf(seen),
-    said: {
-      value: Math.min(100, Math.round((100 * seen.rate('counted')) / seen.params.votesPerSec)),
-      says: '% busy',
-    },
-  }),
+  head: (seen) => ({ setting: settingOf(seen), said: NO_NUMBER }),
   parts: { waiting },
 });

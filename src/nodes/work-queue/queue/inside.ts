@@ -6,9 +6,10 @@ import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Piece } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
-import { lasting, listed } from '../../serving/phrases';
+import type { DeliveryBody } from '../../serving/messages';
+import { lasting } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
-import { deliveryPiece, messageName } from '../pieces';
+import { messageName } from '../pieces';
 import { booksOf, type QueueContext, type QueueState } from './state';
 
 type Queue = Seen<QueueState, QueueContext['params']>;
@@ -46,49 +47,73 @@ function backlog(seen: Queue): Vessel {
   };
 }
 
-function kept({ state, params, world }: Queue): Vessel {
+function kept({ state, params }: Queue): Vessel {
   const leases = [...booksOf(state).leases.values()].filter(({ atMostOnce }) => !atMostOnce);
-  const down = new Set(world.nodes.flatMap(({ id, up }) => (up ? [] : id)));
-  const pile = pileOf('kept until done', leases, ({ entry, holders }) =>
-    pieceOf(entry, holders.some((id) => down.has(id)) ? 'wrong' : entry.attempts > 1 ? 'repeat' : 'answers'),
+  const pile = pileOf('kept until done', leases, ({ entry }) =>
+    pieceOf(entry, entry.attempts > 1 ? 'repeat' : 'answers'),
   );
   if (params.delivery === 'atMostOnce' && leases.length === 0)
     return { ...pile, name: 'copy is kept', isOff: true };
-  const gone = [...new Set(leases.flatMap(({ holders }) => holders.filter((id) => down.has(id))))];
-  const again = leases.filter(({ entry }) => entry.attempts > 1).length;
-  if (again > 0) return { ...pile, state: { value: again, says: 'sent again', stress: 'warns' } };
-  return gone.length > 0
-    ? { ...pile, state: { value: '', says: `${listed(gone)} is down`, stress: 'hurts' } }
-    : pile;
+  return pile;
 }
 
-function givenUp({ state, params }: Queue): Vessel {
-  const { lost, dead } = booksOf(state);
-  const isLosing = dead.length === 0 && (params.delivery === 'atMostOnce' || lost.size > 0);
-  const pile = isLosing
-    ? pileOf('jobs lost', [...lost], (id) => ({ id, text: messageName(id), look: 'wrong' }))
-    : pileOf('given up', dead, (entry) => pieceOf(entry, 'wrong'));
-  return { ...pile, isHarm: true };
+/** The jobs that have reached a ledger for the second time. */
+function doneTwice({ recent, node }: Queue): number[] {
+  const [jobs, twice] = [new Map<number, number>(), new Set<number>()];
+  for (const { kind, subject } of recent()) {
+    if (kind !== 'send') continue;
+    const { type, role, from, request, body } = subject as Message;
+    if (type === 'delivery' && role === 'request' && from === node.id)
+      jobs.set(request, (body as DeliveryBody).id);
+    const id = jobs.get(request);
+    if (
+      type === 'booking' &&
+      role === 'reply' &&
+      id !== undefined &&
+      (body as { repeated?: boolean } | null)?.repeated
+    )
+      twice.add(id);
+  }
+  return [...twice];
+}
+
+/** A consumer that is down shows the jobs that were lost with it. */
+function harm(seen: Queue): Vessel[] {
+  const { lost, dead } = booksOf(seen.state);
+  const wrong = (id: number): Piece => ({ id, text: messageName(id), look: 'wrong' });
+  const isDown = seen.named(seen.params.consumers).some(({ up }) => !up);
+  const piles = [
+    pileOf('given up', dead, (entry) => pieceOf(entry, 'wrong')),
+    ...(isDown ? [] : [pileOf('jobs lost', [...lost], wrong), pileOf('done twice', doneTwice(seen), wrong)]),
+  ];
+  return piles
+    .filter(({ level }) => level > 0)
+    .slice(0, 1)
+    .map((pile) => ({ ...pile, isHarm: true }));
 }
 
 export const inside = defineInside<QueueState, QueueContext['params']>({
   kind: QUEUE,
-  head: ({ params, rate, shows }) =>
-    shows.includes('waiting')
-      ? { said: NO_NUMBER }
-      : {
-          said: { value: Math.round(rate('done')), says: 'done/s' },
-          setting:
-            params.delivery === 'atMostOnce'
-              ? 'forgets what it sends'
-              : `sends again after ${lasting(params.visibilityTimeoutMs * US_PER_MS)}`,
-        },
+  head: ({ params, shows }) => ({
+    said: NO_NUMBER,
+    setting: shows.includes('waiting')
+      ? ''
+      : params.delivery === 'atMostOnce'
+        ? 'no acknowledgements'
+        : `waits ${lasting(params.visibilityTimeoutMs * US_PER_MS)} for an acknowledgement`,
+  }),
   parts: {
-    messages: (seen) => [waiting(seen), kept(seen), givenUp(seen)],
+    messages: (seen) => [waiting(seen), kept(seen), ...harm(seen)],
     waiting: (seen) => (seen.shows.includes('waiting') ? backlog(seen) : null),
   },
-  piece: (message, { shows }) =>
-    !shows.includes('waiting') && message.type === 'delivery' && message.role === 'request'
-      ? deliveryPiece(message)
+  // A job is drawn where it is. The wires show only the acknowledgements.
+  piece: ({ type, role, status }, { params, shows }) =>
+    !shows.includes('waiting') &&
+    type === 'delivery' &&
+    role === 'reply' &&
+    status === 'completed' &&
+    params.delivery !== 'atMostOnce'
+      ? { text: 'done', look: 'answers' }
       : null,
+  wires: (sampled) => sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
 });

@@ -22,6 +22,8 @@ export interface Account {
   /** The newest due times that have a fate, and those with a refused launch. */
   fates: Map<number, Fate>;
   refused: number[];
+  /** The whole minutes by which the newest late runs were late. */
+  delays: Map<number, number>;
   /** Due times that have the first note and no effect, with whether they have the second note too. */
   awaited: Map<number, boolean>;
   totals: Totals;
@@ -103,6 +105,7 @@ function readNotes(all: Accounts, world: SeenWorld, node: SeenNode): void {
         through: disk.start,
         fates: new Map(),
         refused: [],
+        delays: new Map(),
         awaited: new Map(),
         totals,
       });
@@ -127,7 +130,7 @@ function readNotes(all: Accounts, world: SeenWorld, node: SeenNode): void {
   }
 }
 
-function readEffects(all: Accounts, node: SeenNode): void {
+function readEffects(all: Accounts, { nowUs }: SeenWorld, node: SeenNode): void {
   const latest = diskOf(node, RESULT_STORAGE)?.latest;
   const account = all.jobs.get(latest?.job.name ?? '');
   if (!latest || account === undefined || !isNew(all, node, latest)) return;
@@ -139,6 +142,7 @@ function readEffects(all: Accounts, node: SeenNode): void {
   if (fate !== 'replaced') account.totals.ran++;
   if (fate !== 'onTime') account.totals[fate]++;
   keep(account.fates, due, fate);
+  if (fate === 'late') keep(account.delays, due, all.start + Math.floor(nowUs / US_PER_S) - due);
   if (fate === 'double') keep(account.fates, dueOf(job, due), fate);
   if (account.awaited.get(due) === true) all.underWay--;
   account.awaited.delete(due);
@@ -175,7 +179,7 @@ function checkQueues(all: Accounts, world: SeenWorld): void {
 export function readAccounts(all: Accounts, world: SeenWorld, changed: readonly SeenNode[]): void {
   for (const node of all.jobs.size === 0 ? world.nodes : changed) readNotes(all, world, node);
   for (const node of changed) {
-    readEffects(all, node);
+    readEffects(all, world, node);
     readLanes(all, world, node);
   }
   checkQueues(all, world);

@@ -5,8 +5,8 @@ import { counted } from '../../../serving/phrases';
 import type { Fate, Schedule, ScheduleRow } from '../../shown';
 import { totalsOf, type Account, type Accounts } from './accounts';
 
-const MINUTES = 22;
-const AHEAD = 3;
+const MINUTES = 14;
+const AHEAD = 1;
 
 /** Of several runs in one cell, the board shows the fate that comes last here. */
 const WORSE: readonly Fate[] = [
@@ -31,13 +31,14 @@ function whenText(job: Job): string {
 function cellsOf(accounts: readonly Account[], instants: number[], now: number): ScheduleRow['cells'] {
   const cells: ScheduleRow['cells'] = instants.map(() => null);
   const [first, last] = [instants[0], instants[MINUTES - 1]];
-  for (const { job, fates, refused } of accounts) {
+  for (const { job, fates, refused, delays } of accounts) {
     // By the wall clock, a job also runs at times that the rule does not have.
     for (const due of new Set([...dueTimes(job, first - 1, last), ...fates.keys()])) {
       if (due < first || due > last) continue;
       const fate = fates.get(due) ?? (due > now ? 'ahead' : due === now ? 'waits' : 'overdue');
-      const cell = (cells[due - first] ??= { fate, runs: 0, wasRefused: false });
+      const cell = (cells[due - first] ??= { fate, runs: 0, lateMin: 0, wasRefused: false });
       cell.runs++;
+      cell.lateMin = Math.max(cell.lateMin, delays.get(due) ?? 0);
       cell.wasRefused ||= refused.includes(due);
       if (WORSE.indexOf(fate) > WORSE.indexOf(cell.fate)) cell.fate = fate;
     }

@@ -1,0 +1,49 @@
+/** The place of the lock in a cache, with a dot for each reader that waits for the load of another. */
+import { stateOf } from '../../../kernel/kinds';
+import type { Watched } from '../../serving/insides/contract';
+import type { Slot } from '../../serving/insides/slots';
+import { LOADING } from '../application/params';
+import { usersOf } from '../copies';
+import { APPLICATION } from '../kinds';
+import { lostLoads } from '../lost-loads';
+
+export function lockOf(seen: Watched): Slot[] {
+  const users = usersOf(seen).filter(({ params }) => params.strategy === 'cacheAside');
+  const loading = users.at(0)?.params.loading as keyof typeof LOADING | undefined;
+  if (loading === undefined) return [];
+  const place = { id: 'lock', isWide: true };
+  if (loading === 'everyone')
+    return [
+      {
+        ...place,
+        title: 'no lock',
+        state: 'off',
+        note: ['after a miss, every reader loads it', 'each miss loads'],
+      },
+    ];
+  const { title } = LOADING[loading];
+  const count = users
+    .flatMap((user) => stateOf(user, APPLICATION) ?? [])
+    .reduce(
+      (sum, { tasks, sharing }) =>
+        sum +
+        sharing +
+        [...tasks.values()].filter((task) => task.heldUpSinceUs >= 0 && task.step === 'askCache').length,
+      0,
+    );
+  if (count === 0) return [{ ...place, title, hasLock: true, state: 'dim', note: ['nobody waits'] }];
+  const isStuck = users.some((user) => lostLoads(user, seen) > 0);
+  const note = isStuck
+    ? ['the one load is lost: all these wait', 'its load is lost: all wait', 'load lost']
+    : ['one reader loads, and these wait', 'one loads, these wait', 'these wait'];
+  return [
+    {
+      ...place,
+      title,
+      hasLock: true,
+      state: isStuck ? 'stale' : 'loading',
+      note,
+      dots: [{ look: isStuck ? 'wrong' : 'asks', count }],
+    },
+  ];
+}

@@ -1,0 +1,19 @@
+/** The instrument *coins*: one payment from a purse to another, its two steps, and what such payments have lost. */
+import type { Piece, Said, Stress } from './instruments';
+
+export type Purse = { name: string; place: string; isDown: boolean };
+
+export type Coins = {
+  is: 'coins';
+  amount: number;
+  /** The one that gives, and the one that gets. */
+  purses: readonly [Purse, Purse];
+  /** Where the coins are at the end. */
+  are: 'kept' | 'given' | 'lost';
+  /** What holds the steps together. When it is off, the frame is its place. */
+  frame: { name: string; isOn: boolean };
+  steps: readonly { name: string; pieces: readonly Pick<Piece, 'text' | 'look'>[] }[];
+  verdict: { words: readonly string[]; stress: Stress };
+  /** The number of payments whose coins are lost. Each is a stack. */
+  lost: Said & { value: number };
+};

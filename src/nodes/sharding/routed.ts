@@ -1,0 +1,47 @@
+/** The last requests that routers have sent on to shards, for opened cards. */
+import { isGood, type Message, type Status } from '../../kernel/message';
+import type { Watched } from '../serving/insides/contract';
+import type { KeysBody, ScanBody } from './messages';
+import { SHARD } from './kinds';
+
+export interface Routed {
+  request: number;
+  type: string;
+  /** Its first key. */
+  key: number;
+  /** By the shards that were asked: how each has answered; null while it has not. */
+  ends: Map<string, Status | null>;
+}
+
+export const ROUTED_SHOWN = 8;
+/** In real seconds. The sample changes once a second, and its requests have had this time for an answer. */
+const SETTLED_SEC = 0.5;
+
+/** Requests that followed each other, the oldest first. */
+export function lastRouted({ recent, world, nowUs, secondUs }: Watched): Routed[] {
+  const shards = new Set(world.nodes.flatMap(({ id, kind }) => (kind === SHARD ? id : [])));
+  const untilUs = Math.floor(nowUs / secondUs - SETTLED_SEC) * secondUs + (SETTLED_SEC * secondUs) / 2;
+  const all = new Map<number, Routed>();
+  for (const { kind, subject, atUs } of recent()) {
+    if (kind !== 'send') continue;
+    const { request, role, type, from, to, body, status } = subject as Message;
+    if (!['read', 'write', 'scan'].includes(type)) continue;
+    if (role === 'reply' && shards.has(from)) all.get(request)?.ends.set(from, status ?? 'completed');
+    if (role !== 'request' || !shards.has(to)) continue;
+    const asked = (body ?? {}) as Partial<KeysBody & ScanBody>;
+    const key = asked.keys?.[0] ?? asked.from;
+    const isEarly = atUs <= untilUs || all.size < ROUTED_SHOWN;
+    if (!all.has(request) && isEarly && key !== undefined)
+      all.set(request, { request, type, key, ends: new Map() });
+    all.get(request)?.ends.set(to, null);
+  }
+  return [...all.values()].slice(-ROUTED_SHOWN);
+}
+
+/** The shards that have refused a request. */
+export function refusersOf({ ends }: Routed): string[] {
+  return [...ends].flatMap(([shard, end]) => (end && !isGood(end) ? shard : []));
+}
+
+/** What the lab calls the thing that has a key. */
+export const rowWord = ({ names }: Watched): string => names.words?.row ?? 'key';
