@@ -5,6 +5,7 @@ export const beats: ProtocolBeats = {
     is: 'Five servers vote on each request. A value with three votes is chosen for good.',
     try: 'Crash the leader and see who takes over.',
   },
+  chart: { says: 'slots with two values', metric: 'conflicts', stat: 'count', fromSec: 0 },
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],

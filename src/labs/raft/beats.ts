@@ -6,6 +6,7 @@ export const beats: ProtocolBeats = {
     is: 'Five servers elect a leader, and it copies each write into the logs of all.',
     try: 'Crash the leader and see who takes over.',
   },
+  chart: { says: 'entries in conflict', metric: 'conflicts', stat: 'count', fromSec: 0 },
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],

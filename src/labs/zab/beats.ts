@@ -5,6 +5,7 @@ export const beats: ProtocolBeats = {
     is: 'Five servers keep one log, as in ZooKeeper. All writes go through the leader.',
     try: 'Crash the leader and see who takes over.',
   },
+  chart: { says: 'entries out of order', metric: 'conflicts', stat: 'count', fromSec: 0 },
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],

@@ -3,6 +3,7 @@ import { DIAL_STRIDE, MESSAGE_STRIDE, type Flash, type Frame } from '../../../pr
 import { drawFlash, drawLinks, drawMessages, type View } from '../../canvas/draw';
 import { fitCanvas } from '../../canvas/fit-canvas';
 import { placeOnTrack, type Point } from '../../canvas/geometry';
+import { labelOf, sufferingOf } from '../../canvas/link-state';
 import { readPalette, type Palette } from '../../canvas/palette';
 import type { Bundle, Cable, Scene } from '../../canvas/scene';
 import { shownAge } from '../../canvas/stillness';
@@ -88,6 +89,9 @@ export class RingPainter {
     drawLinks(context, { ...scene, bundles: [...this.busySpares(frame), ...scene.bundles] }, frame, view);
     this.paintDials(context, frame, useLab.getState().step !== null);
     drawMessages(context, scene, frame, view);
+    // The label of a fault lies above the messages.
+    const labelled = scene.bundles.filter((one) => labelOf(sufferingOf(one, frame, NO_RATES), false) !== '');
+    drawLinks(context, { ...scene, bundles: labelled }, frame, view);
     this.paintFlashes(context, scene);
   }
 

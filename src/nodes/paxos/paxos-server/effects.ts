@@ -3,6 +3,7 @@ import type { Received, Sent, Told } from '../../../kernel/exchange';
 import type { Timer } from '../../../kernel/message';
 import { handle, type Effect, type News, type PaxosEvent } from '../../../patterns/paxos/index';
 import { answerCommand } from '../../serving/commands';
+import { compareEntry } from '../../serving/conflicts';
 import { holdBack } from '../../serving/disk';
 import type { PaxosMessages } from '../messages';
 import type { PaxosContext, PaxosNodeState } from './state';
@@ -20,6 +21,7 @@ export function isFromServer(
 export function happen(ctx: PaxosContext, state: PaxosNodeState, event: PaxosEvent, fired?: Timer): void {
   const open = state.proposals.size;
   const facts = ctx.isHeard ? [] : null;
+  const learnt = state.durable.log.length;
   const effects = handle(state, event, () => ctx.uniform('patience'), facts);
   const writes = effects.some(({ type }) => type === 'persist');
   const waits = ctx.params.diskMs > 0 && (writes || state.disk.writing);
@@ -31,6 +33,8 @@ export function happen(ctx: PaxosContext, state: PaxosNodeState, event: PaxosEve
     ctx.step(sayAboutBallot, happened);
     ctx.step(sayAboutSlot, happened);
   }
+  const { log } = state.durable;
+  for (let i = learnt; i < log.length; i++) compareEntry(ctx, i, log.items[i].name);
   if (state.proposals.size !== open) ctx.gauge('openSlots', state.proposals.size);
   if (state.news.length === 0 && event.type !== 'start') return;
   ctx.gauge('ballot', state.durable.promised.round);

@@ -13,6 +13,7 @@ import {
   redirects,
   serverMessages,
 } from '../../serving/commands';
+import { conflicts } from '../../serving/conflicts';
 import { createDisk, onWritten } from '../../serving/disk';
 import { PAXOS_SERVER } from '../kinds';
 import type { PaxosMessages } from '../messages';
@@ -90,6 +91,7 @@ export const kind = defineNodeKind({
     redirects,
   },
   runMetrics: {
+    conflicts,
     commitLatencyMs,
     serverMessages,
     ballotsStarted: { ...counter('ballots', 'ballots that servers have started'), better: 'less' },

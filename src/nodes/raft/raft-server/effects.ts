@@ -8,6 +8,7 @@ import type { Timer } from '../../../kernel/message';
 import { DEFAULT_BYTES } from '../../../kernel/network';
 import { NO_EVENT } from '../../../kernel/queue';
 import {
+  entryAt,
   handle,
   type Effect,
   type RaftEvent,
@@ -15,6 +16,7 @@ import {
   type TimerName,
 } from '../../../patterns/raft/index';
 import { answerCommand, keepCommand } from '../../serving/commands';
+import { compareEntry } from '../../serving/conflicts';
 import { holdBack, onWritten } from '../../serving/disk';
 import { noteReign } from '../../serving/elections';
 import type { RaftMessages } from '../messages';
@@ -43,6 +45,10 @@ export function happen(
     holdBack(ctx, state.disk, effects.filter(isOutward), effects.some(isPersist));
   } else for (const effect of effects) carryOut(ctx, state, effect, fired);
   if (state.commitIndex !== commitIndex) ctx.gauge('commitIndex', state.commitIndex);
+  for (let index = commitIndex + 1; index <= state.commitIndex; index++) {
+    const entry = entryAt(durable, index);
+    if (entry) compareEntry(ctx, index, entry.term);
+  }
   if (durable.term !== term) ctx.gauge('term', durable.term);
   if (durable.log.length !== length) ctx.gauge('logEntries', durable.log.length);
 }

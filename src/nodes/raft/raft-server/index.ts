@@ -9,6 +9,7 @@ import type { Plain } from '../../../kernel/plain';
 import { NO_EVENT } from '../../../kernel/queue';
 import { createServer, emptyDisk, votersOf, type Durable } from '../../../patterns/raft/index';
 import { COMMAND_FIELDS, commitLatencyMs, redirects, serverMessages } from '../../serving/commands';
+import { conflicts } from '../../serving/conflicts';
 import { createDisk } from '../../serving/disk';
 import { RAFT_SERVER } from '../kinds';
 import type { RaftMessages } from '../messages';
@@ -152,7 +153,7 @@ export const kind = defineNodeKind({
       better: 'less',
     },
   },
-  runMetrics: { commitLatencyMs, serverMessages },
+  runMetrics: { conflicts, commitLatencyMs, serverMessages },
   boot,
   restart,
   expects: { received: COMMAND_FIELDS },

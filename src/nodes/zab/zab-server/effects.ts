@@ -3,12 +3,16 @@ import type { Timer } from '../../../kernel/message';
 import { DEFAULT_BYTES } from '../../../kernel/network';
 import { US_PER_MS } from '../../../kernel/time';
 import {
+  changeAt,
+  epochOf,
+  lengthOf,
   handle,
   type Answer,
   type Effect,
   type ZabEvent,
   type ZabMessage,
 } from '../../../patterns/zab/index';
+import { compareEntry } from '../../serving/conflicts';
 import { counted } from '../../serving/phrases';
 import { noteReign } from '../../serving/elections';
 import type { ZabContext, ZabNodeState } from './state';
@@ -37,7 +41,12 @@ export function happen(
 function handleWithWrites(ctx: ZabContext, state: ZabNodeState, event: ZabEvent, fired: Timer | null): void {
   const { delivered } = state;
   const counter = state.leading?.counter;
+  const stored = lengthOf(state.memory);
   const effects = handle(state, event);
+  for (let index = stored + 1; index <= lengthOf(state.memory); index++) {
+    const change = changeAt(state.memory, index);
+    if (change) compareEntry(ctx, index, change.zxid, epochOf(change.zxid));
+  }
   let writesAtOnce = false;
   for (const effect of effects) {
     if (effect.type !== 'write') carryOut(ctx, state, effect, fired);

@@ -4,6 +4,7 @@ import type { Received } from '../../../kernel/exchange';
 import { NO_EVENT } from '../../../kernel/queue';
 import { createServer, emptyDisk, type Durable } from '../../../patterns/zab/index';
 import { COMMAND_FIELDS, keepCommand, serverMessages } from '../../serving/commands';
+import { conflicts } from '../../serving/conflicts';
 import { ZAB_SERVER } from '../kinds';
 import type { ZabMessages } from '../messages';
 import { happen } from './effects';
@@ -84,7 +85,7 @@ export const kind = defineNodeKind({
       better: 'less',
     },
   },
-  runMetrics: { serverMessages },
+  runMetrics: { conflicts, serverMessages },
   // The members are set up once. A server that comes later is none of them.
   boot: (ctx: ZabContext) => start(ctx, emptyDisk(ctx.nowUs > 0 ? [] : ctx.members(ctx.params.group))),
   restart: (ctx, durable) => start(ctx, durable as Durable),
