@@ -1,7 +1,7 @@
 import type { CureBeats } from '../../scenario/beats';
 
 export const beats: CureBeats = {
-  opening: { 'shops.ratePerSec': 3 },
+  opening: { 'shops.ratePerSec': 3, 'shops.keys': 1 },
   invitation: {
     is: 'broker sends a copy of each message to its subscribers, mail and screen.',
     try: 'Crash screen. What does it miss?',

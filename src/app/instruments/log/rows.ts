@@ -36,22 +36,6 @@ function matesOf(log: Rows, { alike }: Place<Named<'log'>>): readonly Rows[] {
   return log.group === undefined ? [log] : alike.filter(isMate);
 }
 
-/** A row with what it lacks of the other logs. */
-function completed(row: Row, logs: readonly Rows[]): Row {
-  if (!row.lacks) return row;
-  const all = new Map(row.entries.map((one) => [one.at, one]));
-  for (const { at, state } of logs.flatMap(({ rows }) => rows.flatMap(({ entries }) => entries)))
-    if (!all.has(at)) all.set(at, { at, state: state === 'harm' ? 'gap' : 'due' });
-  const gaps = [...all.values()].flatMap(({ at, state }) => (state === 'gap' ? at : []));
-  if (gaps.length === 0) return { ...row, entries: [...all.values()] };
-  const note = { from: Math.min(...gaps), to: Math.max(...gaps), words: row.lacks, stress: 'hurts' } as const;
-  // The note that told why entries are late gives way, and so does their look.
-  const entries = [...all.values()].map((one): Entry =>
-    one.state === 'late' ? { ...one, state: 'settled' } : one,
-  );
-  return { ...row, entries, note };
-}
-
 /** The columns of the positions from 1 on. Where they are few, they stay with what is kept and leave the end out. */
 function columnsOf(end: number, keep: readonly number[], count: number): Column[] {
   const [first] = keep;
@@ -184,9 +168,7 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
 export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
   const logs = matesOf(log, place);
   const grid = gridOf(logs, place.width);
-  const rows = log.rows
-    .slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)))
-    .map((row) => completed(row, logs));
+  const rows = log.rows.slice(0, Math.max(1, Math.floor(place.height / HEIGHT.least)));
   const pitch = place.height / rows.length;
   // The room of a note is always kept, so that nothing moves when one comes.
   const note = pitch - RING - NOTE >= HEIGHT.least ? NOTE : RING;

@@ -35,11 +35,6 @@ export type LogRow = {
   note?: { from: number; to: number; words: readonly string[]; stress?: Stress };
   /** The row is a defence that is switched off. These words stand in its place, from the longest to the shortest. */
   off?: readonly string[];
-  /**
-   * The row gets what the other logs of its group have. What it lacks is due, or a gap where it does harm there. These
-   * words stand below its gaps.
-   */
-  lacks?: readonly string[];
 };
 
 export type LogRows = {

@@ -21,7 +21,7 @@ function repeatsOf({ recent, node }: Watched): Set<number> {
 }
 
 function booked(seen: Watched): LogRows {
-  const { node, world, names } = seen;
+  const { node, world } = seen;
   const [booked, repeats] = [diskOf(node, LEDGER)?.times, repeatsOf(seen)];
   const entries = Array.from({ length: NEWEST }, (_, i) => world.requests - NEWEST + 1 + i).flatMap(
     (at): LogEntry[] => {
@@ -29,16 +29,10 @@ function booked(seen: Watched): LogRows {
       return times === 0 ? [] : [{ at, state: times > 1 ? 'harm' : repeats.has(at) ? 'late' : 'settled' }];
     },
   );
-  const { things = 'done', done = 'done' } = names.words ?? {};
   const note =
-    noteOver(entries, 'harm', [`${done} more than once`], 'hurts') ??
-    noteOver(
-      entries,
-      'late',
-      [`events came again for ${String(repeats.size)}, but each was ${done} once`, 'came again'],
-      'warns',
-    );
-  const row = { name: things, entries, note, lacks: [`never ${done}`] };
+    noteOver(entries, 'harm', ['done more than once'], 'hurts') ??
+    noteOver(entries, 'late', ['they came again, but each was done once', 'came again'], 'warns');
+  const row = { name: 'done', entries, note };
   return { is: 'log', form: 'row', group: 'requests', rows: [row], keep: keptAround(note?.from) };
 }
 

@@ -1,0 +1,54 @@
+/** The words in the pictures of logs and copies agree with the metrics of the run. */
+import { expect, it } from 'vitest';
+import { play } from '../run/beats/play';
+import { showInsides } from '../run/insides';
+import { viewOf } from '../run/view';
+import { beatsOf } from '../scenario/beats';
+import { loadInsides } from '../scenario/parts';
+import { loadBeats } from './beats';
+import { openLab } from './testing/open-lab';
+
+const PRESS_SEC = 12.7;
+
+/** A beat when it is told, and all that a card of its picture says then. */
+async function told(id: string, index: number) {
+  const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
+  if (!beats) throw new Error(`${id} has no beats.`);
+  const { now, words } = beatsOf(beats)[index];
+  const { session, atUs } = play(lab, now, { seed: 3, atSec: PRESS_SEC });
+  if (words?.atSec) session.seek(atUs + Math.round(words.atSec * 1e6));
+  await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
+  const cards = { ...lab, ...beats.picture, ...words?.picture }.opening?.opened ?? [];
+  const says = (card: string, asked?: number): string =>
+    JSON.stringify(showInsides(session, { cards, names: lab.names ?? {}, asked }).cards[card]);
+  return { says, count: (metric: string) => String(viewOf(session).count(metric, PRESS_SEC)) };
+}
+
+it.each([
+  ['outbox', 0, 'shipping', 'orders.halfDone', '"# orders never shipped'],
+  ['outbox', 2, 'shipping', 'shipments.repeatsKeptOut', 'ignored # repeats'],
+  ['partitioned-log', 0, 'consumers', 'results.skipped', ': # records skipped'],
+  ['partitioned-log', 2, 'consumers', 'results.repeats', ': # records done twice'],
+  ['pub-sub', 0, 'screen', 'screen.missed', '"# messages are lost'],
+])('in %s, beat %i, %s tells the count of %s', async (id, index, card, metric, words) => {
+  const { says, count } = await told(id, index);
+  expect(says(card)).toContain(words.replace('#', count(metric)));
+});
+
+it('in a split, one user of AP sees an old price, and the northern user of CP none', async () => {
+  const [ap, cp] = [await told('cap', 0), await told('cap', 1)];
+  expect(ap.says('north-ap') + ap.says('south-ap')).toContain('You see an old price.');
+  expect(cp.says('north-cp')).toContain('No answer');
+  expect(cp.says('south-cp')).toContain('The right price.');
+});
+
+it('a balance is wrong only after a snapshot without a version', async () => {
+  expect((await told('event-sourcing', 1)).says('users')).toContain('A quick answer.');
+  expect((await told('event-sourcing', 2)).says('users')).toContain('The balance is wrong.');
+});
+
+it('a phone follows the request that is replayed', async () => {
+  const { says } = await told('idempotency', 0);
+  expect(says('clients')).toContain('You paid twice.');
+  expect(says('clients', 150)).toContain('You paid once.');
+});
