@@ -42,7 +42,7 @@ export const guide: Guide = {
       atSec: 20,
       caption: 'We start again with four parts. The slowest answers take about 880 ms.',
       text: 'A hedged request can help: when a part is late, root asks a second server for it too.',
-      look: { nodes: ['root'] },
+      look: { nodes: ['root'], chart: 'whole' },
       pace: 2,
       task: { says: 'Switch hedged requests on.', does: 'set root.hedge true' },
       shows: [{ metric: 'root.responseTimeMs', stat: 'p99', fromSec: 17.5, atLeast: 875, atMost: 885 }],

@@ -39,7 +39,7 @@ function noteOf(
     (how) => ends.filter((end) => end === how).length > ends.length / 2,
   );
   if (errors && looksAtLoad && weight > 1.2)
-    return remark('hurts', 'looks idle, so it gets the most', 'looks idle: gets more');
+    return remark('hurts', 'looks idle, so it gets more', 'looks idle: gets more');
   if (errors || timeouts) return remark('hurts', errors ? 'these requests fail' : 'these get no answer');
   const open = fleet.servers[fleet.candidates.findIndex((one) => one.id === id)].inFlight;
   const others = (fleet.inFlight - open) / (fleet.servers.length - 1);
