@@ -10,6 +10,7 @@ import {
   openAt,
   openReleased,
   openTool,
+  openView,
   placeOf,
   setSpeed,
   test,
@@ -42,6 +43,7 @@ test('trip the circuit breaker, see it half-open, and close it', MAIN, async ({ 
 
 test('flush the cache and watch the hit ratio come back', MAIN, async ({ page }) => {
   await openAt(page, 'cache-patterns', 21);
+  await openView(page, 'Topology');
   const hits = async (): Promise<number> =>
     Number(
       /([\d.]+)\s*% hits/.exec((await node(page, 'cache').innerText()).replace(/\s+/g, ' '))?.[1] ?? NaN,

@@ -8,6 +8,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'app reads only from the cache. The cache fetches from db what it lacks.',
       text: 'This pattern is called read-through. Writes go straight to db.',
+      look: { views: ['topology'] },
       task: { says: 'Crash the cache.', does: 'crash cache' },
       shows: [
         { metric: 'errorsPerSec', stat: 'count', atMost: 0 },

@@ -34,7 +34,7 @@ export const guide: Guide = {
       atSec: 22,
       caption: 'The feed fails, and the profile page waits behind it for about 500 ms.',
       text: 'Both share 5 connections to db, and the SQL queries of the feed keep all of them busy.',
-      look: { chart: 'times' },
+      look: { views: ['topology'], chart: 'times' },
       task: { says: 'Switch Batching on.', does: 'set api.batches true' },
       pace: 2,
       shows: [

@@ -7,7 +7,7 @@ export const guide: Guide = {
     {
       atSec: 5,
       caption: 'queue hands each message to one of three consumers.',
-      text: 'The consumer books it in ledger. Then it tells queue that it is done: an acknowledgement. The autoscaler has no part in this tour.',
+      text: 'The consumer books it in a ledger. Then it tells queue that it is done: an acknowledgement.',
       pace: 0.05,
       task: { says: 'Crash the consumer c1.', does: 'crash c1' },
       shows: [{ metric: 'queue.done', stat: 'count', atLeast: 50 }],
