@@ -75,6 +75,44 @@ test('a protocol holds, stops and loses a rule; another act leaves the beats, an
   await expect(step(page)).toHaveText('2Stops');
 });
 
+test('a link keeps the beat and the request that Why? replays, also in a frame', async ({ page }) => {
+  await openLab(page, 'raft');
+  await goTo(page, 11);
+  await setSpeed(page, '1×');
+  await button(page, 'Crash the leader').click();
+  await expect(line(page)).toContainText('a new leader was elected');
+  const told = await line(page).locator('p').innerText();
+  await button(page, 'Why?').click();
+  const replay = page.getByRole('region', { name: 'Replay' });
+  const question = await replay.getByRole('heading').innerText();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const link = await page.getByLabel('Link to this moment').inputValue();
+  for (const address of [link, link.replace('/m/', '/embed/m/')]) {
+    await page.goto('about:blank');
+    await page.goto(address);
+    await expect(replay.getByRole('heading')).toHaveText(question);
+    await replay.getByRole('button', { name: /^Back to/ }).click();
+    await expect(page.getByText(told).first()).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Crash three of five' })).toBeVisible();
+  }
+});
+
+test('an embedded lab plays its beats when its address asks for them', async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 450 });
+  await page.goto('/#/retries/embed/beats/speed-5');
+  const words = page.getByRole('heading', { level: 1 });
+  await expect(words).toContainText('no retry budget');
+  for (const [name, says] of [
+    ['Stall the API for 2 s', 'the retries keep it down'],
+    ['Same moment, with a budget', 'has caught up'],
+    ['What does it cost?', 'The price:'],
+    ['From the start', 'the retries keep it down'],
+  ] as const) {
+    await page.getByRole('button', { name }).click();
+    await expect(words).toContainText(says);
+  }
+});
+
 test('links, embedded labs, the stage and experiments keep the released knobs', async ({ page }) => {
   await openReleased(page, 'retries');
   await expect(line(page)).toContainText('within a retry budget');

@@ -157,6 +157,12 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
   const cut = cutOf(target, boxes);
   if (!cut) return null;
   const { line, tinted, isLevel } = cut;
+  const holes = [...boxes.values()].map(
+    ({ x, y, width, height }) => `M${[x, y].join()}h${[width, 'v', height, 'h', -width].join('')}z`,
+  );
+  const betweenCards = {
+    clipPath: `path(evenodd, 'M-9999,-9999H9999V9999H-9999z${holes.join('')}') view-box`,
+  };
   const heal = (): void => void controller.act({ action: 'heal', target, args: [] });
   return (
     <>
@@ -169,7 +175,7 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
           opacity="0.6"
         />
       ))}
-      <line className={styles.partitionLine} {...line} />
+      <line className={styles.partitionLine} {...line} style={betweenCards} />
       {isLevel && (
         <g
           className={styles.partitionName}
@@ -182,6 +188,7 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
       <line
         className={styles.partitionHit}
         {...line}
+        style={betweenCards}
         role="button"
         tabIndex={0}
         aria-label={`Heal the partition ${target}`}

@@ -5,7 +5,9 @@ import { openedNodes } from '../picture/first';
 import type { Picture } from '../picture/types';
 import { NONE, useLab } from '../run/store';
 
-const Wires = part('The inside of the cards', async () => (await import('./index')).Wires, { waiting: null });
+export const Wires = part('The inside of the cards', async () => (await import('./index')).Wires, {
+  waiting: null,
+});
 
 interface OpenedWiresProps {
   picture: Picture;

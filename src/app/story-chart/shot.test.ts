@@ -39,3 +39,22 @@ it('who goes back still sees what came after, until another input makes another 
   const other = nextShot(shotOf(7), { ...(log as object) } as never, back);
   expect(pictureOf({ shot: other, ...around }).ahead).toEqual([]);
 });
+
+function withHarm(stat: 'count' | 'last', own: number[], failed: number[] = []) {
+  const shot = shotOf(own.length);
+  const story = { ...shot.story, harm: { failed, own, opposite: null, sinceUs: 3_000_000, total: 9 } };
+  const counted = { says: 'items', metric: 'items', stat };
+  const fresh = { ...shot, story, subject: { ...subject, counted }, atUs: own.length * 1_000_000 };
+  return pictureOf({ shot: nextShot(fresh, log, null), ...around });
+}
+
+it('a level is an area that is harm beyond the usual, and only a count is squares', () => {
+  expect(withHarm('last', [2, 4, 3, 20, 60]).level).toEqual({ top: 60, usual: 4 });
+  expect(withHarm('count', [2, 4, 3, 20, 60])).toMatchObject({ level: null, stack: { down: 5 } });
+});
+
+it('failed requests beside another harm have a lane, when there are any', () => {
+  expect(withHarm('count', [0, 0, 0, 4, 5]).lanes).toEqual([]);
+  const [lane] = withHarm('count', [0, 0, 0, 4, 5], [0, 0, 0, 2, 7]).lanes;
+  expect([lane?.spec.id, lane?.now.line.map(({ value }) => value)]).toEqual(['failed', [0, 0, 0, 2, 7]]);
+});

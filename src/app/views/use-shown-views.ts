@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useBeatOpening } from '../beats/picture';
 import { isStepped, useGuide } from '../guide/store';
+import { Wires } from '../inside/opened-wires';
 import { usePrefs } from '../prefs';
 import { NONE, useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
@@ -42,11 +43,13 @@ export function useShownViews(): ShownViews {
   const own = (isGuided ? undefined : ofBeats) ?? lab?.opening;
   const first = (isStepping ? lab?.stepping : undefined) ?? own ?? {};
   const isFirst = mine.length === 0;
-  // The views of the first picture load while the run opens.
+  // The code of the first picture loads while the run opens.
   const firstIds = firstViews(first).join(' ');
+  const hasOpened = first.opened !== undefined;
   useEffect(() => {
     for (const id of firstIds.split(' ')) void VIEWS[id]?.preload();
-  }, [firstIds]);
+    if (hasOpened) void Wires.preload();
+  }, [firstIds, hasOpened]);
   return {
     all,
     others: otherViews(all, first),
