@@ -18,6 +18,9 @@ export function useBeatTrouble(ids: readonly string[]): string {
     if (!beats || !staged || state.position.us < staged.now.atUs) return '';
     const { inputs } = staged.now;
     const isHit = inputs.length > 0 && inputs.every(({ target }) => ids.includes(target.split('.')[0] ?? ''));
-    return isHit ? troubleOf(beats, staged) : '';
+    // A knob of the clients changes what all of them do, and hits none.
+    if (inputs.some(({ action }) => action === 'set') && ids.some((id) => state.faces[id]?.tally)) return '';
+    const isOver = inputs.every(({ untilUs }) => untilUs !== null && untilUs <= state.position.us);
+    return isHit ? `${isOver ? 'earlier: ' : ''}${troubleOf(beats, staged)}` : '';
   });
 }

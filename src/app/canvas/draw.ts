@@ -151,8 +151,10 @@ export function shareOfWay(frame: Traffic, row: number): number {
 
 const LOOKS = Object.keys(LOOK).length;
 /** The least distance of two marks, and the length of a link that has no room for arrowheads. */
-const APART = 8;
+const APART = 10;
 const SHORT_TRACK = 110;
+/** Nearer to a card, half of a mark would be under it. */
+const AT_CARD = 4;
 
 export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: View): void {
   const at = { x: 0, y: 0 };
@@ -171,7 +173,8 @@ export function drawMessages(context: Pen, scene: Scene, frame: Traffic, view: V
     // Marks that look the same and would cover each other are one.
     const [kind, place] = [link * LOOKS + look, share * track.length];
     const places = taken.get(kind) ?? [];
-    if (count > 1 || places.every((other) => Math.abs(other - place) >= APART)) {
+    const isClear = Math.min(place, track.length - place) >= AT_CARD;
+    if (count > 1 || (isClear && places.every((other) => Math.abs(other - place) >= APART))) {
       taken.set(kind, [...places, place]);
       drawMark(context, at, look, count, view.palette, isSmall);
       if (view.paused && !isSmall && count === 1 && look !== LOOK.control && track.length > SHORT_TRACK)
@@ -193,7 +196,7 @@ function drawMark(
   palette: Palette,
   isSmall: boolean,
 ): void {
-  const radius = count > 1 ? 6 + Math.min(8, Math.log2(count) * 1.4) : isSmall ? 3.2 : 4.6;
+  const radius = count > 1 ? 6 + Math.min(8, Math.log2(count) * 1.4) : isSmall ? 4 : 4.6;
   context.lineWidth = isSmall ? 1.5 : 2;
   if (look === LOOK.control) {
     disc(context, at, 2.2, palette.ink3, null);

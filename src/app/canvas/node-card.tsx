@@ -90,7 +90,6 @@ export const NodeCard = memo(function NodeCard({
     selected && styles.selected,
     isBlamed && styles.blamed,
     marks,
-    trouble !== '' && face?.life === 'up' && styles.slow,
   );
   if (level === 'opened') {
     return (

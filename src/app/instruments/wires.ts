@@ -1,7 +1,7 @@
 /** Draws the last messages of a wire beside it, on the side on which their dots travel, the newest nearest to the sender. Pure. */
 import type { Opened, ShownInsides } from '../../protocol/messages';
 import { headingOnTrack, placeOnTrack, touch, type Box, type Point, type Track } from '../canvas/geometry';
-import type { Scene } from '../canvas/scene';
+import { LANE, type Scene } from '../canvas/scene';
 import type { Size } from '../charts/use-size';
 import { around, group, outline, type Leg, type Mark } from './marks';
 import { pieceMarks, pieceWidth } from './signs';
@@ -28,7 +28,9 @@ function beside(track: Track, length: number, { width, height }: Size, apart: nu
 }
 
 function arrowhead(track: Track): Mark {
-  const [{ x, y }, heading] = [placeOnTrack(track, 1, { x: 0, y: 0 }), headingOnTrack(track, 0.99)];
+  const heading = headingOnTrack(track, 0.99);
+  // The track lies beside its wire.
+  const { x, y } = beside(track, track.length, { width: 0, height: 0 }, -LANE);
   const wing = (turn: number): Leg => [x - 9 * Math.cos(heading + turn), y - 9 * Math.sin(heading + turn)];
   return outline([wing(-0.45), [x, y], wing(0.45)], { fill: 'ink2' });
 }

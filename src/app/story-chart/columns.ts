@@ -32,13 +32,15 @@ export function askedPerSec({ asked, columnUs }: AskedColumns): number | null {
   return (complete.reduce((sum, count) => sum + count, 0) * US_PER_S) / spanUs;
 }
 
-/** Requests answered a second until a time, by when they were asked. The last ones, still undecided, are left out. */
-export function answeredPerSec(columns: AskedColumns, us: number): number | null {
+/** Requests answered a second until a time, by when they were asked. The last ones, still undecided, are left out. @param sinceUs a trouble: once it is a second old, no earlier request counts */
+export function answeredPerSec(columns: AskedColumns, us: number, sinceUs = Infinity): number | null {
   const { columnUs, fromUs } = columns;
   let end = Math.min(columns.asked.length, Math.floor((us - fromUs) / columnUs));
   const latest = end;
   while (end > 0 && (latest - end) * columnUs < OPEN_US && columnAt(columns, end - 1).undecided > 0) end--;
-  const first = Math.max(0, end - Math.ceil(RATE_US / columnUs));
+  const since = us - sinceUs >= OPEN_US ? Math.ceil((sinceUs - 1 - fromUs) / columnUs) : 0;
+  if (end <= since) end = latest;
+  const first = Math.max(0, since, end - Math.ceil(RATE_US / columnUs));
   if (end <= first) return null;
   const answered = columns.answered.slice(first, end).reduce((sum, count) => sum + count, 0);
   return (answered * US_PER_S) / ((end - first) * columnUs);

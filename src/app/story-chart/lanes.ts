@@ -121,9 +121,16 @@ export function timeLane({ lines }: ChartData): Lane {
 }
 
 /** A lane of the failed requests: the mean of the second up to each column. */
-export function failedLane(columns: readonly { atUs: number; failed: number }[], columnUs: number): Lane {
+export function failedLane(
+  columns: readonly { atUs: number; failed: number; undecided: number }[],
+  columnUs: number,
+): Lane {
   const count = Math.ceil(1e6 / columnUs);
-  const line = columns.map(({ atUs }, i) => {
+  // Requests that may still fail must not look like a recovery.
+  const open = columns.findIndex(
+    ({ undecided, failed }, i) => undecided > failed && i >= columns.length - 3 * count,
+  );
+  const line = columns.slice(0, open < 0 ? undefined : open).map(({ atUs }, i) => {
     const failed = columns.slice(Math.max(0, i + 1 - count), i + 1).reduce((sum, one) => sum + one.failed, 0);
     return { sec: atUs / 1e6, value: (failed * 1e6) / (count * columnUs) };
   });
@@ -153,7 +160,9 @@ export function whileAnswered(lane: Lane, columns: readonly Column[]): Lane {
 export function figureLane(spec: ChartSpec, { lines }: ChartData): Lane {
   const stat = spec.series[0]?.stat ?? 'mean';
   const factor = isShare(spec) ? 100 : 1;
-  const line = pointsOf(lines, stat === 'lowest').map((point) => ({ ...point, value: point.value * factor }));
+  const read = pointsOf(lines, stat === 'lowest').map((point) => ({ ...point, value: point.value * factor }));
+  // The number beside a lane is a point of its line.
+  const line = stat === 'rate' ? read.map((point) => steadyAt(read, point.sec) ?? point) : read;
   const unit = shownUnit(spec);
   const top = unit === '%' ? ([25, 50].find((share) => share >= highest(line)) ?? 100) : highest(line);
   return { line, edge: [], top, steps: isLevel(stat), unit };

@@ -3,7 +3,7 @@ import { numberAt, written } from '../beats/line';
 import { afterNumber } from '../canvas/card-words';
 import { formatNumber } from '../format';
 import { answeredPerSec } from './columns';
-import { hurts, laneAt, RESPONSE_TIME, steadyAt, type Lane, type LanePoint } from './lanes';
+import { hurts, laneAt, RESPONSE_TIME, type Lane, type LanePoint } from './lanes';
 import { laneBox } from './layout';
 import type { Picture } from './picture';
 import type { StoryShot } from './shot';
@@ -20,12 +20,13 @@ interface NumbersProps {
 /** Names and numbers left of the axis, always at the same place. */
 export function Numbers({ picture, shot, playheadUs, atUs }: NumbersProps) {
   const { heights, lanes, clips, subject, isOwn } = picture;
-  const rate = answeredPerSec(shot.story.columns, atUs);
+  const sinceUs = subject.staged?.now.atUs;
+  const rate = answeredPerSec(shot.story.columns, atUs, sinceUs);
   const opposite = isOwn ? subject.counted?.opposite : undefined;
   const { columns, harm } = shot.story;
   const counts = opposite && harm.opposite;
   const above = counts
-    ? answeredPerSec({ ...columns, asked: counts, answered: counts, givenUp: [] }, atUs)
+    ? answeredPerSec({ ...columns, asked: counts, answered: counts, givenUp: [] }, atUs, sinceUs)
     : rate;
   const faults = clips
     .filter(({ lasts }) => lasts)
@@ -80,7 +81,8 @@ const KEY_LETTERS = 20;
 
 /** The words behind a count: all, or where they are too many, those up to the first plural. */
 function nounOf(count: number, says: string): string {
-  const short = says.length <= KEY_LETTERS ? says : /^(\w+ )?\w+s\b/.exec(says)?.[0];
+  const noun = /^(\w+ ){0,2}?\w{3,}s\b/.exec(says)?.[0];
+  const short = says.length <= KEY_LETTERS && (noun || !says.includes(' ')) ? says : noun;
   return afterNumber(written(count), short ?? 'cases');
 }
 
@@ -157,7 +159,7 @@ function TimeNumbers({
 }
 
 function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec }) {
-  const point = (spec.series[0]?.stat === 'rate' ? steadyAt : laneAt)(lane.line, atUs / 1e6);
+  const point = laneAt(lane.line, atUs / 1e6);
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>

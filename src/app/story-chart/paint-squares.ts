@@ -42,11 +42,12 @@ export function paintColumns(
   to.globalAlpha = alpha * (showsLosses ? FAINT : ANSWERED_ALPHA);
   to.fillStyle = ink.acc;
   to.fill(good);
-  to.fillStyle = to.strokeStyle = ink.ink3;
-  to.fill(usual);
+  to.strokeStyle = ink.ink3;
   to.stroke(open);
-  to.globalAlpha = alpha;
   to.fillStyle = ink.bad;
+  to.globalAlpha = alpha * FAINT;
+  to.fill(usual);
+  to.globalAlpha = alpha;
   to.fill(bad);
   to.globalAlpha = 1;
 }
@@ -130,6 +131,8 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   const total =
     counted &&
     numberAt(staged, staged.before, 'total', Math.max(staged.now.atUs, Math.min(playheadUs, staged.endUs)));
+  // Two runs without harm have nothing to compare.
+  if (total === 0 && picture.now.every(({ down }) => down === 0)) return;
   // A run that plays on pushes the name before it.
   const end = Math.max(last.atUs + axis.columnUs, endUs > last.atUs + 2 * axis.columnUs ? endUs : 0);
   const x = pixelOf(axis, width, end) + Math.min(14, pitch + 2);

@@ -16,9 +16,10 @@ import { VIEWS } from './views';
 const FEW = 3;
 
 /** The least room in which a picture loses nothing that matters. */
-function leastRoom(open: readonly string[], cards: number): Size {
-  // These two show less in a small room, so that a stage can enlarge their words.
-  if (open.includes('ring') && open.includes('log-grid')) return { width: 780, height: 340 };
+function leastRoom(open: readonly string[], cards: number, enlarges = false): Size {
+  // On a stage two views show less, so that their words can be large.
+  if (open.length > 1 && (enlarges || (open.includes('ring') && open.includes('log-grid'))))
+    return { width: 780, height: 340 };
   if (open.length > 1) return { width: 1020, height: 400 };
   if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
   return cards <= FEW ? { width: 290 * Math.max(2, cards), height: 262 } : { width: 780, height: 330 };
@@ -44,7 +45,7 @@ export function BarePicture({ enlarges = false, below, instead }: BarePicturePro
   const shown = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
   // Opened cards take the room of many.
   const count = useOpenedCards(opening).length > 0 ? Infinity : (shown?.length ?? 0);
-  const least = instead ? leastRoom([TOPOLOGY], 0) : leastRoom(open, count);
+  const least = instead ? leastRoom([TOPOLOGY], 0) : leastRoom(open, count, enlarges);
   const scale = size
     ? Math.min(size.width / least.width, size.height / least.height, enlarges ? Infinity : 1)
     : 0;

@@ -168,7 +168,7 @@ export const lab: Lab = {
     'users.routing',
   ],
   figure: { chart: 'commands', title: 'Changes stored' },
-  opening: { view: { id: 'event-stream', share: 0.35 } },
+  opening: { view: { id: 'event-stream', share: 0.5 } },
   views: ['event-stream', 'space-time'],
   invariants: [
     'replay-matches-live',
