@@ -174,6 +174,8 @@ export interface Opening {
   columns?: readonly number[];
   /** The cards that start opened. */
   opened?: readonly OpenedCard[];
+  /** Links that nothing uses with the knobs of this picture. They are not drawn. */
+  unused?: readonly (readonly [string, string])[];
   /** Groups that are one card here. */
   folded?: readonly string[];
   /** A view beside the cards. In a narrow window it is below them, and as high as its content. */

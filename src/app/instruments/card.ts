@@ -85,7 +85,10 @@ function headAtLeft({ id, state, stateType, said }: Head, size: Size): [Mark[], 
   const width = Math.max(LOW.head, left + widthOf(id, NAME) + 8);
   const marks: Mark[] = [text(id, { x: left, y }, NAME)];
   const hasSaid =
-    said !== null && saidWidth(said, 18) <= width - PAD && size.height >= (stateType.isBold ? 84 : 58);
+    said !== null &&
+    saidWords(said) !== '' &&
+    saidWidth(said, 18) <= width - PAD &&
+    size.height >= (stateType.isBold ? 84 : 58);
   const lines = Math.floor((size.height - y - 16 - (hasSaid ? 24 : 0)) / 16);
   marks.push(...paragraph(state, { x: PAD, y: y + 20 }, width - PAD - 4, lines, stateType));
   if (hasSaid) marks.push(...saidMarks(said, { x: PAD, y: size.height - 17 }, 18));

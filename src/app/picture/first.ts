@@ -70,5 +70,9 @@ export function placeWished(
     (group) =>
       openedAsOne(opening).includes(group) || !nodes.some((one) => one.group === group && one.opened),
   );
-  return placePicture(nodes, links, { ...room, columns }, { stacks: lab?.stacks, folded }, open);
+  const isUnused = (from: string, to: string): boolean =>
+    opening?.unused?.some((ends) => ends.includes(from) && ends.includes(to)) ?? false;
+  // A link keeps its index, and has no way when its ends are not in the picture.
+  const drawn = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
+  return placePicture(nodes, drawn, { ...room, columns }, { stacks: lab?.stacks, folded }, open);
 }

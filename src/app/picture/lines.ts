@@ -51,7 +51,9 @@ function heightAt(drawing: Drawing, slot: Slot, next?: Slot): number {
   const other = next && boxOf(drawing, next);
   if (!slot.members[0]?.opened || !other || other.height >= box.height) return middleOf(box).y;
   const { y } = middleOf(other);
-  return y >= box.y + CORNER && y <= box.y + box.height - CORNER ? y : middleOf(box).y;
+  const nearest = Math.max(box.y + CORNER, Math.min(box.y + box.height - CORNER, y));
+  // The lines of a closed card fan out, so that pieces have room between them.
+  return nearest === y || next.members[0]?.opened ? nearest : middleOf(box).y;
 }
 
 function portOf(drawing: Drawing, slot: Slot, side: Side, member: string | null, next?: Slot): Port {

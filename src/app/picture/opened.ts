@@ -100,10 +100,11 @@ function columnOf(
     openedIn(slot) ? 0 : slot.members.length > 0 ? HEIGHTS[level] : PASSING,
   );
   const isCrowded = slots.length > 4 || (slots.filter(openedIn).length > 3 && high <= 340);
+  const isRoomy = shares > 0 && slots.length <= 3 && high > 400;
   const least = slots
     .slice(1)
     .map((slot, i) =>
-      areLinked(routes, slots[i], slot) ? (isCrowded ? 6 + 4 * Number(high > 340) : 24) : 8,
+      areLinked(routes, slots[i], slot) ? (isCrowded ? 6 + 4 * Number(high > 340) : 24) : isRoomy ? 18 : 8,
     );
   const free = high - INSET - sum(fixed) - sum(least);
   const bodies = slots.map((slot, i) => {

@@ -21,7 +21,7 @@ export const beats: CureBeats = {
       during:
         'Events now need 1 s from {bus} to {balances}. So far {#total read has|reads have} missed the user’s own change.',
       outcome: 'The read side answered before the events came. {#total reads} missed the user’s own change.',
-      atSec: 5,
+      atSec: 3.5,
     },
   },
   harm: { says: 'users miss their own change', metric: 'users.ownMissing', stat: 'count' },
@@ -36,18 +36,18 @@ export const beats: CureBeats = {
         'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
       outcome:
         'Same delay, but a read waits for the user’s own change. Not seen: {#total.before without waiting}, {#total with it}.',
-      atSec: 5,
+      atSec: 3.5,
     },
   },
   price: {
     button: 'Stop the events',
     inputs: ['0s cut bus->balances'],
-    figure: { says: 'reads that wait', metric: 'balances.waits', stat: 'count' },
+    figure: { says: 'waiting reads', metric: 'balances.waits', stat: 'count' },
     words: {
       trouble: 'events stop',
       during: 'No event reaches {balances} any more. So far {#total read has|reads have} had to wait.',
       outcome:
-        'The price: when the events stop, users get no answer at all. {#total read is|reads are} stuck at {balances}.',
+        'The price: when the events stop, users who just paid see no balance. Stuck at {balances}: {#total read|reads}.',
       atSec: 3,
     },
   },

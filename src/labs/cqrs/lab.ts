@@ -201,7 +201,7 @@ export const lab: Lab = {
     columns: [1, 3, 1],
     opened: [
       { id: 'users', wide: 0.36 },
-      { id: 'writer', shows: ['name'], high: 0.56, isSpare: true },
+      { id: 'writer', shows: ['change'], high: 0.56, isSpare: true },
       { id: 'store' },
       { id: 'balances', high: 1.7 },
       { id: 'bus', wide: 0.2, isSpare: true },

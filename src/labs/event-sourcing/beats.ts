@@ -1,6 +1,6 @@
 import type { CureBeats } from '../../scenario/beats';
 
-const RESTART = ['0s..0.5s crash service-1', '0s..0.5s crash service-2'];
+const RESTART = ['0s..0.1s crash service-1', '0s..0.1s crash service-2'];
 const TOLD_SEC = 4;
 
 export const beats: CureBeats = {
@@ -52,12 +52,13 @@ export const beats: CureBeats = {
     button: 'Save them without a version',
     inputs: RESTART,
     pitfall: { 'services.snapshotsWithoutVersion': true },
-    figure: { says: 'accounts rebuilt wrongly', metric: 'service-*.wrongLoads', stat: 'count' },
+    figure: { says: 'wrong balances', metric: 'service-*.wrongLoads', stat: 'count' },
     words: {
       trouble: 'services restart',
+      before: 'with a version',
+      now: 'without',
       during: 'Same restart, but the snapshots do not say which events they include.',
-      outcome:
-        'The pitfall: without a version, old events count twice. {#total account has|accounts have} a wrong balance.',
+      outcome: 'The pitfall: without a version, old events count twice. Wrong balances: {#total}.',
       atSec: TOLD_SEC,
     },
   },

@@ -1,8 +1,9 @@
 import type { CureBeats } from '../../scenario/beats';
-import { openingOf } from './picture';
+import { withOutbox, withoutOutbox } from './picture';
 
 export const beats: CureBeats = {
   opening: { 'orders.events': 'after', 'orders.attempts': 1, 'clients.ratePerSec': 6 },
+  picture: { opening: withoutOutbox },
   invitation: {
     is: 'orders stores an order, and then publishes its event for shipping.',
     try: 'Crash broker. Is every order shipped?',
@@ -26,6 +27,7 @@ export const beats: CureBeats = {
     setting: 'an outbox',
     knobs: { 'orders.events': 'outbox' },
     words: {
+      picture: { opening: withOutbox() },
       during:
         'Now each event is stored with its order. Never shipped: {#total.before without an outbox}, {#total with it}.',
       outcome:
@@ -38,7 +40,7 @@ export const beats: CureBeats = {
     inputs: ['0s cut broker->relay'],
     figure: { says: 'repeats ignored', metric: 'shipments.repeatsKeptOut', stat: 'count' },
     words: {
-      picture: { opening: openingOf('Repeats') },
+      picture: { opening: withOutbox('Repeats') },
       trouble: 'answers lost',
       during:
         '{relay} hears no answer from {broker}, so it sends its events again. Repeats so far: {#total}.',

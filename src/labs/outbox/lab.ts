@@ -161,7 +161,7 @@ export const lab: Lab = {
   ],
   figure: { chart: 'flow', series: 'parcels', title: 'Parcels sent' },
   mainKnobs: ['orders.events', 'database.rollbackRatio', 'relay.reads', 'relay.ticksOffFirst'],
-  opening: openingOf(''),
+  opening: openingOf(),
   views: ['space-time'],
   invariants: [
     'no-event-lost',

@@ -1,16 +1,27 @@
 import type { Opening } from '../../scenario/types';
 
 /** Some orders on their way from the database to a customer. With `Repeats`, those whose events were sent again. */
-export function openingOf(about: '' | 'Repeats'): Opening {
+export function openingOf(about: '' | 'Repeats' = ''): Opening {
   const lent = (name: string): string[] => [`outbox-database:${name}${about}`];
   return {
     cards: ['orders', 'database', 'broker', 'shipping', 'relay', 'shipments'],
     columns: [1, 3, 2],
     opened: [
-      about ? { id: 'database', shows: ['outboxRepeats'] } : { id: 'database', high: 1.65 },
+      { id: 'database', shows: [`tables${about}`], high: 1.65 },
       { id: 'broker', shows: lent('events') },
-      { id: 'shipping', shows: lent('parcels'), high: about ? 1.9 : 1 },
+      { id: 'shipping', shows: lent('parcels') },
       { id: 'shipments', shows: lent('customer'), wide: 0.3 },
     ],
   };
+}
+
+const DRAWN = ['database', 'broker', 'shipping', 'shipments'];
+
+/** The service writes twice, and the relay has no work. */
+export const withoutOutbox: Opening = { ...openingOf(), cards: ['orders', ...DRAWN], columns: [1, 3, 1] };
+
+/** The service writes once, and only the relay talks to the broker. */
+export function withOutbox(about?: 'Repeats'): Opening {
+  const cards = ['orders', 'relay', ...DRAWN];
+  return { ...openingOf(about), cards, columns: [2, 3, 1], unused: [['orders', 'broker']] };
 }

@@ -12,8 +12,8 @@ export const beats: CureBeats = {
       cards: ['brokers', 'consumers', 'group', 'results'],
       columns: [3, 1],
       opened: [
-        { id: 'brokers', asOne: true, high: 1 },
-        { id: 'consumers', asOne: true, high: 1.85 },
+        { id: 'brokers', asOne: true, high: 0.95 },
+        { id: 'consumers', asOne: true, high: 1.9 },
         { id: 'group', high: 1.1 },
         { id: 'results', wide: 0.28 },
       ],
@@ -56,7 +56,7 @@ export const beats: CureBeats = {
     figure: { says: 'records read twice', metric: 'results.repeats', stat: 'count' },
     words: {
       atSec: 5.5,
-      trouble: 'c2 fails',
+      trouble: 'commits lost; crash',
       during:
         '{c2} works, but crashes before it can commit. Records read twice: {#total.before with commit first}, {#total with work first}.',
       outcome:

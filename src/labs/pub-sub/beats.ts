@@ -6,11 +6,12 @@ export const beats: CureBeats = {
     is: 'broker sends a copy of each message to its subscribers, mail and screen.',
     try: 'Crash screen. What does it miss?',
   },
+  chart: { says: 'messages found missing', opposite: { says: 'received by screen', metric: 'screen.got' } },
   break: {
     button: 'Crash screen for 4 s',
     inputs: ['0s..4s crash screen'],
     words: {
-      trouble: 'screen crashes',
+      trouble: 'screen down for 4 s',
       during:
         '{screen} is down for 4 s, and {broker} keeps nothing for it. It notices the gap only when it is back.',
       outcome:

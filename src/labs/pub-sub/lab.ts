@@ -146,7 +146,7 @@ export const lab: Lab = {
       series: [{ label: 'waiting', metric: 'broker.waiting', stat: 'mean', colour: 'warn' }],
     },
   ],
-  figure: { chart: 'got', series: 'screen', title: 'Copies to screen' },
+  figure: { chart: 'got', series: 'mail', title: 'Received by mail' },
   mainKnobs: ['screen.subscription', 'broker.overflow', 'broker.buffer', 'broker.window'],
   opening: {
     cards: ['shops', 'mail', 'broker', 'screen'],

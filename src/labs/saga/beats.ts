@@ -13,6 +13,11 @@ export const beats: CureBeats = {
     opening: {
       cards: ['web', 'orchestrator', 'orders', 'payments', 'inventory', 'shipping'],
       columns: [1, 1, 4],
+      unused: [
+        ['orders', 'payments'],
+        ['payments', 'inventory'],
+        ['inventory', 'shipping'],
+      ],
       opened: [
         { id: 'web', shows: ['saga-orchestrator:buyer'], wide: 0.55 },
         { id: 'orchestrator', wide: 0.7, isSpare: true },
@@ -48,13 +53,15 @@ export const beats: CureBeats = {
   },
   price: {
     button: 'Let an undo fail',
-    inputs: [REFUSES, '0s set payments.stuckRatio 1'],
-    figure: { says: 'orders left to a person', metric: 'orchestrator.sagasToPerson', stat: 'count' },
+    inputs: [REFUSES],
+    pitfall: { 'payments.stuckRatio': 1 },
+    figure: { says: 'manual repairs', metric: 'orchestrator.sagasToPerson', stat: 'count' },
     words: {
       atSec: 6,
-      trouble: 'undos fail too',
+      before: 'when undos work',
+      now: 'when they fail',
       during: 'Same refusals, but {payments} cannot release the money.',
-      outcome: 'The price: an undo can fail too. {#total order needs|orders need} a person now.',
+      outcome: 'The pitfall: an undo can fail too. {#total order|orders} must be settled by hand.',
     },
   },
 };

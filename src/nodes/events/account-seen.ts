@@ -106,13 +106,14 @@ export function accountSeen(seen: Watched): SeenAccount | undefined {
 }
 
 /** Some events that stand in one column, by their versions. */
-export interface Stretch extends Pick<LogEntry, 'at' | 'text'> {
+interface Stretch extends Pick<LogEntry, 'at' | 'text' | 'isMany'> {
   from: number;
   to: number;
 }
 
 /** An account has so many columns: its old events together, and its last ones singly. */
-export const STRETCHES = 5;
+const STRETCHES = 4;
+export const ACCOUNT_COLUMNS = { group: 'account', most: STRETCHES, firstWide: 4 };
 
 export function stretchesOf({ events, snapshot }: SeenAccount): Stretch[] {
   const { length } = events;
@@ -128,6 +129,7 @@ export function stretchesOf({ events, snapshot }: SeenAccount): Stretch[] {
     const count = grouped(to - from + 1);
     return {
       at: i + 1,
+      isMany: i === 0 && to > from,
       from,
       to,
       text: to > from ? `${count} events|${count}` : amountOf(upcast(events[to - 1])),

@@ -43,7 +43,7 @@ function pushedTo(id: string, { recent }: Watched): Map<number, { keptUs: number
   return pushed;
 }
 
-/** `due`: the broker still has the copy. `late`: it had it for over a real second. `gap`: the copy is lost. */
+/** `due`: the broker still has the copy. `late`: it had it for over a quarter of a real second. `gap`: the copy is lost. */
 export function copiesFor(id: string, broker: SeenNode, seen: Watched): LogEntry[] {
   const disk = diskOf(broker, BROKER);
   const subscription = disk?.subscriptions.get(id);
@@ -55,7 +55,7 @@ export function copiesFor(id: string, broker: SeenNode, seen: Watched): LogEntry
   const newest = Math.max(0, ...[...pushed].map(([at, { isHandled }]) => (isHandled ? at : 0)));
   return publishedBy(broker, seen).flatMap((at): LogEntry[] => {
     const copy = pushed.get(at);
-    if (copy?.isHandled) return [{ at, state: copy.keptUs > seen.secondUs ? 'late' : 'settled' }];
+    if (copy?.isHandled) return [{ at, state: copy.keptUs > seen.secondUs / 4 ? 'late' : 'settled' }];
     // Of a subscriber with a filter it is only known that it wants what was pushed to it.
     if (!copy && (filter !== 0 || at <= before)) return [];
     return [{ at, state: held.has(at) || (copy && connected && at > newest) ? 'due' : 'gap' }];

@@ -2,7 +2,7 @@
 import type { Said } from '../../../protocol/messages';
 import { formatNumber } from '../../format';
 import type { Place, Named } from '../drawers';
-import { group, line, text, type Leg, type Mark, type Type } from '../marks';
+import { group, line, text, type Ink, type Leg, type Mark, type Type } from '../marks';
 import { cross } from '../signs';
 import { fitted, paragraph, STRESS, widthOf } from '../type';
 import { cellOf, offPlace, RING, type Entry, type Rows } from './cell';
@@ -16,6 +16,8 @@ interface Grid {
   /** The width that the columns have together, and that of a cell. */
   width: number;
   cell: number;
+  /** The width of the first cell. */
+  first: number;
   size: number;
 }
 
@@ -27,6 +29,7 @@ const NAME: Type = { size: 14, ink: 'ink', isBold: true };
 /** A narrower place has smaller cells. */
 const WIDE = 440;
 const FEW = 6;
+const TICKS = { every: 4, margin: 8 };
 
 const wordsOf = ({ text: words, at }: Entry): string[] => (words ?? String(at)).split('|');
 
@@ -64,7 +67,9 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
   );
   const least = Math.max(width < WIDE ? 34 : 50, widest + 8);
   const count = Math.max(1, Math.min(most, Math.floor((room + GAP) / (least + GAP))));
-  const grid = { left, width: room, cell: (room + GAP) / count - GAP, size };
+  const wide = width < WIDE ? 1 : Math.max(...logs.map(({ firstWide }) => firstWide ?? 1));
+  const pitch = (room + GAP) / (count + wide - 1);
+  const grid = { left, width: room, cell: pitch - GAP, first: wide * pitch - GAP, size };
   if (entries.length === 0) return { ...grid, columns: [] };
   const positions = entries.map(({ at }) => at);
   const before = Math.min(...positions) - 1;
@@ -75,12 +80,34 @@ function gridOf(logs: readonly Rows[], width: number): Grid {
   return { ...grid, columns: columns.map(({ from, to }) => ({ from: from + before, to: to + before })) };
 }
 
+/** The left edge of a column, and the grid with the width of its cell. */
+function columnAt(grid: Grid, i: number): Grid & { x: number } {
+  const { left, first, cell } = grid;
+  return i === 0 ? { ...grid, x: left, cell: first } : { ...grid, x: left + first + i * (cell + GAP) - cell };
+}
+
+/** Ticks on both sides of the words in a cell. */
+function tickMarks(width: number, height: number, free: number, stroke: Ink): Mark[] {
+  const count = Math.max(0, Math.floor((width - free - 2 * TICKS.margin) / 2 / TICKS.every));
+  const places = Array.from({ length: count }, (_, i) => TICKS.margin + i * TICKS.every);
+  return [...places, ...places.map((x) => width - x)].map((x) =>
+    line(
+      [
+        [x, 8],
+        [x, height - 8],
+      ],
+      { stroke, thick: 1 },
+    ),
+  );
+}
+
 function entryMarks(entry: Entry, { cell, size }: Grid, height: number): Mark[] {
   const { marks, ink } = cellOf(entry, { x: 0, y: 0, width: cell, height });
   const middle = { x: cell / 2, y: height / 2 };
   if (entry.state === 'gap' && entry.text === undefined) return [...marks, ...cross(middle)];
   const type = { size, ink, isBold: entry.state !== 'due', align: 'middle' } as const;
-  return [...marks, ...fitted(wordsOf(entry), middle, cell - 4, type)];
+  const ticks = entry.isMany ? tickMarks(cell, height, widthOf(wordsOf(entry)[0] ?? '', type) + 12, ink) : [];
+  return [...marks, ...ticks, ...fitted(wordsOf(entry), middle, cell - 4, type)];
 }
 
 /** A fold counts the entries that this row has in it, and has their look when all are alike. */
@@ -104,8 +131,8 @@ function noteMarks({ note }: Row, grid: Grid, y: number, room: number): Mark[] {
     note && to >= note.from && from <= note.to ? i : [],
   );
   if (!note || places.length === 0) return [];
-  const left = grid.left + Math.min(...places) * (grid.cell + GAP);
-  const right = grid.left + Math.max(...places) * (grid.cell + GAP) + grid.cell;
+  const last = columnAt(grid, Math.max(...places));
+  const [left, right] = [columnAt(grid, Math.min(...places)).x, last.x + last.cell];
   const ink = note.stress && note.stress !== 'calm' ? STRESS[note.stress] : 'acc';
   const type = { size: room < WIDE ? 13 : 15, ink, isBold: true, align: 'middle' } as const;
   const words = note.words.find((one) => widthOf(one, type) <= room) ?? '';
@@ -157,10 +184,11 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
     ];
   }
   const cells = grid.columns.flatMap((column, i) => {
-    const at = { x: grid.left + i * (grid.cell + GAP), y: 0 };
-    if (isFold(column)) return group(`fold ${String(i)}`, at, foldMarks(row, column, grid, height));
+    const own = columnAt(grid, i);
+    const at = { x: own.x, y: 0 };
+    if (isFold(column)) return group(`fold ${String(i)}`, at, foldMarks(row, column, own, height));
     const entry = row.entries.find((one) => one.at === column.from);
-    return entry ? group(entry.at, at, entryMarks(entry, grid, height)) : [];
+    return entry ? group(entry.at, at, entryMarks(entry, own, height)) : [];
   });
   return [...name, ...cells, ...(row.said ? saidAtRight(row.said, width - SAID / 2 + 2, y, height) : [])];
 }
@@ -172,9 +200,10 @@ export function drawRows(log: Rows, place: Place<Named<'log'>>): Mark[] {
   const pitch = place.height / rows.length;
   // The room of a note is always kept, so that nothing moves when one comes.
   const note = pitch - RING - NOTE >= HEIGHT.least ? NOTE : RING;
-  const height = Math.min(HEIGHT.most, pitch - RING - note);
+  const air = rows.length > 1 && pitch - RING - note >= HEIGHT.least + 10 ? 5 : 0;
+  const height = Math.min(HEIGHT.most, pitch - RING - note - air);
   if (height < 14) return [];
-  const top = Math.max(RING, Math.min((pitch - height) / 2, pitch - height - note));
+  const top = Math.max(RING, Math.min((pitch - height) / 2, pitch - height - note - air));
   return rows.map((row, i) =>
     group(i, { x: 0, y: i * pitch + top }, [
       ...rowMarks(row, grid, height, place.width),

@@ -1,9 +1,9 @@
 /** The inside of a service: the events that it has added up to know the balance of one account. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
-import { counted } from '../../serving/phrases';
-import { accountSeen, balanceOf, STRETCHES, stretchesOf, type SeenAccount } from '../account-seen';
+import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount } from '../account-seen';
 import { AGGREGATE_SERVICE } from '../kinds';
+import { amountOf, followedChange } from '../own-change';
 
 function ownAccount(seen: Watched): SeenAccount | undefined {
   const account = accountSeen(seen);
@@ -15,15 +15,20 @@ function wordsOf({
   snapshot,
   answer,
   isSlow,
+  sumCents,
 }: SeenAccount): Omit<NonNullable<LogRow['note']>, 'from' | 'to'> {
   if (!load) return { words: ['the sum is in memory: it adds only the new event', 'adds one event'] };
   if (snapshot?.hasVersion) {
-    const newer = counted(load.events.length, 'newer event');
-    return { words: [`it began at the snapshot, and replayed only ${newer}`, 'began at the snapshot'] };
+    return {
+      words: ['it began at the snapshot, and replayed only the few newer events', 'began at the snapshot'],
+    };
   }
   if (snapshot)
     return {
-      words: ['it added all events on top of the snapshot: they count twice', 'counted twice'],
+      words: [
+        `${balanceOf(snapshot.cents)} from the snapshot + ${balanceOf(sumCents)} from all events: they count twice`,
+        'counted twice',
+      ],
       stress: 'hurts',
     };
   const replays = answer ? 'replayed' : 'replays';
@@ -36,12 +41,13 @@ function wordsOf({
 
 function rowOf(account: SeenAccount): LogRow {
   const { load, snapshot, isSlow, replayed, events } = account;
-  const entries = stretchesOf(account).map(({ at, text, from, to }): LogEntry => {
-    if (!load) return { at, text, state: to === events.length ? 'fresh' : 'settled' };
-    if (snapshot?.hasVersion && to <= snapshot.events) return { at, text: 'snapshot|saved', state: 'good' };
-    if (from > replayed) return { at, text, state: 'due' };
+  const entries = stretchesOf(account).map(({ from, to, ...cell }): LogEntry => {
+    if (!load) return { ...cell, state: to === events.length ? 'fresh' : 'settled' };
+    if (snapshot?.hasVersion && to <= snapshot.events)
+      return { at: cell.at, text: 'not replayed: taken from the snapshot|snapshot|saved', state: 'good' };
+    if (from > replayed) return { ...cell, state: 'due' };
     const isHarm = isSlow || snapshot?.hasVersion === false;
-    return { at, text, state: isHarm && from <= load.version ? 'harm' : 'fresh' };
+    return { ...cell, state: isHarm && from <= load.version ? 'harm' : 'fresh' };
   });
   return { name: 'added up', entries, note: { from: 1, to: entries.length, ...wordsOf(account) } };
 }
@@ -49,11 +55,24 @@ function rowOf(account: SeenAccount): LogRow {
 function sum(seen: Watched): LogRows {
   const account = ownAccount(seen);
   const row = account ? rowOf(account) : { name: 'added up', entries: [] };
-  return { is: 'log', form: 'row', group: 'account', rows: [row], most: STRETCHES };
+  return { is: 'log', form: 'row', rows: [row], ...ACCOUNT_COLUMNS };
+}
+
+/** Where read models answer the reads, it only takes changes. */
+function change(seen: Watched): LogRows | null {
+  if (!seen.shows.includes('change')) return null;
+  const own = followedChange(seen);
+  const amount = own ? amountOf(own.event) : '';
+  const entry = {
+    at: 1,
+    text: `accepts ${amount}, and stores it as an event|accepts ${amount}`,
+    state: 'settled',
+  } as const;
+  return { is: 'log', form: 'row', rows: [{ entries: own ? [entry] : [] }], most: 1 };
 }
 
 function head(seen: Watched) {
-  if (seen.shows.includes('name')) return { setting: 'the write side', said: NO_NUMBER };
+  if (seen.shows.includes('change')) return { setting: 'the write side', said: NO_NUMBER };
   const account = ownAccount(seen);
   if (!account?.answer) return { said: NO_NUMBER };
   const value = balanceOf(account.answer.balanceCents);
@@ -63,5 +82,5 @@ function head(seen: Watched) {
 export const inside = defineInside({
   kind: AGGREGATE_SERVICE,
   head,
-  parts: { sum, name: (seen) => (seen.shows.includes('name') ? [] : null) },
+  parts: { sum, change },
 });

@@ -15,7 +15,7 @@ function underWay(seen: Watched): LogList {
       const isFollowed = at === own?.at;
       return { at, text: amountOf(event), state: isFollowed ? 'fresh' : 'late', isFollowed };
     });
-  return { is: 'log', form: 'list', name: 'on their way', entries, shows: 'oldest', empty: 'no payment' };
+  return { is: 'log', form: 'list', name: 'on the way', entries, empty: 'empty' };
 }
 
 export const inside = defineInside({

@@ -1,7 +1,8 @@
 /** The inside of an event store: the last payments of all accounts, or one account with its snapshot. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
-import { accountSeen, balanceOf, STRETCHES, stretchesOf, type SeenAccount } from '../account-seen';
+import { grouped } from '../../serving/phrases';
+import { accountSeen, balanceOf, ACCOUNT_COLUMNS, stretchesOf, type SeenAccount } from '../account-seen';
 import { AGGREGATE_SERVICE, EVENT_STORE, READ_MODEL } from '../kinds';
 import { amountOf, followedChange, lastPayments, PAYMENTS } from '../own-change';
 
@@ -26,32 +27,41 @@ function snapshotRow({ world }: Watched, snapshot: SeenAccount['snapshot']): Log
     );
     return { name, entries: [], ...(!isOn && { off: ['No snapshot: no sum is stored', 'No snapshot'] }) };
   }
+  const sum = balanceOf(snapshot.cents);
   const entries = [
-    { at: 1, text: `${balanceOf(snapshot.cents)}|sum`, state: snapshot.hasVersion ? 'good' : 'harm' },
+    {
+      at: 1,
+      text: `${sum}, up to event ${snapshot.hasVersion ? grouped(snapshot.events) : '?'}|${sum}|sum`,
+      state: snapshot.hasVersion ? 'good' : 'harm',
+    },
   ] as const;
   const note = snapshot.hasVersion
     ? { words: ['the stored sum of the old events', 'their sum'] }
-    : ({ words: ['it does not say which events it includes', 'no version'], stress: 'hurts' } as const);
+    : ({
+        words: ['no version: it does not say which events it includes', 'no version'],
+        stress: 'hurts',
+      } as const);
   return { name, entries, note: { from: 1, to: 1, ...note } };
 }
 
 function account(seen: Watched): LogRows | null {
   if (hasModels(seen)) return null;
   const one = accountSeen(seen);
-  const entries = (one ? stretchesOf(one) : []).map(({ at, text }): LogEntry => ({
+  const entries = (one ? stretchesOf(one) : []).map(({ at, text, isMany }): LogEntry => ({
     at,
     text,
+    isMany,
     state: 'settled',
   }));
   const rows = [{ name: 'events', entries }, snapshotRow(seen, one?.snapshot)];
-  return { is: 'log', form: 'row', group: 'account', rows, most: STRETCHES };
+  return { is: 'log', form: 'row', rows, ...ACCOUNT_COLUMNS };
 }
 
 function head(seen: Watched) {
-  if (hasModels(seen)) return { setting: 'has every change', said: NO_NUMBER };
-  const one = accountSeen(seen);
-  const said = one ? { value: balanceOf(one.sumCents), says: 'sum of the events' } : NO_NUMBER;
-  return { setting: 'your account, oldest first', said };
+  return {
+    setting: hasModels(seen) ? 'has every change' : 'the events of your account, oldest first',
+    said: NO_NUMBER,
+  };
 }
 
 export const inside = defineInside({ kind: EVENT_STORE, head, lasting: { events, account } });

@@ -27,7 +27,7 @@ function readsRow(seen: Watched, own: OwnChange | undefined): LogRow {
   const entries = changesOf(seen)
     .filter(({ model, answer, at }) => model === seen.node.id && (!answer || at === own?.at))
     .map(({ at, answer }): LogEntry =>
-      answer ? { at, text: 'waited|✓', state: 'good' } : { at, text: 'waits', state: 'waits' },
+      answer ? { at, text: 'got it', state: 'good' } : { at, text: 'waits', state: 'waits' },
     )
     .sort((a, b) => a.at - b.at);
   const note =

@@ -7,7 +7,7 @@ import type { Inside, Wire } from '../../serving/insides/instruments';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { counted } from '../../serving/phrases';
-import { OUTBOX_DATABASE, PUBLISHING_SERVICE } from '../kinds';
+import { OUTBOX_DATABASE, PUBLISHING_SERVICE, RELAY } from '../kinds';
 import { COLUMNS, ordersSeen, type Order, type SeenOrders } from '../orders-seen';
 
 type Row = (all: SeenOrders, seen: Watched) => LogRow;
@@ -42,7 +42,7 @@ const outbox: Row = (all, { world }) => {
   );
   const note =
     noteOver(entries, 'good', ['kept with their orders, and sent later', 'sent later']) ??
-    noteOver(entries, 'tentative', ['safe here until they are sent', 'not sent yet']);
+    noteOver(entries, 'tentative', ['they stay here until the broker confirms them', 'not confirmed yet']);
   return { name: 'outbox', entries, note };
 };
 
@@ -145,11 +145,33 @@ function wires(_: readonly Wire[], seen: Watched): Wire[] {
   const service = seen.world.nodes.find(({ kind }) => kind === PUBLISHING_SERVICE);
   if (!followed || !service) return [];
   const [{ key: id, hasEvent, trouble }, from] = [followed, service.id];
-  const store = { id, text: hasEvent ? 'one write' : `store ${String(id)}`, look: 'asks' } as const;
+  const store = { id, text: hasEvent ? 'one write' : `1. store ${String(id)}`, look: 'asks' } as const;
   const first = { from, to: seen.node.id, pieces: [store] };
-  if (hasEvent) return [first];
-  const publish = { id, text: `publish ${String(id)}`, look: trouble ? 'wrong' : 'asks' } as const;
-  return [first, { from, to: String(service.params.broker), pieces: [publish] }];
+  const [relay, broker] = [
+    seen.world.nodes.find(({ kind }) => kind === RELAY)?.id,
+    String(service.params.broker),
+  ];
+  if (hasEvent) {
+    const isAgain = trouble === 'repeated';
+    const sent = {
+      id,
+      text: isAgain ? `${String(id)} again` : `publish ${String(id)}`,
+      look: isAgain ? 'repeat' : 'asks',
+    } as const;
+    return relay && followed.publishedUs.length > 0
+      ? [first, { from: relay, to: broker, pieces: [sent] }]
+      : [first];
+  }
+  const publish = { id, text: `2. publish ${String(id)}`, look: trouble ? 'wrong' : 'asks' } as const;
+  return [
+    first,
+    {
+      from,
+      to: broker,
+      pieces: [publish],
+      ...(trouble && { said: { value: '', says: 'lost', stress: 'hurts' } }),
+    },
+  ];
 }
 
 const lent =
@@ -162,14 +184,14 @@ export const inside = defineInside({
   head: () => ({ said: NO_NUMBER }),
   lasting: {
     tables: (seen) => logOf(seen, [stored, outbox]),
-    outboxRepeats: (seen) => (seen.shows.includes('outboxRepeats') ? logOf(seen, [outbox]) : null),
+    tablesRepeats: (seen) => (seen.shows.includes('tablesRepeats') ? logOf(seen, [stored, outbox]) : null),
   },
   lends: {
     events: lent(events),
     parcels: lent(parcels),
     customer,
     eventsRepeats: lent(events),
-    parcelsRepeats: lent(inbox, parcels),
+    parcelsRepeats: lent(inbox),
     customerRepeats: customer,
   },
   wires,

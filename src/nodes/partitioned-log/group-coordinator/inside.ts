@@ -15,7 +15,12 @@ function committedRow(one: SeenPartition): LogRow[] {
   const words = [`${reader} committed these before the work`, 'before the work'];
   const note =
     noteOver(entries, early, words, early === 'harm' ? 'hurts' : 'calm') ??
-    noteOver(entries, 'due', ['done, but not committed'], isDown || next ? 'warns' : 'calm') ??
+    noteOver(
+      entries,
+      'due',
+      [...(next ? [`${reader} did these, but no commit of them arrived`] : []), 'done, but not committed'],
+      isDown || next ? 'warns' : 'calm',
+    ) ??
     noteOver(entries, 'fresh', [
       ...(next ? [`${reader} committed only what was done`] : []),
       'done and committed',

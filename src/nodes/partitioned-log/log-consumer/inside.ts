@@ -1,6 +1,6 @@
 /** The inside of consumers: the records of one partition that its reader has handled, and those of the next reader. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import { NO_NUMBER, noteOver, type LogRow } from '../../serving/insides/log';
+import { noteOver, type LogRow } from '../../serving/insides/log';
 import { counted } from '../../serving/phrases';
 import { LOG_CONSUMER } from '../kinds';
 import { entriesOf, isRepeating, logOf, partitionSeen, type SeenPartition } from '../partition-seen';
@@ -8,21 +8,15 @@ import { entriesOf, isRepeating, logOf, partitionSeen, type SeenPartition } from
 function readerRow(one: SeenPartition): LogRow {
   const { reader, done, committed, isDown, next } = one;
   const isGone = isDown || next !== undefined;
-  const entries = entriesOf(one, (at) =>
-    at < done ? { state: 'settled' } : isGone ? at < committed && { state: 'gap' } : { state: 'due' },
-  );
   const left = isDown ? 'crashed' : 'stopped';
+  const entries = entriesOf(one, (at) => {
+    if (at < done) return { state: 'settled' };
+    if (!isGone) return { state: 'due' };
+    return at < committed ? { state: 'gap' } : at === done && { state: 'gap', text: `${left}|gone` };
+  });
   const skipped = counted(committed - done, 'record');
-  const note =
-    noteOver(
-      entries,
-      'gap',
-      [`${reader} ${left} before the work: ${skipped} skipped`, `${skipped} skipped`],
-      'hurts',
-    ) ??
-    (isGone
-      ? { from: done - 1, to: done - 1, words: [`${reader} ${left} here`] }
-      : noteOver(entries, 'due', ['still to do']));
+  const words = [`${reader} ${left} before the work: ${skipped} skipped`, `${skipped} skipped`];
+  const note = committed > done ? noteOver(entries, 'gap', words, 'hurts') : undefined;
   return { name: `${reader} did`, entries, note };
 }
 
@@ -37,7 +31,8 @@ function nextRow(one: SeenPartition): LogRow {
   const isSafe = committed <= done && !isRepeating(one);
   const entries = entriesOf(one, (at) => {
     if (at < committed || at >= next.done) return at >= committed && { state: 'due' };
-    if (at < done) return isSafe ? { state: 'late', text: 'again' } : { state: 'harm' };
+    if (at < done)
+      return isSafe ? { state: 'waits', text: `${String(at)} again|${String(at)}` } : { state: 'harm' };
     return { state: isSafe ? 'good' : 'settled' };
   });
   const began = `${next.reader} began after the commit`;
@@ -54,8 +49,7 @@ function nextRow(one: SeenPartition): LogRow {
 export const inside = defineInside({
   kind: LOG_CONSUMER,
   head: ({ params }: Watched<{ commits: string }>) => ({
-    said: NO_NUMBER,
-    setting: params.commits === 'before' ? 'commit first, then work' : 'work first, then commit',
+    said: { value: params.commits === 'before' ? 'Commit, then work' : 'Work, then commit', says: '' },
   }),
   lasting: {
     handled: (seen: Watched) => logOf(partitionSeen(seen), (one) => [readerRow(one), nextRow(one)]),

@@ -16,13 +16,12 @@ function inWrite(seen: Node, { write, read, isStale }: SeenRead): LogStep {
   const own = newestOn(node)?.value;
   if (!write) return { text: `has ${wordsFor(names, own)}`, state: 'settled' };
   const value = wordsFor(names, write.value);
-  if (write.replicas.includes(node.id))
-    return { text: `confirmed the write of ${value}|wrote ${value}`, state: 'fresh' };
+  if (write.replicas.includes(node.id)) return { text: `write: ${value}`, state: 'fresh' };
   if (isStale && read.replicas.includes(node.id))
-    return { text: `had not got ${value}|lacked ${value}`, state: 'gap' };
+    return { text: `still ${wordsFor(names, read.value)}: missed the write|missed the write`, state: 'gap' };
   return [own, ...valuesReceived(seen)].includes(write.value)
     ? { text: `got ${value} later`, state: 'settled' }
-    : { text: `has not got ${value}|lacks ${value}`, state: 'due' };
+    : { text: 'missed the write', state: 'due' };
 }
 
 function inRead({ node, names, world }: Node, { read, write, isStale }: SeenRead): LogStep {
@@ -32,11 +31,11 @@ function inRead({ node, names, world }: Node, { read, write, isStale }: SeenRead
     if (server && stateOf(server, QUORUM_NODE)?.silent.has(node.id))
       return { text: `${read.server} cannot reach it|out of reach`, state: 'gap' };
   }
-  if (!read.replicas.includes(node.id)) return { text: 'not needed for the read|not needed', state: 'due' };
+  if (!read.replicas.includes(node.id)) return { text: 'not read', state: 'due' };
   if (read.hasFailed) return { text: 'answered the read|answered', state: 'settled' };
   const value = wordsFor(names, read.value);
   const good = write?.replicas.includes(node.id) ? 'good' : 'fresh';
-  return { text: `answered the read with ${value}|gave ${value}`, state: isStale ? 'harm' : good };
+  return { text: `read: ${value}`, state: isStale ? 'harm' : good };
 }
 
 function needsOf({ replicas, readLevel, readCount, writeLevel, writeCount }: QuorumParams): string[] {
@@ -68,7 +67,7 @@ function head({ params, node }: Node) {
   if (detectsSplits(node)) return { said: NO_NUMBER };
   const [[r, w], n] = [needsOf(params), String(params.replicas)];
   if (r !== w) return { setting: `a write needs ${w} of ${n} copies, a read ${r}`, said: NO_NUMBER };
-  return { setting: 'has one copy', said: { value: `${r} of ${n}`, says: 'must answer' } };
+  return { setting: 'a replica', said: { value: `${r} of ${n}`, says: 'must answer' } };
 }
 
 export const inside = defineInside({

@@ -1,7 +1,7 @@
 /** The inside of an orchestrator: the steps of one order. It lends the buyer's phone to its clients. */
 import { ORDER_SAGA, type StepState } from '../../../patterns/saga/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Inside } from '../../serving/insides/instruments';
+import type { Inside, Wire } from '../../serving/insides/instruments';
 import { NO_NUMBER, type LogEntry, type LogList, type LogStep } from '../../serving/insides/log';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { SAGA_ORCHESTRATOR } from '../kinds';
@@ -27,7 +27,7 @@ function endOf({ saga: { mode, steps } }: SeenOrder): LogStep | undefined {
   return { text: 'Compensation undoes them|Compensation', state: 'good' };
 }
 
-function steps(seen: Watched<{ compensates: boolean }>): LogList {
+function steps(seen: Watched<Record<string, unknown>>): LogList {
   const order = orderSeen(seen);
   const states = order?.saga.steps ?? [];
   const entries = states.slice(0, states.indexOf('refused') + 1 || undefined).map((state, at): LogEntry => ({
@@ -36,7 +36,7 @@ function steps(seen: Watched<{ compensates: boolean }>): LogList {
     ...LOOKS[state],
   }));
   const list = { is: 'log', form: 'list', entries, shows: 'oldest', empty: 'no order yet' } as const;
-  if (!seen.params.compensates)
+  if (seen.params.compensates === false)
     return { ...list, off: { name: 'No compensation', says: 'no step is undone' } };
   return { ...list, below: order && endOf(order) };
 }
@@ -75,9 +75,30 @@ function buyer(seen: Watched): Inside {
   return { said: NO_NUMBER, instruments: [{ ...empty, items, verdict }] };
 }
 
+/** The steps up to a refusal in their order, and then their undos on the way back. */
+function wires(_: readonly Wire[], seen: Watched<Record<string, unknown>>): Wire[] {
+  const states = orderSeen(seen)?.saga.steps ?? [];
+  const refused = states.indexOf('refused');
+  const isReverse = seen.params.undoOrder === 'reverse';
+  return ORDER_SAGA.slice(0, stepOf('book') + 1).flatMap(({ id, at }, i): Wire[] => {
+    const state = states.at(i) ?? 'waiting';
+    if (state === 'waiting') return [];
+    const isUndo = state === 'undone' || state === 'undoing' || state === 'stuck';
+    const number = isReverse && refused > i ? `${String(2 * refused + 1 - i)}. ` : '';
+    const undo = {
+      id: `undo ${id}`,
+      text: `${number}undo`,
+      look: state === 'stuck' ? 'wrong' : 'repeat',
+    } as const;
+    const step = { id, text: `${String(i + 1)}. ${id}`, look: 'asks' } as const;
+    return [{ from: seen.node.id, to: String(seen.params[at]), pieces: [isUndo ? undo : step] }];
+  });
+}
+
 export const inside = defineInside({
   kind: SAGA_ORCHESTRATOR,
   head: () => ({ said: NO_NUMBER }),
   lasting: { steps },
   lends: { buyer },
+  wires,
 });

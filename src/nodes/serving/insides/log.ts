@@ -19,6 +19,8 @@ export type LogEntry = {
    * `good`: a defence has done its work. `waits`: somebody waits for it.
    */
   state: 'settled' | 'fresh' | 'tentative' | 'due' | 'late' | 'harm' | 'gap' | 'good' | 'waits';
+  /** In a row, it stands for very many entries, which are drawn as ticks. */
+  isMany?: boolean;
   /** It has a ring, and stays in sight. */
   isFollowed?: boolean;
 };
@@ -43,6 +45,8 @@ export type LogRows = {
   /** Logs of one group share their columns, also across cards. */
   group?: string;
   rows: readonly LogRow[];
+  /** The first column of the group is as wide as so many others, where there is room. */
+  firstWide?: number;
   /** The columns of the group end here, however long its logs are. */
   until?: number;
   /** The group has at most so many columns, and so wider cells. */
