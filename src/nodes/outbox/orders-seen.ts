@@ -29,7 +29,7 @@ export interface Order {
 /** So many of the last requests are looked at. */
 const NEWEST = 250;
 /** In real seconds: an event is kept when it waits so long, and a trouble stays in sight for so long. */
-const KEPT_SEC = 1;
+const KEPT_SEC = 1.3;
 const HELD_SEC = 9;
 export const COLUMNS = 7;
 
@@ -114,11 +114,11 @@ export function ordersSeen(seen: Watched): SeenOrders {
     const first = followed ? Math.max(0, all.indexOf(followed) - 2) : 0;
     return { orders: all.slice(first, first + COLUMNS), troubled, followed };
   }
-  // A round number is followed, so that two runs with nearly the same trouble have the same customer.
+  // Every third order may be followed, so that two runs with nearly the same trouble have the same customer.
   const [from, to] = [troubled[0], troubled[troubled.length - 1]].map((one) => all.indexOf(one));
   return {
     orders: all.slice(Math.max(0, from - 1), Math.max(to + 2, from - 1 + COLUMNS)),
     troubled,
-    followed: own ?? troubled.find(({ key }) => key % 5 === 0) ?? troubled[0],
+    followed: own ?? troubled.find(({ key }) => key % 3 === 0) ?? troubled[0],
   };
 }

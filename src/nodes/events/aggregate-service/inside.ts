@@ -20,7 +20,7 @@ function wordsOf({
   if (!load) return { words: ['the sum is in memory: it adds only the new event', 'adds one event'] };
   if (snapshot?.hasVersion) {
     return {
-      words: ['it began at the snapshot, and replayed only the few newer events', 'began at the snapshot'],
+      words: ['it began at the snapshot, and replayed only the newer events', 'began at the snapshot'],
     };
   }
   if (snapshot)

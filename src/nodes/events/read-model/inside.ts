@@ -31,7 +31,7 @@ function readsRow(seen: Watched, own: OwnChange | undefined): LogRow {
     )
     .sort((a, b) => a.at - b.at);
   const note =
-    noteOver(entries, 'good', ['your read waited here until your change came', 'your read waited']) ??
+    noteOver(entries, 'good', ['your read waits here until your change has come', 'it waits for it']) ??
     noteOver(entries, 'waits', ['each read waits as long as its change is missing', 'they wait'], 'warns');
   return { name, entries, note };
 }

@@ -145,7 +145,7 @@ function wires(_: readonly Wire[], seen: Watched): Wire[] {
   const service = seen.world.nodes.find(({ kind }) => kind === PUBLISHING_SERVICE);
   if (!followed || !service) return [];
   const [{ key: id, hasEvent, trouble }, from] = [followed, service.id];
-  const store = { id, text: hasEvent ? 'one write' : `1. store ${String(id)}`, look: 'asks' } as const;
+  const store = { id, text: hasEvent ? 'one write' : '1. store', look: 'asks' } as const;
   const first = { from, to: seen.node.id, pieces: [store] };
   const [relay, broker] = [
     seen.world.nodes.find(({ kind }) => kind === RELAY)?.id,
@@ -162,14 +162,17 @@ function wires(_: readonly Wire[], seen: Watched): Wire[] {
       ? [first, { from: relay, to: broker, pieces: [sent] }]
       : [first];
   }
-  const publish = { id, text: `2. publish ${String(id)}`, look: trouble ? 'wrong' : 'asks' } as const;
+  const publish = {
+    id,
+    text: trouble ? '2. publish: lost' : '2. publish',
+    look: trouble ? 'wrong' : 'asks',
+  } as const;
   return [
     first,
     {
       from,
       to: broker,
       pieces: [publish],
-      ...(trouble && { said: { value: '', says: 'lost', stress: 'hurts' } }),
     },
   ];
 }

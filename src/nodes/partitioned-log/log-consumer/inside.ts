@@ -31,8 +31,7 @@ function nextRow(one: SeenPartition): LogRow {
   const isSafe = committed <= done && !isRepeating(one);
   const entries = entriesOf(one, (at) => {
     if (at < committed || at >= next.done) return at >= committed && { state: 'due' };
-    if (at < done)
-      return isSafe ? { state: 'waits', text: `${String(at)} again|${String(at)}` } : { state: 'harm' };
+    if (at < done) return isSafe ? { state: 'waits', text: 'again' } : { state: 'harm' };
     return { state: isSafe ? 'good' : 'settled' };
   });
   const began = `${next.reader} began after the commit`;
