@@ -12,6 +12,7 @@ export const beats: CureBeats = {
     is: 'For each request a worker of caller calls dependency, and waits up to a second.',
     try: 'Make dependency hang. What do the workers do?',
   },
+  chart: { opposite: { says: 'real answers', metric: 'goodputPerSec' } },
   break: {
     button: 'Make the dependency hang',
     inputs: ['0s set dependency.hangRatio 1'],
@@ -39,8 +40,9 @@ export const beats: CureBeats = {
     button: 'Let it fail for one second',
     inputs: ['0s..1s set dependency.failureRatio 1'],
     figure: { says: 'fallback answers', metric: 'requests.degraded', stat: 'count', toSec: 5 },
+    chart: { opposite: { says: 'real answers', metric: 'goodputPerSec' } },
     words: {
-      trouble: 'fails for 1 s',
+      trouble: 'failed for 1 s',
       during:
         'Now {dependency} fails for only one second. Fallback answers: {#total.before without a breaker}, {#total with it}.',
       outcome:

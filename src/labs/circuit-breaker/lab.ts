@@ -9,7 +9,10 @@ export const lab: Lab = {
   opening: {
     cards: ['clients', 'caller', 'dependency'],
     columns: [1, 1, 1],
-    opened: [{ id: 'caller', shows: ['load', 'breaker'] }],
+    opened: [
+      { id: 'caller', shows: ['load', 'breaker'], wide: 3 },
+      { id: 'dependency', shows: ['health'], isSpare: true },
+    ],
   },
   scenario: {
     version: 1,
@@ -219,7 +222,7 @@ export const lab: Lab = {
       series: [{ label: 'refused', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'warn' }],
     },
   ],
-  figure: 'refused',
+  figure: { chart: 'answers', series: 'fallback', title: 'Fallback answers' },
   hasProtocol: true,
   views: ['breaker', 'statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],

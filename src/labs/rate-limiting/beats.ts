@@ -14,11 +14,11 @@ export const beats: CureBeats = {
   chart: { says: 'requests of clients failed' },
   break: {
     button: 'Let the bot flood',
-    inputs: ['0s spike bot 30x'],
+    inputs: ['0s spike bot 24x'],
     words: {
-      trouble: 'bot sends 30 times as much',
+      trouble: 'bot sends 24 times as much',
       during:
-        '{bot} sends sixty requests a second, and nothing stops it. Of {clients}, {#total request|requests} failed.',
+        '{bot} sends 48 requests a second, and nothing stops it. Of {clients}, {#total request|requests} failed.',
       outcome:
         '{bot} fills the queue of {api}, which refuses whoever comes next. {#total requests} of {clients} failed.',
     },

@@ -179,7 +179,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'leaves', series: 'served', title: 'Work at the servers' },
+  figure: { chart: 'twice', series: 'twice', title: 'Extra calls' },
   mainKnobs: ['root.hedge', 'root.hedgeDelayMs', 'leaves.slowRatio', 'leaves.serviceTimeMs'],
   views: ['waterfall', 'space-time'],
   invariants: ['answers-have-their-parts', 'no-work-for-nobody'],

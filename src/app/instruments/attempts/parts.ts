@@ -26,9 +26,8 @@ interface Scale {
   nowUs: number;
 }
 
-/** In a narrower place a lane has only the last word of its name. */
-const NARROW = 400;
-const shortName = ({ name }: Lane): string => name.split(' ').at(-1) ?? name;
+/** The room of a proxy beside the name of a lane. A place below `from` has none. */
+const VIA = { width: 84, from: 400 };
 
 function inkOf({ end, try: number }: Lane['bars'][number], { isLate }: Lane): Ink {
   if (isLate === true || end === 'error' || end === 'timeout' || end === 'refused') return 'bad';
@@ -53,32 +52,68 @@ function headingOf({ fromUs, untilUs, hasFailed, notes }: Row, isTimed = true): 
   ];
 }
 
-function laneMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale, y: number): Mark[] {
+function barsMarks(one: Lane, row: Row, { xOf, left, width, lane, nowUs }: Scale, y: number): Mark[] {
   const high = lane - Math.max(3, lane / 5);
-  const bars = one.bars.flatMap((bar, i, { length }) => {
-    const [x, to] = [xOf(bar.fromUs - row.fromUs), xOf((bar.untilUs ?? row.untilUs ?? nowUs) - row.fromUs)];
-    const ink = inkOf(bar, one);
+  let free = 0;
+  return one.bars.flatMap((bar, i, { length }) => {
+    // Short bars move to the right, so that each can be counted.
+    const x = Math.min(width - 4, Math.max(free, xOf(bar.fromUs - row.fromUs)));
+    const to = Math.max(x + 3, xOf((bar.untilUs ?? row.untilUs ?? nowUs) - row.fromUs) - 1.5);
+    free = to + 2;
+    const [ink, isWasted] = [inkOf(bar, one), bar.try > 1 && bar.end === 'cancelled'];
     const words = high >= 13 && bar.says !== undefined ? [bar.says] : [];
-    const type = { ink: ink === 'link' ? 'ink' : 'on-acc', isBold: true, align: 'middle' } as const;
-    const within = fitted(words, { x: (x + to - 1.5) / 2, y }, to - x - 4, type);
-    // Words that are too long stand beside the bar: left of the first of two, and else right.
-    const beside =
-      i < length - 1
-        ? fitted(words, { x: x - 6, y }, x - left - 6, { ...BOLD, ink, align: 'end' })
-        : fitted(words, { x: to + 5, y }, width - to - 86, { ...BOLD, ink });
+    const type = {
+      ink: isWasted ? ink : ink === 'link' ? 'ink' : 'on-acc',
+      isBold: true,
+      align: 'middle',
+    } as const;
+    const within = fitted(words, { x: (x + to) / 2, y }, to - x - 3, type);
+    const [before, behind] = [
+      fitted(words, { x: x - 6, y }, i === 0 ? x - left - 6 : 0, { ...BOLD, ink, align: 'end' }),
+      fitted(words, { x: to + 6, y }, i === length - 1 ? width - to - (one.said ? 86 : 6) : 0, {
+        ...BOLD,
+        ink,
+      }),
+    ];
+    const beside = length > 2 || high < 15 ? [] : behind.length > 0 ? behind : before;
     return [
-      box({ x, y: y - high / 2, width: Math.max(2, to - x - 1.5), height: high }, 4, { fill: ink }),
-      ...(within.length > 0 || length > 2 || high < 15 ? within : beside),
+      box(
+        { x, y: y - high / 2, width: to - x, height: high },
+        4,
+        isWasted ? { stroke: ink, dash: [4, 3] } : { fill: ink },
+      ),
+      ...(within.length > 0 ? within : beside),
     ];
   });
+}
+
+function laneMarks(one: Lane, row: Row, scale: Scale, y: number): Mark[] {
+  const { left, width, lane } = scale;
   const size = lane >= 24 ? 15 : lane >= 15 ? 13 : 12;
+  const via = width >= VIA.from ? one.via : undefined;
+  const end = left - 8 - (via === undefined ? 0 : VIA.width);
+  const [ink, high] = [one.bars.length > 1 ? ('warn' as const) : ('ink' as const), Math.min(26, lane - 1)];
+  const place = { x: end + 7, y: y - high / 2, width: VIA.width - 14, height: high };
   return [
-    ...fitted([one.name, shortName(one)], { x: left - 8, y }, left - 8, {
-      ...NAME,
-      size,
-      ink: one.isLate ? 'bad' : 'ink2',
-    }),
-    ...bars,
+    ...fitted([one.name], { x: end, y }, end, { ...NAME, size, ink: one.isLate ? 'bad' : 'ink2' }),
+    ...(via === undefined
+      ? []
+      : [
+          line(
+            [
+              [end + 2, y],
+              [left - 2, y],
+            ],
+            { stroke: 'ink3' },
+          ),
+          box(place, 7, { fill: 'panel', stroke: ink, thick: 2 }),
+          ...fitted([via], { x: place.x + place.width / 2, y }, place.width - 4, {
+            ink,
+            isBold: true,
+            align: 'middle',
+          }),
+        ]),
+    ...barsMarks(one, row, scale, y),
     ...(one.said && lane >= 16 ? saidMarks(one.said, { x: width, y }, lane >= 24 ? 20 : 15, 'end') : []),
   ];
 }
@@ -93,10 +128,12 @@ function rowMarks(row: Row, { limitUs }: Parts, scale: Scale): Mark[] {
     ],
     { stroke: 'ink2', dash: [4, 4] },
   );
+  const width = scale.xOf((row.untilUs ?? scale.nowUs) - row.fromUs) - scale.left;
+  const waited = box({ x: scale.left, y: HEADING, width, height: bottom - HEADING }, 4, { fill: 'hover' });
   const stress = row.hasFailed ? 'hurts' : 'calm';
   return [
     ...noteMarks({ words: headingOf(row, limitUs !== undefined), stress }, { x: 0, y: 10 }, scale.width),
-    ...(limitUs === undefined ? [] : [limit]),
+    ...(limitUs === undefined ? [] : [waited, limit]),
     ...row.lanes.flatMap((one, i) => laneMarks(one, row, scale, HEADING + (i + 0.5) * scale.lane)),
   ];
 }
@@ -111,7 +148,8 @@ function missingMarks(words: string, { width, height }: Size): Mark[] {
 }
 
 /** The words below the rows: at the time at which the user gives up, or else at the end of the scale. */
-function axisMarks({ limitUs, spanUs }: Parts, { xOf, left }: Scale, y: number): Mark[] {
+function axisMarks({ limitUs, spanUs, rows }: Parts, { xOf, left }: Scale, y: number): Mark[] {
+  if (rows[0]?.lanes[0]?.via) return [text('time →', { x: left, y })];
   const span = formatSpan(limitUs ?? spanUs);
   const words = limitUs === undefined ? [span] : [`the user gives up after ${span}`, span];
   const x = xOf(limitUs ?? spanUs);
@@ -132,9 +170,10 @@ export function drawParts(data: Parts, size: Size, nowUs: number): Mark[] {
   const lane = Math.max(LANE.least, Math.min(LANE.most, laneOf(shown)));
   const most = Math.floor((bottom - top - HEADING - 2) / lane + 0.01);
   const lanes = shown.flatMap((row) => row.lanes);
+  const proxies = width >= VIA.from && lanes.some(({ via }) => via) ? VIA.width : 0;
   const left = Math.min(
     width / 2,
-    Math.max(16, ...lanes.map((one) => widthOf(width < NARROW ? shortName(one) : one.name, BOLD))) + 10,
+    Math.max(16, ...lanes.map(({ name }) => widthOf(name, BOLD))) + 10 + proxies,
   );
   const right = width - (lanes.some(({ said }) => said) ? 76 : 3);
   const xOf = (us: number): number => left + (right - left) * Math.max(0, Math.min(1, us / spanUs));

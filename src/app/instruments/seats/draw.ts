@@ -15,20 +15,20 @@ const LOW = 100;
 const NOTE = 28;
 const TITLE = { size: 15, ink: 'ink', isBold: true, align: 'middle' } as const;
 
-function titlesOf({ word, count, taken, seats }: Seats): string[] {
+function titlesOf({ word, count, taken, seats, note }: Seats): string[] {
   if (count === 1) return [`1 ${word}`];
   const busy = `${formatNumber(taken)} of ${formatNumber(count)}`;
   const usual = [`${busy} ${word}s busy`, `${busy} busy`, busy];
   const callees = seats.flatMap((seat) => seat?.waitsFor ?? []);
   const waiting = (id: string): number => callees.filter((one) => one === id).length;
   const most = callees.find((id) => waiting(id) > Math.max(taken / 2, Math.min(4, count / 8)));
-  if (most === undefined || taken > seats.length) return usual;
+  if (most === undefined || taken > seats.length || (note && waiting(most) < taken)) return usual;
   const some = `${formatNumber(waiting(most))} of ${formatNumber(count)}`;
   const does = waiting(most) === 1 ? 'waits' : 'wait';
   return [`${some} ${word}s ${does} for ${most}`, `${some} ${does} for ${most}`, ...usual];
 }
 
-const hasQueue = ({ queue }: Seats): boolean => queue.limit !== 0 || queue.length > 0;
+const hasQueue = ({ queue, note }: Seats): boolean => queue.limit !== 0 || (queue.length > 0 && !note);
 
 function drawRow(data: Seats, { width, height, nowUs }: Place<Seats>): Mark[] {
   const { queue } = data;

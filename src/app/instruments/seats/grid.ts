@@ -28,7 +28,11 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): 
   const isStuck = isScarce && seat.waitsFor !== undefined && seat.who === undefined && seat.look === 'asks';
   const ink = isStuck ? 'warn' : inkOf(seat);
   const frame = box(place, radius, { fill: ink, tint: 0.16, stroke: ink, thick: 2 });
-  if (seat.waitsFor === undefined || size < SEAT.withTime) {
+  const label =
+    seat.who === undefined || (seat.waitsFor === undefined && size < SEAT.withWords)
+      ? seat.waitsFor
+      : seat.text;
+  if (label === undefined || size < SEAT.withTime) {
     const piece = isStuck ? { ...seat, look: 'repeat' as const } : seat;
     const high = Math.max(Math.min(size - 6, 20), size * (seat.text.length > 1 ? 0.36 : 0.52));
     return [frame, ...pieceMarks(piece, high, size + 2)];
@@ -36,7 +40,7 @@ function seatMarks(seat: Seat, size: number, nowUs: number, isScarce: boolean): 
   const type = { ink: 'ink', isBold: true, align: 'middle' } as const;
   const name =
     size >= SEAT.withWords
-      ? fitted([seat.who === undefined ? seat.waitsFor : seat.text], { x: 0, y: -9 }, size - 4, {
+      ? fitted([label], { x: 0, y: -9 }, size - 4, {
           ...type,
           ink,
         })

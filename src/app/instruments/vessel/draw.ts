@@ -48,7 +48,11 @@ function content({ level, limit }: Vessel, inner: Box): Mark[] {
     return [box({ ...inner, y: inner.y + inner.height - height, height }, 6, { fill: 'acc', tint: 0.8 })];
   }
   const { middles, cell } = places;
-  const free = middles.slice(Math.ceil(level)).flatMap(({ x, y }) => [x, y]);
+  // An empty vessel has a word in its middle.
+  const free = middles
+    .slice(Math.ceil(level))
+    .filter(({ y }) => level >= 1 || Math.abs(y - inner.y - inner.height / 2) > 15)
+    .flatMap(({ x, y }) => [x, y]);
   const pieces = middles
     .slice(0, Math.ceil(level))
     .map((middle, i) => group(i, middle, token(cell / 2 - Math.min(3, cell / 9), level - i)));
@@ -104,7 +108,7 @@ function drawTokens(data: Vessel, { width, height }: Size): Mark[] {
   ];
 }
 
-const BUCKET = { least: 84, most: 160, small: 26 };
+const BUCKET = { least: 84, most: 210, small: 26 };
 
 /** Small vessels with their levels, for the clients that have no large one. */
 function smallOnes(some: readonly Vessel[], count: number, { width, height }: Size): Mark[] {

@@ -58,7 +58,7 @@ function noteOf({ world }: Store, all: readonly Vessel[]): Remark | undefined {
   if (empty.every((name) => world.nodes.some(({ id }) => id === name)))
     return remark(
       'warns',
-      `${listed(empty)} has used up its tokens: only it is refused`,
+      `the token bucket of ${listed(empty)} is empty: only it is refused`,
       `${listed(empty)} is refused`,
     );
   return remark('hurts', 'clients run out of tokens, and are refused', 'clients are refused');
@@ -80,21 +80,26 @@ function buckets(seen: Store): Vessel {
   const perSec = Math.round((10 * limit * US_PER_S) / periodUs) / 10;
   return {
     ...all[0],
-    ...(algorithm === 'tokenBucket' && { refill: `each gets ${counted(perSec, 'new token')} a second` }),
-    note: seen.rate('denied') > 0 ? noteOf(seen, all) : undefined,
+    ...(algorithm === 'tokenBucket' && { refill: `a bucket gets ${counted(perSec, 'token')} a second` }),
+    note:
+      (seen.rate('denied') > 0 ? noteOf(seen, all) : undefined) ?? remark('calm', 'a bucket for each client'),
     others: { count: all.length - 1, first: all.slice(1, SHOWN.large + SHOWN.small) },
   };
 }
 
 function head(seen: Store): Pick<Inside, 'setting' | 'said'> {
-  return {
-    setting: limitersOf(seen) ? 'token buckets: a request costs one token' : 'not in use',
-    said: NO_NUMBER,
-  };
+  const { refill } = buckets(seen);
+  const rule = refill === undefined ? 'a request costs one token' : `${refill}; a request costs one`;
+  return { setting: limitersOf(seen) ? rule : 'not in use', said: NO_NUMBER };
 }
 
 export const inside = defineInside<StoreState, StoreContext['params']>({
   kind: COUNTER_STORE,
   head,
   parts: { buckets },
+  wires: (_, { node, world, count, secondUs }) => {
+    const gateway = world.nodes.find(({ params, present }) => present && params.store === node.id);
+    const pieces = [{ id: 'no', text: 'refuse', look: 'repeat' } as const];
+    return gateway && count('denied', secondUs) > 0 ? [{ from: node.id, to: gateway.id, pieces }] : [];
+  },
 });

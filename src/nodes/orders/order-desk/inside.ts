@@ -7,7 +7,10 @@ import type { DeskContext, DeskState } from './state';
 export const inside = defineInside<DeskState, DeskContext['params']>({
   kind: ORDER_DESK,
   head: ({ params: { outbox, queue } }) => ({
-    setting: `says “accepted” once it is in ${outbox ? 'its outbox' : queue}`,
+    setting: `accepts an order once it is in ${outbox ? 'its outbox' : queue}`,
     said: NO_NUMBER,
   }),
+  piece: ({ type, role }) =>
+    type === 'verdict' && role !== 'reply' ? { text: 'how it ended', look: 'note' } : null,
+  wires: (sampled) => sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
 });

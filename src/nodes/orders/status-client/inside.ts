@@ -1,6 +1,7 @@
 /** The inside of clients with orders: the phone of one customer, with what became of a recent order. */
 import type { Message } from '../../../kernel/message';
 import { defineInside, type Watched } from '../../serving/insides/contract';
+import type { Piece, Wire } from '../../serving/insides/instruments';
 import type { Screen } from '../../serving/insides/screen';
 import { triesOf, type Try } from '../../serving/insides/tries';
 import { STATUS_CLIENT } from '../kinds';
@@ -63,7 +64,21 @@ function screen(seen: Clients): Screen {
   return { ...phone, title: params.ratePerSec === 0 ? 'Not in use' : phone.title, items: [] };
 }
 
+/** What the customer has been told, beside the wire. */
+function wires(seen: Clients): Wire[] {
+  const answers = screen(seen).items.flatMap(({ small = '' }) => small.split(', then '));
+  const pieces = answers
+    .filter((text) => text !== 'no answer yet')
+    .map((text): Piece => ({
+      id: text,
+      text: text.split(' ')[0],
+      look: /^(failed|declined)/.test(text) ? 'wrong' : 'answers',
+    }));
+  return [{ from: seen.params.to, to: seen.node.id, pieces }];
+}
+
 export const inside = defineInside<unknown, StatusClientContext['params']>({
   kind: STATUS_CLIENT,
+  wires: (_, seen) => wires(seen),
   lasting: { screen },
 });

@@ -61,8 +61,8 @@ export type Parts = {
     /** Left out while it goes on. */
     untilUs?: number;
     hasFailed: boolean;
-    /** `isLate`: it holds up the answer. `said` stands behind its bars. */
-    lanes: readonly { name: string; bars: readonly Bar[]; isLate?: boolean; said?: Said }[];
+    /** `isLate`: it holds up the answer. `said` stands behind its bars. `via`: a proxy that makes its calls. */
+    lanes: readonly { name: string; via?: string; bars: readonly Bar[]; isLate?: boolean; said?: Said }[];
     /** What happened, from the longest wording to the shortest. */
     notes: readonly string[];
   }[];

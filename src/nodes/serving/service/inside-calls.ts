@@ -42,7 +42,7 @@ function breakerNote({ params, named, world, node }: Service, to: string, mode: 
   if (mode === 'halfOpen') return remark('warns', 'a few trial calls go through');
   if (mode === 'closed' || mode === 'disabled') return remark('calm', 'calls go through');
   if (named(to).every((callee) => isWell(callee) && !hasFaultyLink(world, node, callee)))
-    return remark('hurts', `${to} is well again, but still gets no calls`, 'still no calls');
+    return remark('hurts', `it has not noticed that ${to} is well again`, 'still no calls');
   return remark(
     'warns',
     params.fallback
@@ -73,15 +73,15 @@ export function breaker(seen: Service): Vessel | null {
 
 const RETRY = policyName<unknown>('retry');
 /** The rows are drawn to the first of these scales that holds them all. */
-const SPANS_SEC = [0.21, 0.3, 0.5, 1.6];
+const SPANS_SEC = [0.21, 0.3, 0.5, 1.8];
 
-/** Who makes the calls of an instance, by the name under which it is called: `sidecar of pay` for `pay2`. */
-function callerOf(id: string, { world, named, state }: Service): string {
+/** Who makes the calls of an instance, by the name under which it is called: `pay` for `pay2`. */
+function callerOf(id: string, { world, named }: Service): string {
   const called = world.nodes.flatMap(({ params: { downstream } }) =>
     typeof downstream === 'string' ? downstream : [],
   );
   const name = called.find((one) => named(one).some((member) => member.id === id)) ?? id;
-  return state.sidecar ? `sidecar of ${name}` : name;
+  return name;
 }
 
 function hopsOf(tries: readonly Try[], seen: Service): Parts['rows'][number] {
@@ -90,10 +90,11 @@ function hopsOf(tries: readonly Try[], seen: Service): Parts['rows'][number] {
   const lanes = depths.map((depth) => {
     const bars = tries
       .filter(({ message }) => message.hops === depth)
-      .map(({ bar }) => ({ ...bar, says: bar.to }));
+      .map(({ bar }) => ({ ...bar, says: `${bar.try > 1 ? 'retry:' : 'calls'} ${bar.to}` }));
     const stress = bars.length > 3 ? 'hurts' : 'warns';
     return {
       name: callerOf(tries.find(({ message }) => message.hops === depth)?.message.from ?? '', seen),
+      ...(seen.state.sidecar && { via: 'sidecar' }),
       bars,
       ...(bars.length > 1 && { said: { value: bars.length, says: 'calls', stress } as const }),
     };
@@ -131,8 +132,8 @@ export function hops(seen: Service): Parts | null {
   const { dependencies, sidecar } = seen.state;
   const retries = dependencies.some((to) => policyStateOf(seen.node, policyKey(dependencies, to), RETRY));
   const says = retries
-    ? ['the sidecar proxy of each service retries failed calls', 'sidecars retry']
-    : ['each service has a sidecar proxy, but none retries', 'no sidecar retries'];
+    ? ['each sidecar proxy retries a failed call', 'sidecars retry']
+    : ['sidecar proxies make all calls, but do not retry', 'no sidecar retries'];
   return {
     is: 'attempts',
     form: 'parts',

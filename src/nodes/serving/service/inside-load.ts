@@ -1,7 +1,14 @@
-/** What the load of a service means for its callers, in a few words. */
-import type { Seen } from '../insides/contract';
+/** What the load of a service means for its callers and callees, in a few words. */
+import { stateOf } from '../../../kernel/kinds';
+import type { Message } from '../../../kernel/message';
+import { clientFields } from '../client-fields';
+import type { Seen, Watched } from '../insides/contract';
+import type { Wire } from '../insides/instruments';
 import { isWell, remark, type Remark } from '../insides/notes';
 import type { Seats } from '../insides/seats';
+import type { Slot, Slots } from '../insides/slots';
+import { SERVICE } from '../kinds';
+import { senderOf } from '../senders';
 import type { ServiceContext, ServiceState } from './state';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
@@ -48,4 +55,61 @@ export function loadNote(seen: Service, all: Seats): Remark {
       ? remark('warns', `tries again until ${callee} is back`, 'tries again')
       : remark('hurts', `each call waits for ${callee}, and fails`, 'calls fail');
   return crowded(seen, all);
+}
+
+/** Tells whether a service that calls parts has had nothing to do for some seconds. */
+export function isUnused({ params, state, count, secondUs }: Service): boolean {
+  return params.calls !== '' && state.station.busy === 0 && count('requests.arrived', 3 * secondUs) === 0;
+}
+
+/** How the service is, in one tile. It is shown only on request. */
+export function health({ node, params, shows, count, secondUs }: Service): Slots | null {
+  if (!shows.includes('health')) return null;
+  const calls = count('requests.arrived', secondUs) > 0 ? 'gets calls' : 'gets no calls';
+  const tile: Slot = isWell(node)
+    ? { id: 'health', title: 'healthy', state: 'held', note: [calls] }
+    : {
+        id: 'health',
+        title: params.hangRatio === 1 ? 'never answers' : 'in trouble',
+        state: 'off',
+        note: [calls],
+      };
+  return { is: 'slots', slots: [tile], more: 0 };
+}
+
+/** On the way back that requests are refused, and on the way on whose calls wait there. */
+export function loadWires({ node, world, named, recent, nowUs, secondUs }: Watched): Wire[] {
+  const sent = recent().flatMap(({ kind, subject, atUs }) =>
+    kind === 'send' && atUs > nowUs - secondUs && (subject as Message).from === node.id
+      ? (subject as Message)
+      : [],
+  );
+  const refused = new Set(
+    sent.flatMap(({ role, status, to }) => (role === 'reply' && status === 'rejected' ? to : [])),
+  );
+  const back = [...refused]
+    .slice(0, 1)
+    .map((to): Wire => ({ from: node.id, to, pieces: [{ id: 'back', text: 'refused', look: 'wrong' }] }));
+  const state = stateOf(node, SERVICE);
+  const on = (state?.dependencies ?? []).flatMap((to): Wire[] => {
+    const held =
+      state?.station.workers.flatMap((job, i) =>
+        job && state.calls[i] > 0 && state.errands[i].to === to ? job.message : [],
+      ) ?? [];
+    const one = held.at(0) ?? sent.find((message) => message.to === to);
+    const sender = one && senderOf(clientFields(one), world.nodes);
+    const isStuck = held.length > 1 && named(to).some((callee) => callee.up && !isWell(callee));
+    const pieces = sender
+      ? [{ id: 'on', text: `${sender.name}s`, who: sender.who, look: 'asks' } as const]
+      : [];
+    return [
+      {
+        from: node.id,
+        to,
+        pieces,
+        ...(isStuck && { said: { value: held.length, says: 'stuck', stress: 'hurts' } }),
+      },
+    ];
+  });
+  return [...back, ...on];
 }

@@ -1,32 +1,33 @@
 /** Head sampling in a service: its last requests, and which of them it has chosen to trace. */
-import type { Message } from '../../../kernel/message';
 import type { Seen } from '../insides/contract';
 import type { Piece } from '../insides/instruments';
 import { remark } from '../insides/notes';
-import { triesOf } from '../insides/tries';
+import { triesOf, type Try } from '../insides/tries';
 import type { Vessel } from '../insides/vessel';
 import type { ServiceContext, ServiceState } from './state';
 import { contextOf } from './telemetry';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
-const SHOWN = 40;
+const SHOWN = 80;
 
 export function samplingWords({ params }: Service): string {
-  return params.sampleRatio < 1 ? 'head sampling' : 'traces all';
+  return params.sampleRatio < 1 ? 'chooses at the start' : 'traces all';
 }
 
 /** It is shown only on request. */
 export function sampling(seen: Service): Vessel | null {
   const { node, params, shows } = seen;
   if (!shows.includes('sampling')) return null;
-  const pieceOf = (message: Message): Piece => {
+  const pieceOf = ({ message, bar: { end } }: Try): Piece => {
     const id = `${String(message.link)} ${String(message.number)}`;
-    return { id, text: '', look: contextOf(seen, message).isSampled ? 'asks' : 'dim' };
+    const isTraced = contextOf(seen, message).isSampled;
+    const hasFailed = end !== undefined && end !== 'answer';
+    return { id, text: '', look: isTraced ? 'asks' : hasFailed ? 'wrong' : 'dim' };
   };
   const items = triesOf(seen, ({ to, role }) => to === node.id && role === 'request')
     .slice(-SHOWN)
-    .map(({ message }) => pieceOf(message));
+    .map(pieceOf);
   const ratio = params.sampleRatio;
   const share = ratio === 0 ? 'none is' : `1 in ${String(Math.round(10 / ratio) / 10)} is`;
   const note = remark(

@@ -13,7 +13,7 @@ import { lasting, listed } from '../phrases';
 import { senderNames, senderOf } from '../senders';
 import { policyKey } from './dependencies';
 import { breaker, hops } from './inside-calls';
-import { loadNote } from './inside-load';
+import { health, isUnused, loadNote, loadWires } from './inside-load';
 import { sampling, samplingWords } from './inside-sampling';
 import type { ServiceContext, ServiceState } from './state';
 
@@ -22,6 +22,7 @@ type Service = Seen<ServiceState, ServiceContext['params']>;
 function settingOf({ params, state, shows }: Service): string {
   if (params.hangRatio === 1) return 'hangs on every request';
   if (params.failureRatio === 1) return `fails every request${params.failsFast ? ' at once' : ''}`;
+  if (shows.includes('hops')) return 'all calls that one request causes';
   if (state.sidecar && state.routes.length > 0) return `calls ${params.downstream} through its sidecar`;
   if (params.calls !== '' && shows.includes('load'))
     return params.takesFrom === '' ? 'calls while the user waits' : 'calls later';
@@ -50,6 +51,8 @@ function saidOf({ rate }: Service): Said {
 
 function head(seen: Service): Pick<Inside, 'setting' | 'said'> {
   const { shows } = seen;
+  if (shows.includes('load') && isUnused(seen)) return { setting: 'not in use', said: NO_NUMBER };
+  if (shows.includes('health')) return { said: NO_NUMBER };
   const isTold = ['load', 'hops', 'sampling'].some((part) => shows.includes(part));
   return {
     setting: shows.includes('sampling') ? samplingWords(seen) : settingOf(seen),
@@ -84,14 +87,14 @@ function seats(seen: Service): Seats {
 
 /** The seats with a remark in place of the number in the head. It is shown only on request. */
 function load(seen: Service): Seats | null {
-  if (!seen.shows.includes('load')) return null;
+  if (!seen.shows.includes('load') || isUnused(seen)) return null;
   const all = seats(seen);
   const longest = senderNames(seen.world.nodes)
     .toSorted((a, b) => b.length - a.length)
     .at(0);
   const { params, named } = seen;
-  // A consumer's jobs wait in the queue from which it takes them.
-  const limit = params.takesFrom !== '' && all.queue.length === 0 ? 0 : all.queue.limit;
+  // A consumer's jobs wait in the queue from which it takes them, but for a few.
+  const limit = params.takesFrom !== '' && all.queue.length < all.count ? 0 : all.queue.limit;
   const isDoomed = (callee = ''): boolean => !params.retry && named(callee).some(({ up }) => !up);
   const marked = all.seats.map((seat): Seat | null =>
     seat && isDoomed(seat.waitsFor) ? { ...seat, look: 'wrong' } : seat,
@@ -115,8 +118,10 @@ export const inside = defineInside<ServiceState, ServiceContext['params']>({
     seats,
     breaker,
     hops,
+    health,
     load,
     sampling,
   },
   piece,
+  wires: (sampled, seen) => (seen.shows.includes('load') ? loadWires(seen) : sampled),
 });

@@ -47,7 +47,11 @@ function rowOf(tries: readonly Try[], asked: Bar, nowUs: number): Row {
   const lanes = shown.flat().map((bar) => ({
     name: bar.to,
     bars: [
-      bar.try > 1 ? { ...bar, says: 'copy' } : bar.end === 'cancelled' ? { ...bar, says: 'too slow' } : bar,
+      bar.try > 1
+        ? { ...bar, says: bar.end === 'cancelled' ? 'wasted copy' : 'copy' }
+        : bar.end === 'cancelled'
+          ? { ...bar, says: 'too slow' }
+          : bar,
     ],
     isLate: isLate && bar === last[0],
   }));

@@ -26,12 +26,19 @@ function held({ state, params }: Collector): Vessel {
   const traces = [...state.undecided.keys()];
   const isMany = traces.length > MANY;
   if (!params.samplesTail && traces.length === 0)
-    return { is: 'vessel', name: 'tail sampling', holds: 'items', isOff: true, level: 0, limit: null };
+    return {
+      is: 'vessel',
+      name: 'tail sampling: no choice at the end',
+      holds: 'items',
+      isOff: true,
+      level: 0,
+      limit: null,
+    };
   return {
     ...pileOf('traces in memory', traces.length, (i) => ({
       id: traces[i],
       text: '',
-      look: isMany ? 'wrong' : 'asks',
+      look: state.undecided.get(traces[i])?.some(({ error }) => error !== '') ? 'wrong' : 'asks',
     })),
     isHarm: isMany,
     note: isMany
@@ -56,10 +63,16 @@ function rowOf(spans: readonly Span[], root: Span): Parts['rows'][number] {
       bars: [{ to: service, try: 1, fromUs, untilUs: toUs, end: error === '' ? 'answer' : 'error' } as const],
     };
   });
-  const cause = lanes.findLast(({ bars }) => bars[0].end === 'error')?.name;
+  const origin = lanes.findLast(({ bars }) => bars[0].end === 'error');
+  const cause = origin?.name;
+  const marked = lanes.map((lane) =>
+    lane === origin
+      ? { ...lane, isLate: true, bars: [{ ...lane.bars[0], says: 'the error began here' }] }
+      : lane,
+  );
   const hasFailed = root.error !== '';
   const notes = hasFailed && cause ? [`its trace blames ${cause}`] : ['this is its trace'];
-  return { request: root.request, fromUs: root.fromUs, untilUs: root.toUs, hasFailed, lanes, notes };
+  return { request: root.request, fromUs: root.fromUs, untilUs: root.toUs, hasFailed, lanes: marked, notes };
 }
 
 /** A failed request comes first, and most of all one without a trace. */
@@ -84,7 +97,14 @@ function trace(seen: Collector): Parts {
   return { ...form, spanUs, rows: [rowOf(shown.spans, shown.root)] };
 }
 
-function untraced(seen: Collector): Vessel {
+/** The errors without a trace, or else those that tail sampling has kept. */
+function errors(seen: Collector): Vessel {
+  const kept = Math.round(seen.count('errorsKept', RECENT_SEC * seen.secondUs));
+  if (seen.params.samplesTail && untracedCount(seen) === 0)
+    return {
+      ...pileOf('errors kept', kept, (id) => ({ id, text: '', look: 'failed' })),
+      note: remark('calm', 'it keeps errors, and drops most others', 'it keeps errors'),
+    };
   return {
     ...pileOf('errors without a trace', untracedCount(seen), (id) => ({ id, text: '', look: 'failed' })),
     isHarm: true,
@@ -94,5 +114,5 @@ function untraced(seen: Collector): Vessel {
 export const inside = defineInside<CollectorState, CollectorContext['params']>({
   kind: COLLECTOR,
   head: () => ({ setting: 'stores traces: where a request spent its time', said: NO_NUMBER }),
-  parts: { traces: (seen) => [held(seen), trace(seen), untraced(seen)] },
+  parts: { traces: (seen) => [held(seen), trace(seen), errors(seen)] },
 });
