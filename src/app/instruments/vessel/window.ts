@@ -4,7 +4,7 @@ import type { Box, Point } from '../../canvas/geometry';
 import type { Size } from '../../charts/use-size';
 import { formatNumber } from '../../format';
 import type { Named } from '../drawers';
-import { box, disc, group, line, text, type Ink, type Mark } from '../marks';
+import { box, disc, line, text, type Ink, type Mark } from '../marks';
 import { noteMarks } from '../note';
 import { cross, tick } from '../signs';
 import { fitted, STRESS } from '../type';
@@ -15,8 +15,8 @@ type Vessel = Named<'vessel'>;
 const ACROSS = 10;
 const CENTRED = { align: 'middle' } as const;
 const TITLE = { ...CENTRED, size: 17, isBold: true } as const;
-/** The angle of the lever by the stress of the state, in degrees. */
-const TURNS = { calm: 0, warns: -10, hurts: -30 };
+/** The end of the lever by the stress of the state, as parts of its length. */
+const TIPS = { calm: [1, 0], warns: [0.98, -0.2], hurts: [0.87, -0.5] } as const;
 
 const wire = (from: number, to: number, y: number, stroke: Ink): Mark =>
   line(
@@ -60,13 +60,19 @@ function windowMarks(
   ];
 }
 
-function switchMarks(stress: keyof typeof TURNS, width: number, y: number, length: number): Mark[] {
+function switchMarks(stress: keyof typeof TIPS, width: number, y: number, length: number): Mark[] {
   const [from, to] = [(width - length) / 2, (width + length) / 2];
   const ink = stress === 'calm' ? 'acc' : 'warn';
   return [
     wire(0, from, y, 'acc'),
     wire(to, width, y, stress === 'hurts' ? 'link' : 'acc'),
-    { ...group('lever', { x: from, y }, [wire(0, length, 0, ink)]), turn: TURNS[stress] },
+    line(
+      [
+        [from, y],
+        [from + length * TIPS[stress][0], y + length * TIPS[stress][1]],
+      ],
+      { stroke: ink, thick: 5 },
+    ),
     ...[from, to].map((x) => disc({ x, y }, 7, { fill: 'panel', stroke: ink, thick: 3 })),
   ];
 }

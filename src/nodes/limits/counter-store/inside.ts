@@ -99,7 +99,7 @@ export const inside = defineInside<StoreState, StoreContext['params']>({
   parts: { buckets },
   wires: (_, { node, world, count, secondUs }) => {
     const gateway = world.nodes.find(({ params, present }) => present && params.store === node.id);
-    const pieces = [{ id: 'no', text: 'refuse', look: 'repeat' } as const];
+    const pieces = [{ id: 'no', text: 'no token', look: 'repeat' } as const];
     return gateway && count('denied', secondUs) > 0 ? [{ from: node.id, to: gateway.id, pieces }] : [];
   },
 });

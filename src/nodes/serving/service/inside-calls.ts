@@ -75,8 +75,8 @@ const RETRY = policyName<unknown>('retry');
 /** The rows are drawn to the first of these scales that holds them all. */
 const SPANS_SEC = [0.21, 0.3, 0.5, 1.8];
 
-/** Who makes the calls of an instance, by the name under which it is called: `pay` for `pay2`. */
-function callerOf(id: string, { world, named }: Service): string {
+/** The name under which an instance is called: `pay` for `pay2`. */
+function serviceOf(id: string, { world, named }: Service): string {
   const called = world.nodes.flatMap(({ params: { downstream } }) =>
     typeof downstream === 'string' ? downstream : [],
   );
@@ -87,13 +87,17 @@ function callerOf(id: string, { world, named }: Service): string {
 function hopsOf(tries: readonly Try[], seen: Service): Parts['rows'][number] {
   const { request, sentAtUs: fromUs, hops: first } = tries[0].message;
   const depths = [...new Set(tries.map(({ message }) => message.hops))].filter((depth) => depth >= first);
+  const wordsOf = ({ to, try: number }: Try['bar'], depth: number): string => {
+    if (depth === depths.at(-1)) return `${number > 1 ? 'retry:' : 'calls'} ${to}`;
+    return number > 1 ? 'retry' : `calls ${serviceOf(to, seen)}`;
+  };
   const lanes = depths.map((depth) => {
     const bars = tries
       .filter(({ message }) => message.hops === depth)
-      .map(({ bar }) => ({ ...bar, says: `${bar.try > 1 ? 'retry:' : 'calls'} ${bar.to}` }));
+      .map(({ bar }) => ({ ...bar, says: wordsOf(bar, depth) }));
     const stress = bars.length > 3 ? 'hurts' : 'warns';
     return {
-      name: callerOf(tries.find(({ message }) => message.hops === depth)?.message.from ?? '', seen),
+      name: serviceOf(tries.find(({ message }) => message.hops === depth)?.message.from ?? '', seen),
       ...(seen.state.sidecar && { via: 'sidecar' }),
       bars,
       ...(bars.length > 1 && { said: { value: bars.length, says: 'calls', stress } as const }),

@@ -29,7 +29,12 @@ function crowded({ count, secondUs }: Service, { seats, queue, word }: Seats): R
   const isRefusing = count('requests.rejected', secondUs) > 0;
   if (queue.limit === 0)
     return isRefusing
-      ? remark('hurts', `out of ${word}s: new requests are refused`, 'requests are refused')
+      ? remark(
+          'hurts',
+          `out of ${word}s: new requests are refused`,
+          `out of ${word}s: it refuses`,
+          'requests are refused',
+        )
       : remark('calm');
   const senders = [...seats, ...queue.oldest].flatMap((piece) =>
     piece?.who === undefined ? [] : piece.text,

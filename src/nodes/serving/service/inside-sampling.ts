@@ -12,7 +12,7 @@ type Service = Seen<ServiceState, ServiceContext['params']>;
 const SHOWN = 80;
 
 export function samplingWords({ params }: Service): string {
-  return params.sampleRatio < 1 ? 'chooses at the start' : 'traces all';
+  return params.sampleRatio < 1 ? 'head sampling' : 'traces all';
 }
 
 /** It is shown only on request. */
@@ -29,14 +29,13 @@ export function sampling(seen: Service): Vessel | null {
     .slice(-SHOWN)
     .map(pieceOf);
   const ratio = params.sampleRatio;
-  const share = ratio === 0 ? 'none is' : `1 in ${String(Math.round(10 / ratio) / 10)} is`;
-  const note = remark(
-    'calm',
-    ratio < 1 ? `${share} traced (blue), chosen at its start` : 'every one is traced (blue)',
-  );
+  const share =
+    ratio === 0 ? 'none' : ratio < 1 ? `about 1 in ${String(Math.round(10 / ratio) / 10)}` : 'all';
+  const missed = items.some(({ look }) => look === 'wrong') ? '. Orange: failed, not traced' : '';
+  const note = remark('calm', `Blue: traced, ${share}${missed}`, `Blue: traced${missed}`);
   return {
     is: 'vessel',
-    name: 'newest requests',
+    name: 'last requests',
     holds: 'items',
     level: items.length,
     limit: null,
