@@ -12,7 +12,6 @@ export const beats: CureBeats = {
     is: 'For each request a worker of caller calls dependency, and waits up to a second.',
     try: 'Make dependency hang. What do the workers do?',
   },
-  chart: { opposite: { says: 'real answers', metric: 'goodputPerSec' } },
   break: {
     button: 'Make the dependency hang',
     inputs: ['0s set dependency.hangRatio 1'],

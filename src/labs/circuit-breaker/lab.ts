@@ -222,7 +222,7 @@ export const lab: Lab = {
       series: [{ label: 'refused', metric: 'caller.refusedByBreaker', stat: 'rate', colour: 'warn' }],
     },
   ],
-  figure: { chart: 'answers', series: 'fallback', title: 'Fallback answers' },
+  figure: { chart: 'calls', series: 'sent', title: 'Calls to dependency' },
   hasProtocol: true,
   views: ['breaker', 'statechart', 'space-time'],
   invariants: ['open-sends-nothing', 'half-open-permits'],

@@ -32,7 +32,7 @@ export function sampling(seen: Service): Vessel | null {
   const share =
     ratio === 0 ? 'none' : ratio < 1 ? `about 1 in ${String(Math.round(10 / ratio) / 10)}` : 'all';
   const missed = items.some(({ look }) => look === 'wrong') ? '. Orange: failed, not traced' : '';
-  const note = remark('calm', `Blue: traced, ${share}${missed}`, `Blue: traced${missed}`);
+  const note = remark('calm', `Blue: traced (${share})${missed}`, `Blue: traced${missed}`);
   return {
     is: 'vessel',
     name: 'last requests',
