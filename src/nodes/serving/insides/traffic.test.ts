@@ -118,9 +118,9 @@ describe('the insides of the labs about traffic', () => {
   });
 
   it('pile up as many lost jobs as the queue has counted', async () => {
-    const { all, count } = await cardAt('work-queue', 'break', 'queue', 7);
+    const { all, count } = await cardAt('work-queue', 'break', 'c1', 7);
     expect(count('queue.losses', 7)).toBeGreaterThan(0);
-    expect(all('vessel').at(-1)?.items).toHaveLength(count('queue.losses', 7));
+    expect(all('slots')[0].lists?.[0].pieces).toHaveLength(count('queue.losses', 7));
   });
 
   it('mark every user who was logged out', async () => {
