@@ -27,7 +27,7 @@ export const guide: Guide = {
       atSec: 21,
       caption: 'bot sends 500 requests a second and is refused. All users are served.',
       text: 'gateway first limits each address to 10 requests a second. So auth hardly sees the flood.',
-      look: { nodes: ['bot', 'users'] },
+      look: { nodes: ['gateway'] },
       shows: [
         { metric: 'bot.requests.rejected', stat: 'rate', fromSec: 11, atLeast: 480, atMost: 520 },
         { metric: 'users.requests.rejected', stat: 'count', atMost: 0 },
@@ -53,7 +53,7 @@ export const guide: Guide = {
       atSec: 22,
       caption: 'The flood overloads auth. Most requests of users fail too.',
       text: 'gateway cannot check their tokens and answers 503: not now. Cheap checks belong before costly ones.',
-      look: { nodes: ['auth', 'users'] },
+      look: { nodes: ['auth'] },
       shows: [
         answersToUsers({ atMost: 7.5 }),
         { metric: 'auth.queueLength', stat: 'mean', fromSec: 12, atLeast: 18 },

@@ -9,7 +9,7 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'authors send photos to posts. resizers take jobs, and make smaller sizes.',
       text: 'Then writers copy each post into the feeds of 75 followers: this is called push. readers get their feed from feeds, and a profile from users.',
-      look: { nodes: ['posts', 'jobs'] },
+      look: { views: ['topology'], nodes: ['posts', 'jobs'] },
       pace: 0.5,
       task: { says: 'Let the celebrity nova post.', does: 'do posts celebrity' },
       shows: [{ metric: 'deliveryMs', stat: 'p99', atMost: 600 }],
@@ -46,7 +46,7 @@ export const guide: Guide = {
       atSec: 20,
       caption: 'Her writer has dropped the photo, and no post is late. Readers still see it.',
       text: 'The price: each read asks one more author. The setting hybrid does this for each author with very many followers.',
-      look: { nodes: ['posts'] },
+      look: { nodes: ['w4'] },
       shows: [
         { metric: 'latePosts', stat: 'now', atMost: 0 },
         { metric: 'celebritySeen', stat: 'count', fromSec: 18, atLeast: 20 },

@@ -20,7 +20,7 @@ export const guide: Guide = {
       atSec: 14,
       caption: 'Now a thief sends the requests of ann. Her token is real, so he is served.',
       text: 'He does not have her password.',
-      look: { nodes: ['ann'] },
+      look: { nodes: ['gateway'] },
       pace: 3,
       question: {
         asks: 'Nobody notices the theft. Is he still served 20 s later?',
@@ -35,7 +35,7 @@ export const guide: Guide = {
       atSec: 34,
       caption: 'The token has expired, and the thief cannot get a new one.',
       text: 'A token lasts 20 s here. gateway answers 401: log in again.',
-      look: { nodes: ['ann', 'gateway'] },
+      look: { nodes: ['gateway'] },
       shows: [toThief(24, { atMost: 0 }), { metric: 'gateway.expired', stat: 'count', atLeast: 50 }],
     },
     {
@@ -58,7 +58,7 @@ export const guide: Guide = {
       atSec: 20,
       caption: 'gateway has fetched the news, and now refuses the thief.',
       text: 'Faster still is to raise the risk of ann at policy, because gateway asks policy about every request.',
-      look: { nodes: ['ann', 'gateway'] },
+      look: { nodes: ['gateway'] },
       shows: [toThief(16, { atMost: 0 }), { metric: 'gateway.revoked', stat: 'count', atLeast: 30 }],
     },
   ],
