@@ -54,6 +54,9 @@ function openedAsOne(opening: Opening | null): string[] {
   return (opening?.opened ?? []).flatMap(({ id, asOne }) => (asOne ? [id] : []));
 }
 
+/** A larger group that unfolds has closed cards. */
+const MOST_OPENED = 6;
+
 /** @param open those of the folded groups that show their members */
 export function placeWished(
   lab: Lab | null,
@@ -74,5 +77,9 @@ export function placeWished(
     opening?.unused?.some((ends) => ends.includes(from) && ends.includes(to)) ?? false;
   // A link keeps its index, and has no way when its ends are not in the picture.
   const drawn = links.map((link) => (isUnused(link.from, link.to) ? { ...link, from: '', to: '' } : link));
-  return placePicture(nodes, drawn, { ...room, columns }, { stacks: lab?.stacks, folded }, open);
+  const isCrowd = (group = ''): boolean =>
+    open.includes(group) && nodes.filter((one) => one.group === group && one.present).length > MOST_OPENED;
+  const shown = nodes.map((one) => (one.opened && isCrowd(one.group) ? { ...one, opened: undefined } : one));
+  const lanes = shown.some((one, i) => one !== nodes[i]) ? undefined : columns;
+  return placePicture(shown, drawn, { ...room, columns: lanes }, { stacks: lab?.stacks, folded }, open);
 }

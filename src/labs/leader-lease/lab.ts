@@ -99,7 +99,7 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'leaders', title: 'Leaders' },
+  figure: { chart: 'jobs', series: 'done', title: 'Writes' },
   mainKnobs: ['nodes.ttlMs', 'nodes.trustMs', 'nodes.renewMs', 'nodes.ignoresClock'],
   opening: {
     cards: ['store', 'nodes', 'storage'],

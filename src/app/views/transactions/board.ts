@@ -58,7 +58,7 @@ type Told<P extends Picture = Picture> = P & { id: string; up: boolean };
 const NONE: Cell = { standing: 'none', says: '' };
 const UNDECIDED: Cell = { standing: 'waits', says: 'no decision' };
 
-const UNTOLD: Cell = { standing: 'waits', says: 'decided, told nobody' };
+const UNTOLD: Cell = { standing: 'waits', says: 'decided, not sent' };
 
 const MODES: Readonly<Partial<Record<OpenTransaction['mode'], Cell>>> = {
   asking: { standing: 'calm', says: 'asks for votes' },

@@ -61,7 +61,7 @@ function verdictOf(
     const voters = polls.flatMap((poll) => poll.voters);
     const why = new Set(voters).size === voters.length ? ' No server voted on both.' : '';
     return {
-      text: `One slot, two values: both were chosen for slot ${String(brokenSlot)}.${why}`,
+      text: `Slot ${String(brokenSlot)} was the first to get two values.${why}`,
       tone: 'bad',
     };
   }
