@@ -35,7 +35,7 @@ for (const id of testedLabs) {
     const first = page
       .locator('.react-flow__node, [aria-label="Ring"] button:has(small)')
       .filter({ hasText: /answered|failed|records a second|trips\/s/ })
-      .or(page.locator('[data-inside]'))
+      .or(page.locator('[data-inside], [data-node]'))
       .first();
     await expect(first).not.toContainText('–');
     expect(await spoiltWords(page)).toEqual([]);

@@ -150,7 +150,7 @@ const CHARTED: readonly Figure['stat'][] = ['count', 'max', 'last', 'mean', 'p95
  */
 export function countedOf(beats: Beats, id: Beat['id'], figure: Counted): Counted | null {
   const isCure = 'harm' in beats;
-  const own = isCure && id === 'price' ? beats.price.chart : beats.chart;
+  const own = id === 'price' ? (isCure ? beats.price : beats).chart : isCure ? beats.chart : undefined;
   const isRival = isCure && id !== 'break' && figure === beats[id].rival;
   const says = figure.says.replace(/ (in the last|in|after) ([\d.]+ s|second)$/, '');
   // Words such as "after it is well" are true of the figure's window only.

@@ -38,18 +38,18 @@ export const beats: CureBeats = {
     },
   },
   price: {
-    button: 'Limit by name first, too',
+    button: 'Move the user limit up too',
     inputs: ['0s do bot flood'],
     pitfall: { 'gateway.order': 'nginx' },
     figure: FAILED,
     words: {
       trouble: 'bot floods as ann',
-      before: 'with the token first',
-      now: 'with the name first',
+      before: 'with the user limit last',
+      now: 'with it earlier',
       during:
         'Now the limit by user comes before the token check. The forged tokens of {bot} carry the name ann.',
       outcome:
-        '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with the token first}, {#total with the name first}.',
+        '{bot} uses up the limit of ann, so she is refused. Failed: {#total.before with the user limit last}, {#total with it earlier}.',
     },
   },
 };

@@ -3,7 +3,7 @@ import type { CureBeats } from '../../scenario/beats';
 export const beats: CureBeats = {
   opening: { 'storage.ignoresTokens': true },
   invitation: {
-    is: 'Three clients each add €1 to one balance. A lock lets one work at a time, for 2 s.',
+    is: 'Three clients each add €10 to one balance. A lock lets one work at a time, for 2 s.',
     try: 'Pause c1 when it next holds the lock.',
   },
   chart: { opposite: { says: 'updates', metric: 'storage.writes' } },
@@ -36,7 +36,6 @@ export const beats: CureBeats = {
       says: 'writes refused, to be done again',
       metric: 'storage.fencedOff',
       stat: 'count',
-      toSec: 10,
     },
     chart: { says: 'writes refused', opposite: { says: 'updates', metric: 'storage.writes' } },
     words: {

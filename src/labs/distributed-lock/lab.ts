@@ -137,14 +137,14 @@ export const lab: Lab = {
       ],
     },
   ],
-  figure: { chart: 'holders', title: 'Clients with the lock' },
+  figure: { chart: 'holders', title: 'Believe they hold it' },
   mainKnobs: ['clients.ttlMs', 'clients.renews', 'clients.workMs', 'clients.stallRatio'],
   opening: {
     cards: ['locks', 'clients', 'storage'],
     columns: [2, 1],
     opened: [{ id: 'l1', wide: 2 }, { id: 'clients', wide: 2, high: 2.6, asOne: true }, { id: 'storage' }],
   },
-  names: { words: { currency: '€' } },
+  names: { words: { currency: '€', start: '500', step: '10' } },
   views: ['role-timeline', 'space-time', 'statechart'],
   invariants: ['no-update-undone', 'one-lease-holder', 'locks-come-free'],
   outcomes: [

@@ -11,7 +11,7 @@ export const beats: CureBeats = {
     inputs: ['0s..5s pause m7'],
     words: {
       atSec: 4.9,
-      trouble: 'm7 pauses',
+      trouble: 'm7 pauses for 5 s',
       during:
         'm7 pauses for 5 s, and misses its probes. So far {#total member has|members have} declared it dead.',
       outcome:
@@ -28,7 +28,7 @@ export const beats: CureBeats = {
       during:
         'Same pause, but m7 is first only suspected. Declared it dead: {#total.before without suspicion}, {#total with it}.',
       outcome:
-        'm7 was only suspected, woke up, and objected. Declared it dead: {#total.before without suspicion}, {#total with it}.',
+        'm7 was only suspected, woke up, and objected. With suspicion, {#total members} declared it dead.',
     },
   },
   price: {

@@ -13,7 +13,7 @@ export const beats: CureBeats = {
       during:
         '{east} is lost. {dns} must notice it, {west} must take over, and users must ask anew: {#total request|requests} failed so far.',
       outcome:
-        '{east} is lost. {dns} probes only every 3 s, so users still call it: {#total requests} failed.',
+        '{east} is lost. {dns} needs long to notice, and users keep the old address: {#total requests} failed.',
     },
   },
   harm: {
@@ -33,7 +33,7 @@ export const beats: CureBeats = {
       during:
         'Same loss, but {dns} probes often and {west} is live. Failed: {#total.before with slow failover}, {#total with fast}.',
       outcome:
-        '{dns} noticed sooner, and {west} was ready for all users. Failed: {#total.before with slow failover}, {#total with fast}.',
+        'Faster probes, short-lived addresses, and a live {west}. Failed: {#total.before with slow failover}, {#total with fast}.',
     },
   },
   price: {
@@ -46,7 +46,7 @@ export const beats: CureBeats = {
       during:
         'Nothing is broken now. Servers that run in {west}: {#figure.before as a standby}, {#figure when live}.',
       outcome:
-        'The price: {west} runs in full every day, mostly idle. Its servers: {#figure.before as a standby}, {#figure when live}.',
+        'The price: each region keeps idle servers for a loss. Servers in {west}: {#figure.before as a standby}, {#figure when live}.',
     },
   },
 };

@@ -14,7 +14,7 @@ export const beats: ProtocolBeats = {
       metric: 'c*.answered',
       stat: 'count',
       fromSec: 0.3,
-      toSec: 1.6,
+      toSec: 3,
     },
     words: {
       trouble: 'leader crashes',
@@ -27,7 +27,7 @@ export const beats: ProtocolBeats = {
   limit: {
     button: 'Crash three of five',
     inputs: ['0s crash $leader', '0s crash $1', '0s crash $2'],
-    figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 1.6 },
+    figure: { says: 'answers', metric: 'c*.answered', stat: 'count', fromSec: 0.3, toSec: 3 },
     words: {
       trouble: 'three of five crash',
       during: 'Three of five servers have crashed. The other two try to elect a leader, which needs three.',

@@ -5,7 +5,7 @@ export const beats: ProtocolBeats = {
     is: 'The primary r1 numbers the requests. Each needs the signatures of three of the four replicas.',
     try: 'Let r1 lie: it gives one number to two requests.',
   },
-  chart: { says: 'numbers in conflict', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
+  chart: { says: 'used for two requests', metric: 'rivalsCommitted', stat: 'count', fromSec: 0 },
   holds: {
     button: 'Let the primary lie',
     inputs: ['0s do $leader lie'],

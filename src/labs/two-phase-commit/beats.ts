@@ -14,17 +14,17 @@ export const beats: CureBeats = {
       during:
         '{coordinator} crashes at its next decision. A database that has voted yes keeps its lock until it hears the decision.',
       outcome:
-        'Only {coordinator} knows the decision, and it is down. So the databases wait, and {#figure rows} stay locked.',
+        'Only {coordinator} knows the decision, and it is down. So the databases wait, and {#figure locks} stay blocked.',
     },
   },
-  harm: { says: 'rows blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
+  harm: { says: 'locks blocked', metric: '*.blocked', stat: 'last', atLeast: 3 },
   cure: {
     button: 'Add a third phase',
     knobs: { 'coordinator.protocol': 'threePhase' },
     setting: 'a third phase',
     words: {
       during:
-        'Same crash, with a third phase. Rows blocked: {#figure.before with two phases}, {#figure with three}.',
+        'Same crash, with a third phase. Locks blocked: {#figure.before with two phases}, {#figure with three}.',
       outcome:
         'With a third phase the databases can decide without {coordinator}. Blocked: {#figure.before with two phases}, {#figure with three}.',
       before: 'with two phases',

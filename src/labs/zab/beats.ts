@@ -9,7 +9,7 @@ export const beats: ProtocolBeats = {
   holds: {
     button: 'Crash the leader',
     inputs: ['0s crash $leader'],
-    figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count', toSec: 3 },
+    figure: { says: 'leaders elected', metric: 's*.leaders', stat: 'count', toSec: 4.5 },
     words: {
       trouble: 'leader crashes',
       during:

@@ -6,7 +6,6 @@ export const beats: CureBeats = {
     is: 'gateway checks the token of every request. A token from auth lasts an hour.',
     try: 'Steal the token of ann. Which check stops the thief?',
   },
-  chart: { opposite: { says: 'staff answers', metric: 'staff.requests.completed' } },
   break: {
     button: 'Steal ann’s token',
     inputs: ['0s do ann steal'],

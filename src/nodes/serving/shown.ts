@@ -234,6 +234,8 @@ export type BoardFrame = {
   title: string;
   /** One sentence beside the title. */
   note?: string;
+  /** The note tells of a rule that is broken. */
+  isUnsafe?: boolean;
   /** What matters most at present. It stands under a board that has room for words. */
   verdict?: { text: string; tone: BoardTone };
   /** The word above the names of the rows: `ballot`. */

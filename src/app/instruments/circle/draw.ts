@@ -61,20 +61,28 @@ function circleMarks({ members, arrows }: Circle, { width, height }: Size): Mark
     ...arrows.flatMap(({ from, to, tone }) => {
       const [a, b] = [placeOf(from), placeOf(to)];
       if (!a || !b) return [];
-      const pull = { x: (a.x + b.x + width) / 4, y: (a.y + b.y + height) / 4 };
+      const pull = { x: (a.x + b.x + width / 2) / 3, y: (a.y + b.y + height / 2) / 3 };
       return arrow(a, b, pull, tone, radius + 2);
     }),
-    ...members.flatMap(({ name, tone, isSubject }, i) => {
+    ...members.flatMap(({ name, tone, isSubject, isDown }, i) => {
       const [at, isPlain] = [places[i] ?? ORIGIN, tone === 'calm' && !isSubject];
       const type: Type = {
         size,
-        ink: isPlain ? 'ink' : 'on-acc',
+        ink: isPlain || isDown ? 'ink' : 'on-acc',
         isBold: true,
         align: 'middle',
       };
       return [
-        ...(isSubject ? [disc(at, radius + 4, { stroke: 'ink', thick: 2 })] : []),
-        disc(at, radius, isPlain ? { fill: 'acc2', stroke: 'acc' } : { fill: INKS[tone] }),
+        ...(isSubject && !isDown ? [disc(at, radius + 2, { stroke: 'ink', thick: 2 })] : []),
+        disc(
+          at,
+          radius,
+          isPlain
+            ? { fill: 'acc2', stroke: 'acc' }
+            : isDown
+              ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
+              : { fill: INKS[tone] },
+        ),
         ...fitted([hasNames ? name : name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, type),
       ];
     }),

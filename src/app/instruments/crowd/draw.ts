@@ -159,6 +159,8 @@ function draw(data: Crowd, place: Place<Crowd>): Mark[] {
       ),
     ),
   );
+  // A few machines stand in one row.
+  if (data.isSquare && size <= 12) field.height = Math.min(field.height, (1.5 * field.width) / size);
   const unit = unitOf(size, field);
   const { places, pitch } = placesOf(form, Math.ceil(size / unit), field);
   const numbers = places.flatMap(({ x, y }) => [x, y]);

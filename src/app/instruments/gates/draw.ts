@@ -28,6 +28,8 @@ const WIDE = 520;
 /** From this width on its words are large. */
 const LARGE = 760;
 const QUOTE = 100;
+/** In a low lane the name stands left of the pill, and has so much room. */
+const NAME_BESIDE = 104;
 
 interface Grid extends Size {
   /** The width of the names, the distance of the posts, and the height of a lane. */
@@ -69,6 +71,13 @@ function heads({ gates }: Gates, { pitch, xOf, width, height }: Omit<Grid, 'lane
 function senderMarks(own: Lane, ink: Ink, grid: Grid): Mark[] {
   const [{ who, small = '', carries }, { names, lane }, thick] = [own, grid, thickOf(own, grid)];
   const [wide, name] = [widthOf(carries ?? '', PILL) + 16, widthOf(who, WHO) + 6];
+  if (carries && lane < LANE.withPill && NAME_BESIDE + wide <= names)
+    return [
+      stroke([NAME_BESIDE + wide, 0], [names + 4, 0], ink, thick),
+      box({ x: NAME_BESIDE, y: -11, width: wide, height: 22 }, 11, { fill: ink }),
+      text(carries, { x: NAME_BESIDE + wide / 2, y: 0 }, PILL),
+      ...fitted([`${who} ${small}`, who], { x: 0, y: 0 }, NAME_BESIDE - 4, { ...WHO, ink }),
+    ];
   if (carries && wide <= names && lane >= LANE.withPill)
     return [
       stroke([wide, 0], [names + 4, 0], ink, thick),
@@ -141,18 +150,19 @@ function chosen({ gates, lanes }: Gates, most: number): Lane[] {
 function quoteMarks(quote: NonNullable<Gates['quote']>, width: number): Mark[] {
   const { title, before, text: typed, after, isHarmful, isApart } = quote;
   const pad = isApart ? 12 : 2;
+  const gap = isApart && before !== '' ? 10 : 0;
   const size = [26, 20, 15].find(
     (one) => widthOf(before + typed + after, { size: one, isBold: true }) + 60 <= width,
   );
   if (!size) return [];
   const [type, y] = [{ size, ink: 'ink', isBold: true } as const, 54];
-  const [x, wide] = [14 + widthOf(before, type) + pad, widthOf(typed, type)];
+  const [x, wide] = [14 + widthOf(before, type) + pad + gap, widthOf(typed, type)];
   const frame = { x: x - pad + 2, y: y - 19, width: wide + 2 * pad - 4, height: 38 };
   return [
     box({ x: 0, y: 0, width, height: QUOTE - 14 }, 10, { fill: 'ground' }),
     ...fitted([title], { x: 14, y: 18 }, width - 28, { size: 15 }),
     ...(isApart ? [box(frame, 8, { stroke: 'acc', fill: 'acc2' })] : []),
-    text(before, { x: x - pad, y }, { ...type, align: 'end' }),
+    text(before, { x: x - pad - gap, y }, { ...type, align: 'end' }),
     text(typed, { x, y }, { ...type, ink: isApart ? 'ink' : isHarmful ? 'bad' : 'acc' }),
     text(after, { x: x + wide + pad, y }, type),
   ].filter((mark) => mark.is !== 'text' || mark.text !== '');
@@ -167,7 +177,9 @@ function postMarks({ isOff }: Gates['gates'][number], reached: readonly number[]
 function drawLanes(data: Gates, { width, height }: Size): Mark[] {
   const { gates } = data;
   const wanted = data.lanes.map(({ who, carries = '' }) =>
-    width < WIDE ? widthOf(who, WHO) : Math.max(132, widthOf(who, WHO), widthOf(carries, PILL) + 16),
+    width < WIDE
+      ? widthOf(who, WHO)
+      : Math.max(width >= LARGE + 200 ? 236 : 132, widthOf(who, WHO), widthOf(carries, PILL) + 16),
   );
   const names = Math.min(width / 4, Math.max(48, ...wanted));
   const behind = width < WIDE ? Math.max(44, width / 7) : width / 5;

@@ -9,7 +9,7 @@ type Span = Lease['spans'][number];
 
 /** The window, and the part of it that is over, in lengths of a lease. */
 const WINDOW = { all: 2.5, past: 1.5, beforeCase: 1.1, afterCase: 0.4 };
-const NOTE = 22;
+const NOTE = 24;
 /** The room for the names of holders. */
 const NAMES = 34;
 const TOKEN: Type = { size: 12, ink: 'ink', isBold: true, align: 'middle' };
@@ -45,10 +45,13 @@ function sharing(lease: Lease, alike: readonly Lease[]): Lease[] {
 function windowOf(lease: Lease, { alike, nowUs }: Place<Lease>) {
   const all = sharing(lease, alike);
   const lastsUs = Math.max(lease.lastsUs, ...all.map((one) => one.lastsUs));
-  const [first] = all
+  const cases = all
     .flatMap(({ followed }) => followed ?? [])
     .sort((a, b) => a.atUs - b.atUs || b.untilUs - a.untilUs);
-  const lengthUs = WINDOW.all * lastsUs;
+  const [first] = cases;
+  // Several cases in a row make it longer.
+  const lengthUs =
+    WINDOW.all * lastsUs + Math.min(2 * lastsUs, (cases.at(-1)?.atUs ?? 0) - (first?.atUs ?? 0));
   const caseUs = first
     ? Math.max(
         first.atUs - WINDOW.beforeCase * lastsUs,
@@ -99,7 +102,7 @@ function spanMarks(span: Span, { xOf, nowUs, lastsUs, y, height }: Scale): Mark[
 
 /** A bracket below the bars, with its words in it, or else beside it. */
 function noteMarks(note: NonNullable<Lease['note']>, { xOf, y, height }: Scale, room: number): Mark[] {
-  const [from, until, top, ink] = [xOf(note.fromUs), xOf(note.untilUs), y + height + 2, NOTES[note.is]];
+  const [from, until, top, ink] = [xOf(note.fromUs), xOf(note.untilUs), y + height + 4, NOTES[note.is]];
   if (until <= 0) return [];
   const type: Type = { size: 15, ink, isBold: true };
   const words = note.says.find((one) => widthOf(one, type) <= room - 6);
@@ -151,10 +154,11 @@ function drawRow(lease: Lease, place: Place<Lease>): Mark[] {
   const isIdle = lease.spans.every(({ untilUs }) => untilUs <= nowUs);
   if (isIdle && lease.idle)
     marks.push(...fitted([lease.idle], { x: now + 8, y: middle }, width - now - 8, { size: 15 }));
-  const isStale = lease.spans.some(({ stale, untilUs }) => stale && untilUs > nowUs);
+  const isStale =
+    lease.side === 'belief' && lease.spans.some(({ stale, untilUs }) => stale && untilUs > nowUs);
   if (!isStale) marks.push(upright(now, 0, y + height + 2, 'ink'));
   if (lease.side === 'truth' && hasNotes)
-    marks.push(text('now', { x: Math.min(now, width - 15), y: y + height + 14 }, { ...TOKEN, size: 13 }));
+    marks.push(text('now', { x: Math.min(now, width - 15), y: y + height + 16 }, { ...TOKEN, size: 13 }));
   return marks;
 }
 

@@ -53,13 +53,14 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
   );
   const side =
     sides
-      ?.split('|')[0]?.split(',')
+      ?.split('|')[0]
+      ?.split(',')
       .map((id) => id.trim()) ?? NONE;
   const fitted = isStepping && size && all.rows.some((row) => row.of) ? fittedTo(all, size.height, of) : all;
   const layout = size && size.width > 0 ? layoutOf(fitted, size.width, size.height) : null;
   const hasWords = layout?.hasWords === true;
   const table = hasWords ? regrouped(fitted, side) : fitted;
-  const { title, note, looks, verdict } = table.frame;
+  const { title, note, looks, verdict, isUnsafe } = table.frame;
   return (
     <section
       className={styles.view}
@@ -71,7 +72,9 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
       style={{ ['--wanted' as string]: `${String(wantedHeight(all))}px` }}
     >
       <header>
-        <h2>{title}</h2> {(hasWords || sides === undefined || isDense(table)) && <span>{note}</span>}{' '}
+        <h2>{title}</h2>{' '}
+        {(hasWords || sides === undefined || isDense(table)) &&
+          (isUnsafe ? <b>{note}</b> : <span>{note}</span>)}{' '}
         {sides !== undefined && !isDense(table) && (
           <b>The network is split{hasWords ? '.' : `: ${sides.replaceAll(',', ', ')}`}</b>
         )}

@@ -23,7 +23,7 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
     if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
     const right = entryOf(leader, index);
     if (leader && right?.epoch === epoch && right.short !== short)
-      return `Out of order, for example: ${log.id} has ${short} where the leader ${leader.id} has ${right.short}.`;
+      return `${log.id} did not check for gaps: it has ${short} where the leader ${leader.id} has ${right.short}.`;
   }
   return undefined;
 }

@@ -107,7 +107,7 @@ function Locks({
             );
           })}
           <td className={styles.end}>
-            {isBlocked ? 'nobody else can book these rows' : 'a lock lasts until the decision'}
+            {isBlocked ? 'others cannot book these places' : 'a lock lasts until the decision'}
           </td>
         </tr>
       </tbody>
@@ -150,7 +150,7 @@ function Transactions({ board: { nodes, transactions }, followed }: { board: Boa
           <tr>
             <td />
             {nodes.map(({ id }) => (
-              <th key={id} scope="col">
+              <th key={id} scope="col" data-node={id}>
                 <NodeName id={id} />
               </th>
             ))}
@@ -207,9 +207,13 @@ function Row({
       ))}
       <td className={styles.end}>
         {blockedSinceUs === undefined ? (
-          `${isRescued ? 'decided without coordinator: ' : ''}${end}`
+          isRescued ? (
+            `they asked each other, and ${end === 'all booked' ? 'committed' : 'saw that abort is safe'}`
+          ) : (
+            end
+          )
         ) : (
-          <Waited sinceUs={blockedSinceUs}>blocked: none may decide</Waited>
+          <Waited sinceUs={blockedSinceUs}>blocked, since their votes</Waited>
         )}
       </td>
     </tr>

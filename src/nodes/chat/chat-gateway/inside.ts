@@ -60,14 +60,17 @@ function connections(seen: Gateway): Crowd {
   const crowds = crowdsOf(seen);
   const ofCrowds = openCount(state) - state.devices.size;
   const share = sum(crowds.map(({ clients, shares }) => Math.ceil(clients / shares.length)));
-  const more = Math.max(0, ofCrowds - share);
+  // A client is connected only when it knows that.
+  const online = sum(crowds.map((crowd) => crowd.clients - offlineOf(crowd)));
+  const known = Math.min(ofCrowds, online);
+  const more = Math.max(0, known - share);
   return {
     is: 'crowd',
     noun: 'clients',
     size: sum(crowds.map(({ clients }) => clients)),
     form: 'fills',
     parts: [
-      { state: 'calm', count: ofCrowds - more, says: ['are connected', 'online'] },
+      { state: 'calm', count: known - more, says: ['are connected', 'online'] },
       { state: 'reached', count: more, says: ['more have come over', 'more'] },
     ],
   };

@@ -27,7 +27,7 @@ function tokenChecks(params: GatewayParams): Check[] {
       causes: OURS,
       isMinor: isOurs,
     },
-    { name: 'Not expired?|In time?', hint: 'by its clock', isOff: !params.checksExpiry, causes: IN_TIME },
+    { name: 'Not expired?|In time?', hint: 'the token', isOff: !params.checksExpiry, causes: IN_TIME },
     { name: 'Valid?', hint: 'not revoked', causes: ['revoked'], isMinor: true },
   ];
 }
@@ -35,8 +35,8 @@ function tokenChecks(params: GatewayParams): Check[] {
 function rightChecks({ policy }: GatewayParams, isOff: boolean): Check[] {
   if (policy === '') return [{ name: 'Rights', hint: 'own data', causes: ['notOwner'], isMinor: true }];
   return [
-    { name: 'Low risk?|Risk?', hint: `asks ${policy}`, isOff, causes: ['highRisk', 'policyFailed'] },
-    { name: 'Allowed?|Role?', hint: `asks ${policy}`, isOff, causes: ['noRight'] },
+    { name: 'Low risk?|Risk?', hint: 'of this user', isOff, causes: ['highRisk', 'policyFailed'] },
+    { name: 'Allowed?|Role?', hint: 'for this role', isOff, causes: ['noRight'] },
     { name: 'Our device?|Device?', hint: 'for writes', isOff, causes: ['unknownDevice'], isMinor: true },
   ];
 }

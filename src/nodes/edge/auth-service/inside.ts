@@ -67,7 +67,14 @@ function token(seen: Auth): Lease {
     const fromUs = atUs ?? Math.min(recent().at(0)?.atUs ?? 0, endUs - params.tokenSec * US_PER_S);
     const says = [`${user}’s token`, 'token'];
     const end = untilUs > nowUs ? undefined : isRevoked ? 'revoked' : 'expired';
-    return [{ fromUs, untilUs, says, ahead: [`valid for ${left} more`, `${left} left`, left], end }];
+    const goesOn = untilUs > nowUs + SCALE_SEC * seen.secondUs ? ' →' : '';
+    const ahead = [`valid for ${left} more${goesOn}`, `${left} left`, left];
+    const stolenUs = Math.max(fromUs, notedUs(robbed?.index));
+    if (text !== stolen || stolenUs >= untilUs) return [{ fromUs, untilUs, says, ahead, end }];
+    const used = end
+      ? [`the thief uses it, then it is ${end}`, `used, ${end}`]
+      : [`the thief can use it for ${left} more${goesOn}`];
+    return [{ fromUs, untilUs, says, ahead, stale: { fromUs: stolenUs, says: [...used, 'thief'] } }];
   });
   const spans = all
     .sort((a, b) => a.fromUs - b.fromUs)

@@ -13,7 +13,7 @@ type Arrow = Circle['arrows'][number];
 type Heard = { from: string; to: string; gossip: Gossip; atUs: number };
 
 /** Arrows stay for so many real seconds. */
-const SHOWN_SEC = { probe: 0.25, news: 0.8 };
+const SHOWN_SEC = { probe: 0.25, news: 0.8, request: 3 };
 const TONES = { alive: 'good', suspected: 'warns', dead: 'hurts' } as const;
 
 const beliefOf = (node: SeenNode, about: string) => stateOf(node, GOSSIP_MEMBER)?.list.get(about);
@@ -69,6 +69,15 @@ function tellings(
   });
 }
 
+/** The requests of clients that members have lately passed to one of them. */
+function requestsTo(id: string, { recent, nowUs, secondUs }: Group): Arrow[] {
+  return recent().flatMap(({ kind, subject, atUs }): Arrow[] => {
+    if (kind !== 'send' || atUs < nowUs - SHOWN_SEC.request * secondUs) return [];
+    const { type, from, to } = subject as Message;
+    return type === 'serve' && to === id ? [{ from, to, tone: 'hurts' }] : [];
+  });
+}
+
 function truthOf({ id, up, pauses }: SeenNode, hasObjected: boolean): Circle['lines'][number] {
   if (!up) return { says: `${id} has really crashed`, tone: 'fault' };
   if (pauses > 0) return { says: `${id} is alive, only paused`, tone: 'fault' };
@@ -93,11 +102,17 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
   const told = tellings(heard, members, id, seen.nowUs - SHOWN_SEC.news * seen.secondUs);
   const asker =
     isStill(subject) && heard.find(({ gossip }) => gossip.type === 'pingFor' && gossip.target === id);
-  const missed = asker ? [{ from: asker.from, to: id, tone: 'fault' } as const] : [];
+  const lost = up ? [] : requestsTo(id, seen);
+  const missed = asker && lost.length === 0 ? [{ from: asker.from, to: id, tone: 'fault' } as const] : [];
   return {
     is: 'circle',
-    members: members.map((one) => ({ name: one.id, tone: toneOf(one), isSubject: one === subject })),
-    arrows: [...told, ...missed],
+    members: members.map((one) => ({
+      name: one.id,
+      tone: toneOf(one),
+      isSubject: one === subject,
+      isDown: !one.up,
+    })),
+    arrows: lost.length > 0 ? lost : [...told, ...missed],
     lines: [
       truthOf(subject, tones.includes('good')),
       ...counted('hurts', `say that ${id} is dead`),
@@ -109,7 +124,12 @@ function beliefsIn(subject: SeenNode, members: readonly SeenNode[], seen: Group)
         says: `${from} probed it, and got no answer`,
         tone,
       })),
-      ...told.slice(0, 1).map(({ tone }) => ({ isArrow: true, says: 'one member tells another', tone })),
+      ...lost
+        .slice(0, 1)
+        .map(({ tone }) => ({ isArrow: true, says: `a request is passed to ${id}, and fails`, tone })),
+      ...told
+        .slice(0, lost.length > 0 ? 0 : 1)
+        .map(({ tone }) => ({ isArrow: true, says: 'one member tells another', tone })),
     ],
   };
 }

@@ -62,9 +62,10 @@ function caseIn(writes: readonly Write[], { nowUs, secondUs }: Storage): Write |
   );
 }
 
-/** A lab may put a sign before the values, which tells them from tokens. */
-function amount(value: number, { names }: Storage): string {
-  return `${names.words?.currency ?? ''}${String(value)}`;
+/** A lab may show the count as money, which tells it from tokens: with a sign, a start, and a step for each write. */
+function amount(value: number, { names: { words = {} } }: Storage): string {
+  const { currency = '', start = '0', step = '1' } = words as Partial<Record<string, string>>;
+  return `${currency}${String(Number(start) + Number(step) * value)}`;
 }
 
 function entryOf(
@@ -76,7 +77,9 @@ function entryOf(
   return {
     at,
     text:
-      basedOn === null ? short : `${from}: ${amount(value - 1, seen)} + 1 → ${amount(value, seen)}|${short}`,
+      basedOn === null
+        ? short
+        : `${from}: ${amount(value - 1, seen)} + ${seen.names.words?.step ?? '1'} → ${amount(value, seen)}|${short}`,
     end: ENDS[fate],
     token: showsTokens(seen) ? (token ?? undefined) : undefined,
     state: STATES[fate],
@@ -133,20 +136,20 @@ function head(seen: Storage): Pick<Inside, 'said'> {
   };
 }
 
-/** Each writer's last write while it is new. The write that is followed stays on its wire. */
+/** The write that came too late, or else each writer's last write while it is new. */
 function wires(_sampled: readonly Wire[], seen: Storage): Wire[] {
   const all = writesOf(seen);
   const followed = caseIn(all, seen);
-  const shown = [
-    ...all.filter(({ atUs }) => atUs > seen.nowUs - seen.secondUs / 2),
-    ...(followed ? [followed] : []),
-  ];
-  return [...new Map(shown.map((one) => [one.from, one])).values()].map(({ from, token, at, fate }) => {
+  const isStale = ({ token, highest }: Write): boolean => typeof token === 'number' && token < highest;
+  const recent = all.filter(({ atUs }) => atUs > seen.nowUs - seen.secondUs / 2);
+  const culprit = followed ?? recent.findLast(isStale);
+  const shown = culprit ? [culprit] : recent;
+  return [...new Map(shown.map((one) => [one.from, one])).values()].map(({ from, token, at }) => {
     const text = typeof token === 'number' && showsTokens(seen) ? `token ${String(token)}` : `${from} writes`;
     return {
       from,
       to: seen.node.id,
-      pieces: [{ id: at, text, look: fate === 'saved' || fate === 'lost' ? 'asks' : 'wrong' }],
+      pieces: [{ id: at, text, look: culprit ? 'wrong' : 'asks' }],
     };
   });
 }

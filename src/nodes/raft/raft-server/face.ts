@@ -124,7 +124,12 @@ function drawLog({ durable, commitIndex, peers = [] }: LogHolder, ask: Replicate
   for (let index = Math.max(first, snapshot.index + 1); index < end; index++) {
     const entry = entryAt(durable, index);
     if (entry !== undefined)
-      entries.push({ index, epoch: entry.term, text: contentText(entry), short: shortEntry(entry) });
+      entries.push({
+        index,
+        epoch: entry.term,
+        text: contentText(entry),
+        short: entry.kind === 'noOp' ? 'empty' : shortEntry(entry),
+      });
   }
   return {
     snapshotIndex: snapshot.index,

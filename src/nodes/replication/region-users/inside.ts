@@ -1,13 +1,16 @@
 /** The inside of users: for each region a field, with a dot for each user who has its address. */
 import { stateOf } from '../../../kernel/kinds';
+import { US_PER_MS } from '../../../kernel/time';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';
+import type { Strip } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/log';
+import { lasting } from '../../serving/phrases';
 import { REGION_USERS } from '../kinds';
 import { usersAt } from './addresses';
 import type { RegionUsersState } from './index';
 
-type Users = Seen<RegionUsersState, { regions: string }>;
+type Users = Seen<RegionUsersState, { regions: string; names: string }>;
 
 function addresses({ members, named, params }: Users): Crowd[] {
   const size = members.flatMap((node) => stateOf(node, REGION_USERS)?.addresses ?? []).length;
@@ -20,8 +23,18 @@ function addresses({ members, named, params }: Users): Crowd[] {
   });
 }
 
+/** A time to live up to this is short. */
+const SHORT_MS = 2000;
+
+function keptFor({ named, params }: Users): Strip | undefined {
+  const ttlMs = Number(named(params.names).at(0)?.params.ttlMs);
+  if (Number.isNaN(ttlMs)) return undefined;
+  const time = lasting(ttlMs * US_PER_MS);
+  return { is: ttlMs <= SHORT_MS ? 'on' : 'off', says: [`Keep an address for ${time}`, `TTL ${time}`] };
+}
+
 export const inside = defineInside<RegionUsersState, Users['params']>({
   kind: REGION_USERS,
-  head: () => ({ said: NO_NUMBER }),
+  head: (seen) => ({ said: NO_NUMBER, strip: keptFor(seen) }),
   parts: { addresses },
 });

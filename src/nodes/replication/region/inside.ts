@@ -6,17 +6,15 @@ import type { RegionContext, RegionState } from './state';
 
 type Region = Seen<RegionState, RegionContext['params']>;
 
-/** Below this load, in per cent, most of its servers have nothing to do. */
-const IDLE_BELOW = 50;
-
 const leads = ({ state, node }: Region): boolean => state.durable.primary === node.id;
 
 function servers(seen: Region): Crowd {
-  const { state, params, rate } = seen;
-  const isSpare = params.readiness === 'activeActive' && !leads(seen) && rate('load') < IDLE_BELOW;
-  const running: CrowdPart = isSpare
-    ? { state: 'waits', count: state.servers, says: ['servers run, mostly idle', 'mostly idle'] }
-    : { state: 'reached', count: state.servers, says: ['servers run', 'run'] };
+  const { state, params, rate, named } = seen;
+  const count = state.servers;
+  // While all regions are live, each has the servers for the users of the others too.
+  const hasSpares = params.readiness === 'activeActive' && named(params.group).every(({ up }) => up);
+  const busy = Math.min(count, Math.round((count * rate('load')) / 100));
+  const running: CrowdPart = { state: 'reached', count, says: ['servers run', 'run'] };
   const off = Math.max(0, params.servers - state.servers);
   return {
     is: 'crowd',
@@ -24,13 +22,19 @@ function servers(seen: Region): Crowd {
     isSquare: true,
     size: params.servers,
     form: 'spreads',
-    parts: [running, { state: 'calm', count: off, says: ['are switched off', 'are off'] }],
+    parts: hasSpares
+      ? [
+          { ...running, count: busy, says: ['servers are busy', 'busy'] },
+          { state: 'waits', count: count - busy, says: ['are idle, kept for a loss', 'idle'] },
+        ]
+      : [running, { state: 'calm', count: off, says: ['are switched off', 'are off'] }],
   };
 }
 
 function roleOf(seen: Region): string {
   if (seen.node.mode === 'warmingUp') return 'is only now taking over';
-  if (leads(seen) || seen.node.mode === 'writer') return 'takes the writes';
+  if (leads(seen) || seen.node.mode === 'writer')
+    return `${seen.params.readiness === 'activeActive' ? 'is live' : 'the primary'}: it takes the writes`;
   return `${seen.params.readiness === 'activeActive' ? 'is live' : 'a standby'}: it copies the writes`;
 }
 

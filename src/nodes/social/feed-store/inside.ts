@@ -1,11 +1,12 @@
 /** The inside of a feed store: the feeds of the celebrity's followers, and how far her newest photo has come. */
 import { diskOf } from '../../../kernel/kinds';
+import { heldUp } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
 import type { Strip } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/log';
-import type { Screen } from '../../serving/insides/screen';
+import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { FEED_STORE, FEED_WRITER, POST_STORE } from '../kinds';
 import type { FeedStoreState } from './index';
 
@@ -16,11 +17,19 @@ const storeOf = ({ world, params }: Feeds) => world.nodes.find(({ id }) => id ==
 /** Tells whether all followers of nova fetch her posts when they read. */
 const isFetched = (seen: Feeds): boolean => ['hybrid', 'pull'].includes(String(storeOf(seen)?.params.way));
 
+function photoOf(seen: Feeds) {
+  const store = storeOf(seen);
+  return (
+    store &&
+    diskOf(store, POST_STORE)?.posts.findLast(({ author, audience }) => author === CELEBRITY && audience)
+  );
+}
+
 function partsOf(seen: Feeds): CrowdPart[] | null {
   const [{ world }, store] = [seen, storeOf(seen)];
   const books = store && diskOf(store, POST_STORE);
   if (!store || !books) return null;
-  const photo = books.posts.findLast(({ author, audience }) => author === CELEBRITY && audience);
+  const photo = photoOf(seen);
   if (!photo?.audience) {
     const count = Number(store.params.celebrityFollowers);
     return isFetched(seen)
@@ -36,9 +45,9 @@ function partsOf(seen: Feeds): CrowdPart[] | null {
     { state: 'reached', count: written, says: ['feeds have a copy of nova’s photo', 'have a copy'] },
     { state: 'lacks', count: photo.pushed - written, says: ['still wait for their copy', 'wait for it'] },
     {
-      state: 'reached',
+      state: 'calm',
       count: photo.audience.count - photo.pushed,
-      says: ['followers get the photo when they read', 'fetch it on reading'],
+      says: ['feeds need no copy: readers fetch the photo', 'need no copy'],
     },
   ];
   return photo.pushed === 0 ? parts.slice(2) : parts;
@@ -54,9 +63,14 @@ function phone(seen: Feeds): Screen | null {
   const parts = partsOf(seen);
   if (!parts) return null;
   const { state } = parts.findLast(({ count }) => count > 0) ?? parts[0];
-  const feed = { form: 'row', text: 'Posts of friends', small: 'copied to the feed' } as const;
+  const isStuck = seen.world.nodes.some(
+    (node) => heldUp(diskOf(node, FEED_WRITER)?.backlog ?? []).length > 0,
+  );
+  const feed: ScreenItem = isStuck
+    ? { form: 'hole', text: 'Posts of some friends are late' }
+    : { form: 'row', text: 'Posts of friends', small: 'copied to the feed' };
   const screen = { is: 'screen', title: 'My feed', who: 'a follower of nova' } as const;
-  if (state === 'calm')
+  if (!photoOf(seen) && state === 'calm')
     return { ...screen, items: [feed], verdict: { text: 'A read needs one fetch.', stress: 'calm' } };
   if (state === 'lacks')
     return {

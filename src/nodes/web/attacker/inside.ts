@@ -44,7 +44,7 @@ function screen(seen: Watched): Screen {
       is: 'screen',
       title: WORDS.injection[0],
       who,
-      items: [{ form: 'row', text: 'Search box', small: 'nothing typed yet' }],
+      items: [{ form: 'row', text: 'Search box', small: 'no attack yet' }],
     };
   const [title, through] = WORDS[attack];
   const count = (end: string): number => seen.count(`${attack}.${end}`, SHOWN_SEC * seen.secondUs);

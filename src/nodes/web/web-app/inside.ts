@@ -116,12 +116,14 @@ function quoteOf(
     ? {
         ...quote,
         title: 'The query is fixed. The text is only a value beside it',
-        before: `${query}? with `,
+        before: `${query}? ←`,
         isApart: true,
       }
     : {
         ...quote,
-        title: 'The text is pasted into the query',
+        title: isQuoted
+          ? 'The text is pasted into the query, and becomes SQL'
+          : 'The search text of a user is pasted into the query',
         before: `${query}'`,
         after: "'",
         isApart: false,

@@ -40,6 +40,7 @@ export function drawBoard(ballots: Ballots): BoardPicture {
     frame: {
       title: 'Votes for the slots of the log',
       note: `A value is chosen when ${String(tally.quorum)} of the ${counted(members.length, 'server')} vote for it${2 * tally.quorum > members.length ? '' : ', which is no majority'}.`,
+      isUnsafe: tally.quorum + ballots.promiseQuorum <= members.length,
       verdict: verdictOf(ballots, lines),
       rowsAre: 'ballot',
       valuesAre: 'proposes',
@@ -161,7 +162,7 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
 }
 
 function edgeOf(
-  { tally, members, promiseQuorum }: Ballots,
+  { tally, members, promiseQuorum, brokenSlot }: Ballots,
   { slot, ballot, poll, asking }: Line,
   lines: readonly Line[],
 ): BoardRow['edge'] {
@@ -177,5 +178,9 @@ function edgeOf(
     return { text: `${String(count)} voted`, detail: `needs ${String(tally.quorum)}`, tone: 'calm' };
   if (chosenIn(tally, slot)?.value.name !== poll.proposal.value.name)
     return { text: 'chosen too', detail: 'a second value', tone: 'bad' };
-  return { text: 'chosen', detail: `${String(count)} of ${String(members.length)} voted`, tone: 'good' };
+  return {
+    text: 'chosen',
+    detail: `${String(count)} of ${String(members.length)} voted`,
+    tone: slot === brokenSlot ? 'bad' : 'good',
+  };
 }

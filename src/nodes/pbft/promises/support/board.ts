@@ -12,7 +12,7 @@ const OLDER = 16;
 const LETTERS: Readonly<Record<Phase, string>> = { empty: ' ', proposed: 's', prepared: 'p', committed: 'c' };
 const LOOKS: Readonly<Record<string, BoardLook>> = {
   s: { shape: 'ring', says: 'has signed', word: 'signed' },
-  p: { shape: 'dot', says: 'prepared: sees enough signatures', word: 'prepared' },
+  p: { shape: 'dot', says: 'prepared: sees enough signatures', word: 'signed' },
   c: { shape: 'tick', says: 'committed: sees enough prepared', word: 'committed' },
 };
 const LIE: BoardLook = { shape: 'bar', tone: 'bad', says: 'lie: signed both', word: 'signed both' };
@@ -27,6 +27,7 @@ export function drawBoard(all: Certificates): BoardPicture {
     frame: {
       title: 'Signatures',
       note: `A request counts when ${String(all.quorum)} of the ${counted(all.members.length, 'replica')} sign it.`,
+      isUnsafe: 2 * all.quorum - all.members.length <= all.liars,
       verdict: verdictOf(all, shown),
       rowsAre: 'no.',
       valuesAre: 'request',
@@ -67,7 +68,7 @@ function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFra
   const stuck = shown.flat().filter(({ phases }) => phases.size < quorum && phases.size > 1);
   if (!rivals && stuck.length > 1)
     return {
-      text: `These requests lack signatures. Without ${String(quorum)}, none is carried out.`,
+      text: `The new requests lack signatures. Without ${String(quorum)}, they must wait.`,
       tone: 'warn',
     };
   return { text: argumentOf(all), tone: 'muted' };
@@ -124,7 +125,11 @@ function edgeOf(
     return { text: `${String(signed)} signed`, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
   const isBroken = own.proposal.seq === brokenSeq;
   if (![...own.phases.values()].includes('committed'))
-    return { text: 'under way', detail: `${String(signed)} signed`, tone: isBroken ? 'bad' : 'calm' };
+    return {
+      text: `${String(signed)} signed`,
+      detail: 'enough; they now commit',
+      tone: isBroken ? 'bad' : 'calm',
+    };
   if (isBroken) return { text: 'committed', detail: 'and so is its rival', tone: 'bad' };
   return { text: 'committed', detail: `${String(signed)} signed`, tone: 'good' };
 }
