@@ -37,7 +37,7 @@ function head(seen: Seen<ShardState, Params>): Pick<Inside, 'setting' | 'said'> 
   const { map, leaving } = state.durable;
   const part =
     map?.scheme === 'range'
-      ? `shard for ${rowWord(seen)}s ${state.part.replaceAll(' – ', '–')}`
+      ? `shard for ${rowWord(seen)}s ${state.part.replaceAll('–', 'to')}`
       : map?.scheme === 'hash'
         ? `shard for ${rowWord(seen)}s by their hash`
         : state.part;
