@@ -31,9 +31,9 @@ export const beats: CureBeats = {
     knobs: { 'api.errors': 'problem' },
     words: {
       during:
-        'Same crash, but {api} answers 503. Hidden failures: {#total.before without an error status}, {#total with it}.',
+        'Same crash, but {api} sends 503. Hidden failures: {#total.before without an error status}, {#total with it}.',
       outcome:
-        '{api} answers 503, and the monitor sees that it fails. Hidden failures: {#total.before without an error status}, {#total with it}.',
+        'Requests still fail, but with 503 the monitor sees it. Hidden: {#total.before without an error status}, {#total with it}.',
     },
   },
   price: {

@@ -134,7 +134,7 @@ export const lab: Lab = {
   opening: {
     cards: ['shoppers', 'api', 'db'],
     columns: [1, 1, 1],
-    opened: [{ id: 'shoppers' }, { id: 'api', wide: 2 }],
+    opened: [{ id: 'shoppers' }, { id: 'api', wide: 2.6, high: 1.8 }],
   },
   views: ['matrix', 'exchange', 'space-time'],
   invariants: ['failures-have-their-status', 'pages-complete', 'no-blind-overwrite'],

@@ -24,7 +24,7 @@ export const beats: CureBeats = {
       atSec: 1,
     },
   },
-  harm: { says: 'confirmed writes lost', metric: 'cache.writesLost', stat: 'count' },
+  harm: { says: 'lost writes', metric: 'cache.writesLost', stat: 'count' },
   cure: {
     button: 'Write through',
     setting: 'write-through',

@@ -39,7 +39,7 @@ export const beats: CureBeats = {
     words: {
       during: 'No crash this time. A transaction first asks each shard to prepare, and then to commit.',
       outcome:
-        'The price: shards must first prepare. All calls of {key-value} and {wide-column}: {#total.before without transactions}, {#total with them}.',
+        'The price: each shard must first prepare. Calls to shards: {#total.before without transactions}, {#total with them}.',
     },
   },
 };

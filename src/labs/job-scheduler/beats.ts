@@ -11,15 +11,15 @@ export const beats: CureBeats = {
   chart: { opposite: DONE },
   break: {
     button: 'Crash the leader',
-    inputs: ['0s crash $leader'],
+    inputs: ['0.7s crash $leader'],
     words: {
       trouble: 'leader crashes',
-      during: '{$leader} led, and has crashed. Nobody launches a job until its lease has run out.',
+      during: 'The leader {$leader} crashes. Nobody launches a job until its lease has run out.',
       outcome:
         'After {$leader} crashed, nobody led for a while. The next leader dropped what was overdue: {#total runs} were missed.',
     },
   },
-  harm: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10 },
+  harm: { says: 'runs missed', metric: 'job-store.missed', stat: 'count', toSec: 10.9 },
   cure: {
     button: 'Catch up on all runs',
     knobs: { 'schedulers.catchUp': 'all' },
@@ -33,15 +33,15 @@ export const beats: CureBeats = {
   },
   price: {
     button: 'Crash all three for longer',
-    inputs: ['0s crash $leader', '0s..7s crash $1', '0s..7s crash $2'],
-    figure: { says: 'runs late', metric: 'results.late', stat: 'count', toSec: 12 },
+    inputs: ['0.7s..8s crash $leader', '0.7s..8s crash $1', '0.7s..8s crash $2'],
+    figure: { says: 'runs late', metric: 'results.late', stat: 'count', toSec: 12.9 },
     chart: { opposite: DONE },
     words: {
       trouble: 'no scheduler runs',
       during:
         'Runs that are caught up come late. So far: {#total.before late without catch-up}, {#total with it}.',
       outcome:
-        'The price: after a long gap, new runs wait behind old ones. Runs late: {#total.before without catch-up}, {#total with it}.',
+        'The price: after a long gap, new runs wait behind old ones. Late so far: {#total.before without catch-up}, {#total with it}.',
     },
   },
 };

@@ -15,7 +15,7 @@ export const beats: CureBeats = {
   },
   break: {
     button: 'Send a crowd',
-    inputs: ['0s spike clients 5x'],
+    inputs: ['0s set clients.ratePerSec 200'],
     words: {
       trouble: 'five times the readers',
       during: 'Five times as many reads fall through all levels to {disk}.',

@@ -12,11 +12,11 @@ export const beats: CureBeats = {
     when: { gauge: 'c1.busyWorkers', above: 2 },
     words: {
       trouble: 'c1 crashes',
-      atSec: 5.4,
+      atSec: 4.6,
       during:
         '{c1} crashed with its jobs, and {queue} kept no copy. Known to be lost so far: {#total job|jobs}.',
       outcome:
-        '{queue} kept no copy of the jobs that went to {c1}. {#total jobs} are lost, and nobody will do them.',
+        '{queue} kept no copy of the jobs that went to {c1}. {#total jobs} are lost so far, and nobody will do them.',
     },
   },
   harm: { says: 'jobs lost', metric: 'queue.losses', stat: 'count' },
@@ -25,7 +25,7 @@ export const beats: CureBeats = {
     knobs: { 'queue.delivery': 'atLeastOnce' },
     setting: 'acknowledgements',
     words: {
-      atSec: 5.4,
+      atSec: 4.6,
       now: 'with them',
       during:
         'Now {queue} keeps each job until a consumer says that it is done. Lost: {#total.before without that}, {#total with it}.',

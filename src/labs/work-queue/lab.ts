@@ -20,7 +20,10 @@ export const lab: Lab = {
   opening: {
     cards: ['producers', 'queue', 'consumers'],
     columns: [1, 1, 1],
-    opened: [{ id: 'queue' }, { id: 'consumers', isSpare: true }],
+    opened: [
+      { id: 'queue', wide: 0.8 },
+      { id: 'consumers', isSpare: true },
+    ],
   },
   scenario: {
     version: 1,

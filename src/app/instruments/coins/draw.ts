@@ -45,7 +45,7 @@ function arrow(from: Point, x: number, stroke: Ink): Mark[] {
 
 function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Mark[] {
   const hasPlaces = height >= 84;
-  const floor = height - (hasPlaces ? 40 : 17);
+  const floor = height - (hasPlaces ? 43 : 17);
   const size = { width: Math.min(54, width * 0.22), height: floor - 6 };
   const [left, right, y] = [width * 0.2, width * 0.8, floor - size.height / 2];
   const x = { kept: left, given: right, lost: width / 2 }[are];
@@ -56,14 +56,22 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
     const empty = { x: middle - size.width / 2, y: floor - size.height, ...size };
     return [
       ...(middle === x ? [] : [box(empty, 6, { stroke: are === 'lost' ? 'bad' : 'link', dash: [4, 4] })]),
-      text(name, { x: middle, y: floor + 10 }, { ...BOLD, size: hasPlaces ? 15 : 13, align: 'middle' }),
-      ...(hasPlaces ? fitted(where, { x: middle, y: floor + 29 }, width * 0.4, type) : []),
+      text(
+        name,
+        { x: middle, y: floor + (hasPlaces ? 14 : 10) },
+        { ...BOLD, size: hasPlaces ? 15 : 13, align: 'middle' },
+      ),
+      ...(hasPlaces ? fitted(where, { x: middle, y: floor + 33 }, width * 0.4, type) : []),
     ];
   });
   const [from, to] = [left + size.width / 2 + 10, right - size.width / 2 - 10];
   const coins = group('coins', { x, y: floor }, stack(amount, size, are === 'lost' ? 'bad' : 'acc'));
   if (are === 'lost') {
-    const word = text('lost', { x, y: floor + 10 }, { ...BOLD, ink: 'bad', align: 'middle' });
+    const word = text(
+      'lost',
+      { x, y: floor + (hasPlaces ? 14 : 10) },
+      { ...BOLD, ink: 'bad', align: 'middle' },
+    );
     return [...ends, coins, word];
   }
   const label = are === 'given' ? `${String(amount)} coins` : 'coins stay';

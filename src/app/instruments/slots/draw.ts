@@ -4,6 +4,7 @@ import { formatNumber } from '../../format';
 import type { Drawer, Named, Place } from '../drawers';
 import { box, type Mark } from '../marks';
 import { fitted, STRESS } from '../type';
+import { envelopesMarks } from './envelopes';
 import { funnelMarks } from './funnel';
 import { columnMarks, gridMarks } from './grid';
 import { listsMarks } from './lists';
@@ -19,6 +20,7 @@ function draw(data: Slots, place: Place<Slots>): Mark[] {
   const { width, height } = place;
   if (shelf) return shelfMarks(data, shelf, place);
   if (data.columns !== undefined) return columnMarks(slots, data.columns, place);
+  if (data.envelopes) return envelopesMarks(slots, data.envelopes, place);
   if (funnel) return funnelMarks(data, funnel, place);
   const fill = (room: Box, widest?: number): Mark[] =>
     lists ? listsMarks(lists, room) : gridMarks(slots, more, room, widest);
@@ -41,10 +43,11 @@ function draw(data: Slots, place: Place<Slots>): Mark[] {
   ];
 }
 
-function say({ slots, more, caption, shelf, funnel, lists = [] }: Slots): string[] {
+function say({ slots, more, caption, shelf, funnel, lists = [], envelopes = [] }: Slots): string[] {
   const sentences = [
     caption?.words[0],
     funnel && `${formatNumber(Math.round(funnel.reach))} requests a second reach it`,
+    ...envelopes.map(({ outside, inside }) => `${outside.title}, with ${inside.title}`),
     ...lists.map(({ title, note = '' }) => `${title} ${note}`.trim()),
     shelf && `${formatNumber(slots.length)} of ${formatNumber(shelf.places)} places are taken`,
     shelf?.out.length && `Evicted last: ${shelf.out.map(({ title }) => title).join(', ')}`,

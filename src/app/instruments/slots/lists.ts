@@ -8,8 +8,8 @@ import { fitted, STRESS, widthOf } from '../type';
 
 type List = NonNullable<Named<'slots'>['lists']>[number];
 
-const HEADING = 24;
-const GAP = 3;
+const HEADING = 26;
+const GAP = 5;
 /** The room for the number of the pieces that are left out. */
 const MORE = 44;
 

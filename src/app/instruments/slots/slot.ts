@@ -80,10 +80,14 @@ function linesOf(slot: Slot, room: number, height: number): Line[] {
 }
 
 /** The dots in rows from `top` down, as large as they fit. Where they do not, there are none. */
-function dotMarks({ dots = [] }: Slot, { width, height }: Size, top: number): Mark[] {
+function dotMarks({ dots = [], dotRoom = 0 }: Slot, { width, height }: Size, top: number): Mark[] {
   const all = dots.reduce((sum, { count }) => sum + count, 0);
   let pitch = DOT.most;
-  while (pitch >= DOT.least && Math.floor(width / pitch) * Math.floor(height / pitch) < all) pitch--;
+  while (
+    pitch >= DOT.least &&
+    Math.floor(width / pitch) * Math.floor(height / pitch) < Math.max(all, dotRoom)
+  )
+    pitch--;
   if (pitch < DOT.least) return [];
   const across = Math.min(all, Math.floor(width / pitch));
   let next = 0;

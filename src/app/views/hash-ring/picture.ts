@@ -69,7 +69,7 @@ export function lookOf(place: number): NodeLook {
 }
 
 /** A hash that is small enough to do the sum. */
-const EXAMPLE = 23;
+const EXAMPLE = 26;
 
 /** How a key finds its owner without a ring, in lines. */
 export function sayFormula({ scheme, ids }: RingPicture): string {

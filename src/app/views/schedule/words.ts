@@ -26,7 +26,7 @@ export function sayDaily({ rows }: Schedule['picture']): string {
 }
 
 export const CATCH_UP = {
-  none: ['No catch-up', 'a new leader drops the runs that it finds overdue'],
+  none: ['No catch-up', 'a new leader drops overdue runs that nobody has begun'],
   latest: ['Catch-up of the latest', 'a new leader launches only the last overdue run of each job'],
   all: ['Catch-up', 'a new leader launches every overdue run'],
 } as const;
@@ -41,6 +41,7 @@ const TOLD: readonly (readonly [Fate, string, boolean])[] = [
   ['double', 'ran twice', true],
   ['lost', 'lost', true],
   ['missed', 'missed', true],
+  ['overdue', 'overdue', false],
   ['late', 'late', false],
   ['skipped', 'skipped', false],
   ['replaced', 'replaced', false],
@@ -50,6 +51,7 @@ const TOLD: readonly (readonly [Fate, string, boolean])[] = [
 export function bracketOf({
   rows,
 }: Schedule['picture']): { from: number; to: number; says: string; isHarm: boolean } | null {
+  const hasLate = rows.some(({ cells }) => cells.some((cell) => cell?.fate === 'late'));
   for (const [fate, what, isHarm] of TOLD) {
     const found = rows.flatMap(({ cells }) =>
       cells.flatMap((cell, column) => (cell?.fate === fate ? { column, runs: cell.runs } : [])),
@@ -61,7 +63,12 @@ export function bracketOf({
     return {
       from: Math.min(...columns),
       to: Math.max(...columns),
-      says: `${count} ${fate === 'late' && !isBehind(rows) ? 'caught up' : what}`,
+      says:
+        fate === 'late' && !isBehind(rows)
+          ? 'All have run: none is missed'
+          : fate === 'overdue' && hasLate
+            ? 'New runs wait'
+            : `${count} ${what}`,
       isHarm,
     };
   }

@@ -45,15 +45,16 @@ export function writer(seen: Application): Screen | null {
     end: valueWord(seen, key, value),
   });
   const database = seen.named(params.database).at(0);
-  // A write that a newer one has replaced is left out.
+  // Each row has the newest value that was written for its key.
   const items = confirmedWrites(seen).flatMap((write): ScreenItem | [] => {
     if (lost.some(({ key, value }) => key === write.key && value === write.value))
       return { ...rowOf(write), small: '“saved”, but lost', state: 'harm' };
     const unsaved = cache && unflushed(cache.buffer, write.key);
-    if (unsaved)
-      return unsaved.value === write.value ? { ...rowOf(write), small: '“saved”, only in the cache' } : [];
-    const isStored = database && storedRow(database, write.key).value === write.value;
-    return isStored ? { ...rowOf(write), small: `saved in ${params.database}`, state: 'good' } : [];
+    if (unsaved) return { ...rowOf({ ...write, value: unsaved.value }), small: '“saved”, only in the cache' };
+    const stored = database && storedRow(database, write.key);
+    return stored
+      ? { ...rowOf({ ...write, value: stored.value }), small: `saved in ${params.database}`, state: 'good' }
+      : [];
   });
   const waiting = cache ? slowWrites(seen, [seen.node]).at(0) : undefined;
   const harmed = items.filter(({ state }) => state === 'harm');

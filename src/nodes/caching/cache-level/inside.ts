@@ -73,6 +73,17 @@ function newsWords(news: Message, seen: Watched<Params>): string {
   return typeof key === 'number' ? `${verb} ${keyWord(seen, key)}` : 'news';
 }
 
+/** Tells which of the servers that should hear of each other's writes has passed the last write of a key on. */
+function withWrite({ recent, node, params, world }: Level, slot: Slot): Slot {
+  if (params.tells === '' || slot.state !== 'held') return slot;
+  const last = recent().findLast(({ kind, subject, node: index }) => {
+    const message = subject as Message;
+    const isWrite = kind === 'deliver' && message.type === 'write' && message.role === 'request';
+    return isWrite && world.nodes[index].kind === CACHE_LEVEL && clientFields(message).key === slot.id;
+  });
+  return last?.node === node.index ? { ...slot, state: 'hit', note: ['changed here'] } : slot;
+}
+
 function copies(seen: Level): Slots {
   if (!seen.params.on) return { is: 'slots', slots: [OFF], more: 0 };
   const [held, news] = [copiesOf(seen), newsOf(seen)];
@@ -83,7 +94,7 @@ function copies(seen: Level): Slots {
   );
   return {
     is: 'slots',
-    slots: [...slots, ...news],
+    slots: [...news, ...slots.map((slot) => withWrite(seen, slot))],
     more: held.size - keys.filter((key) => held.has(key)).length,
   };
 }

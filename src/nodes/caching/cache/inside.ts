@@ -159,7 +159,7 @@ function losses(seen: Watched<Params>): Slots {
       ? { words: [`${strategyOf(seen)?.title ?? 'crashed'}: ${lost}`, lost], stress: 'hurts' }
       : {
           words: [
-            `${strategyOf(seen)?.title ?? 'no write waited here'}: only copies are gone, and no confirmed write`,
+            `${strategyOf(seen)?.title ?? 'no write waited here'}: no confirmed write is lost`,
             'only copies are gone',
           ],
         };

@@ -32,7 +32,11 @@ function keyText(source: Source, key: number): string {
 function textOf({ source, keys }: Statement): string {
   const { rows, of } = WORDS[source];
   if (!of) return `the ${rows}`;
-  if (keys.length > 1) return `all ${counted(keys.length, of)} at once`;
+  if (keys.length > 1)
+    return `${keys
+      .slice(0, 2)
+      .map((key) => keyText(source, key))
+      .join(', ')}, … all ${String(keys.length)}`;
   return keyText(source, keys[0]);
 }
 
@@ -46,7 +50,12 @@ function listOf(run: Run, statements: readonly Statement[], round: number): List
   const title = counted(statements.length, 'query', 'queries');
   const note = statements.length > 1 && of ? `for the ${rows}: one for each ${of}` : `for the ${rows}`;
   if (pieces.some(({ look }) => look === 'wrong'))
-    return { title, note: `${note}; time ran out`, stress: 'hurts', pieces };
+    return {
+      title: `${title}: ${run.error.includes('too long') ? 'time ran out' : 'failed'}`,
+      note,
+      stress: 'hurts',
+      pieces,
+    };
   return { title, note, pieces };
 }
 

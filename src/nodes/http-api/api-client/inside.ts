@@ -1,43 +1,64 @@
-/** The inside of an API's client: its dashboard, which reads only statuses, and what that misses. */
-import { US_PER_S } from '../../../kernel/time';
+/** The inside of an API's client: the phone of one user, with the responses to one request. */
+import type { Message } from '../../../kernel/message';
+import { hidesFailure } from '../../../patterns/http-api/index';
+import { httpResponseIn } from '../../serving/http';
 import { defineInside, type Watched } from '../../serving/insides/contract';
+import { entriesOf } from '../../serving/insides/own-entries';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
-import { counted } from '../../serving/phrases';
 import { API_CLIENT } from '../kinds';
-import { LATELY_SEC } from '../observer';
+import { statusWords } from '../status-words';
 
-function dashboard({ count }: Watched): Screen {
-  const lately = (metric: string): number => count(metric, LATELY_SEC * US_PER_S);
-  const errors = ['failed', 'rejected', 'timedOut'].reduce((sum, end) => sum + lately(`requests.${end}`), 0);
-  const [hidden, retries] = [lately('hiddenFailures'), lately('retries')];
-  const items: ScreenItem[] = [
-    {
-      id: 'errors',
-      form: 'value',
-      small: 'Errors seen',
-      text: String(errors),
-      state: errors > 0 ? 'waits' : 'good',
-    },
-  ];
-  if (retries > 0)
-    items.push({ id: 'retries', form: 'value', small: 'Retries', text: String(retries), state: 'harm' });
-  if (hidden > 0)
-    items.push({
-      id: 'hidden',
-      form: 'hole',
-      text: `${counted(hidden, 'request')} got no data`,
-      small: 'and nobody is told',
-      state: 'harm',
-    });
-  return {
-    is: 'screen',
-    title: 'Monitor',
-    of: '',
-    who: `counts error statuses of the last ${String(LATELY_SEC)} s`,
-    items,
-    verdict:
-      errors > 0 ? { text: 'Alarm: it fails.', stress: 'warns' } : { text: '“All is well.”', stress: 'calm' },
-  };
+/** In real seconds: so long a request stays on the phone. */
+const STAYS_SEC = 3;
+const TRIES_SHOWN = 4;
+
+/** The responses to the newest of the requests that had the most tries lately. */
+function followed({ node, recent, nowUs, secondUs }: Watched): Message[] {
+  const replies = entriesOf(node, recent).flatMap(({ kind, subject }) => {
+    const message = subject as Message;
+    return kind === 'deliver' && message.role === 'reply' && httpResponseIn(message.body) ? message : [];
+  });
+  const lately = replies.filter(({ sentAtUs }) => sentAtUs > nowUs - STAYS_SEC * secondUs);
+  const last = lately.sort((a, b) => a.attempt - b.attempt).at(-1) ?? replies.at(-1);
+  return replies.filter(({ call }) => call === last?.call);
 }
 
-export const inside = defineInside({ kind: API_CLIENT, parts: { dashboard } });
+function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
+  const response = httpResponseIn(replies.at(-1)?.body ?? null);
+  if (!response) return { items: [] };
+  if (hidesFailure(response))
+    return {
+      items: [{ form: 'hole', text: 'An empty page', small: `after ${statusWords(response.status)}` }],
+      verdict: { text: 'Gets nothing, and nobody knows.', stress: 'hurts' },
+    };
+  if (response.status < 400)
+    return {
+      items: [{ form: 'photo', text: 'The product' }],
+      verdict: { text: 'Gets the page.', stress: 'calm' },
+    };
+  if (replies.length === 1)
+    return {
+      items: [
+        {
+          form: 'hole',
+          text: 'Sorry, that did not work',
+          small: `after ${statusWords(response.status)}`,
+          state: 'waits',
+        },
+      ],
+      verdict: { text: 'Is told the truth.', stress: 'warns' },
+    };
+  const items = replies.slice(-TRIES_SHOWN).map(({ attempt, body }): ScreenItem => ({
+    form: 'row',
+    text: `try ${String(attempt)}`,
+    end: String(httpResponseIn(body)?.status),
+    state: attempt > 1 ? 'harm' : 'waits',
+  }));
+  return { items, verdict: { text: 'Tries again, in vain.', stress: 'hurts' } };
+}
+
+function page(seen: Watched): Screen {
+  return { is: 'screen', title: 'The shop', who: 'one of them', ...shown(followed(seen)) };
+}
+
+export const inside = defineInside({ kind: API_CLIENT, parts: { page } });

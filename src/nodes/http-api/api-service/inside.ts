@@ -1,75 +1,63 @@
-/** The inside of an API: its last responses, each with its status and with what its body says. */
+/** The inside of an API: its last responses as envelopes, with the status outside and the body inside. */
 import type { Message } from '../../../kernel/message';
-import { reasonOf } from '../../../patterns/edge/index';
 import { hidesFailure } from '../../../patterns/http-api/index';
 import { httpResponseIn } from '../../serving/http';
 import { defineInside, type Watched } from '../../serving/insides/contract';
-import type { Piece } from '../../serving/insides/instruments';
-import type { LogEntry, LogList } from '../../serving/insides/log';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { entriesOf } from '../../serving/insides/own-entries';
+import type { Envelope, Slot, Slots } from '../../serving/insides/slots';
 import { API_SERVICE } from '../kinds';
+import { statusWords } from '../status-words';
 import type { ApiState } from './index';
 import type { ApiParams } from './params';
 
-const LISTED = 6;
+const SHOWN = 3;
 const STEPS_A_SECOND = 2;
 
-/** The last responses before the current half second. */
-function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>): LogList {
-  const stepUs = secondUs / STEPS_A_SECOND;
-  const last = entriesOf(node, recent)
-    .filter(
-      ({ kind, subject, atUs }) =>
-        kind === 'send' && (subject as Message).role === 'reply' && atUs <= nowUs - (nowUs % stepUs),
-    )
-    .slice(-LISTED);
-  const entries = last.flatMap(({ subject }, at): LogEntry[] => {
-    const { body, attempt } = subject as Message;
-    const response = httpResponseIn(body);
-    if (!response) return [];
-    const { status } = response;
-    const isVain = attempt > 1 && status >= 500;
-    const says = hidesFailure(response)
-      ? 'body: “success: false”'
-      : status >= 400
-        ? 'body: the error'
-        : 'body: the data';
-    return [
-      {
-        at,
-        text: `${String(status)} ${reasonOf(status)}|${String(status)}`,
-        end: isVain ? `the same request, try ${String(attempt)}` : response.body === '' ? undefined : says,
-        state: hidesFailure(response) || isVain ? 'harm' : status >= 500 ? 'late' : 'settled',
-      },
-    ];
-  });
+function envelopeOf({ body, attempt, request }: Message): Envelope | [] {
+  const response = httpResponseIn(body);
+  if (!response) return [];
+  const { status } = response;
+  const hasFailed = hidesFailure(response) || status >= 400;
+  const title = hasFailed ? 'body: it failed' : response.body === '' ? 'no body' : 'body: the data';
   return {
-    is: 'log',
-    form: 'list',
-    name: 'Its last answers',
-    empty: 'no response yet',
-    entries,
-    ...(params.errors === 'always200'
-      ? { off: { name: 'No error status', says: 'a failure is sent as 200 OK' } }
-      : {
-          below: { text: 'Error status: a failure is sent as 503|A failure is sent as 503', state: 'late' },
-        }),
+    outside: {
+      id: status,
+      title: `status ${statusWords(status)}`,
+      short: String(status),
+      state: status >= 400 ? 'warns' : 'held',
+    },
+    inside: { id: 'body', title, state: hasFailed ? 'stale' : 'dim' },
+    ...(attempt > 1 && { note: `request ${String(request)}, try ${String(attempt)}` }),
   };
 }
 
-function piece({ role, body }: Message): Pick<Piece, 'text' | 'look'> | null {
-  const response = role === 'reply' ? httpResponseIn(body) : null;
-  if (!response) return null;
-  return {
-    text: String(response.status),
-    look: hidesFailure(response) ? 'wrong' : 'answers',
+/** The last responses before the current half second, and what a monitor would make of their statuses. */
+function responses({ node, params, recent, nowUs, secondUs }: Watched<ApiParams>): Slots {
+  const untilUs = nowUs - (nowUs % (secondUs / STEPS_A_SECOND));
+  const envelopes = entriesOf(node, recent)
+    .filter(
+      ({ kind, subject, atUs }) =>
+        kind === 'send' && (subject as Message).role === 'reply' && atUs <= untilUs,
+    )
+    .slice(-SHOWN)
+    .flatMap(({ subject }) => envelopeOf(subject as Message));
+  const isAlarmed = envelopes.some(({ outside }) => Number(outside.id) >= 500);
+  const monitor: Slot = {
+    id: 'monitor',
+    title: isAlarmed ? 'Monitor: “Alarm, it fails!”' : 'Monitor: “All is well.”',
+    note: ['It reads only the status'],
+    state: isAlarmed ? 'warns' : 'held',
   };
+  const rule: Slot =
+    params.errors === 'always200'
+      ? { id: 'rule', title: 'No error status', note: ['a failure is sent as 200 OK'], state: 'off' }
+      : { id: 'rule', title: 'Error status', note: ['a failure is sent as 503'], state: 'loading' };
+  return { is: 'slots', slots: [monitor, rule], more: 0, envelopes };
 }
 
 export const inside = defineInside<ApiState, ApiParams>({
   kind: API_SERVICE,
-  head: () => ({ said: NO_NUMBER }),
+  head: () => ({ setting: 'its last responses', said: NO_NUMBER }),
   lasting: { responses },
-  piece,
 });

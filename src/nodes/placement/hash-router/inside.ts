@@ -33,20 +33,16 @@ function owners({ state: { layout, last } }: Router): Slots {
   const most = Math.max(...counts.map(({ kept, moved }) => kept + moved));
   const slots = layout.ids.map((id, place): Slot => {
     const { kept, moved } = counts[place];
+    const isFullest = kept + moved === most && most > OVERFULL * mean;
     const isNew = last !== null && !last.from.ids.includes(id);
     return {
       id,
       title: isNew ? `${id}, new` : id,
-      state: isNew
-        ? 'loading'
-        : moved > kept
-          ? 'stale'
-          : kept + moved === most && most > OVERFULL * mean
-            ? 'warns'
-            : 'held',
+      state: isNew ? 'loading' : moved > kept ? 'stale' : isFullest ? 'warns' : 'held',
       note: [moved > 0 ? `${String(moved)} keys moved here` : counted(kept, 'key'), String(kept + moved)],
+      dotRoom: Math.ceil(most / unit) + 1,
       dots: [
-        { look: 'asks', count: Math.ceil(kept / unit) },
+        { look: isFullest ? 'repeat' : 'asks', count: Math.ceil(kept / unit) },
         { look: 'wrong', count: Math.ceil(moved / unit) },
       ],
     };

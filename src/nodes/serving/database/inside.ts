@@ -5,13 +5,13 @@ import { US_PER_MS } from '../../../kernel/time';
 import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../insides/contract';
-import type { Inside } from '../insides/instruments';
+import type { Inside, Wire } from '../insides/instruments';
 import { NO_NUMBER } from '../insides/notes';
 import { seatsOf, type Seats } from '../insides/seats';
 import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../insides/slots';
 import { logins } from './inside-logins';
 import { DATABASE } from '../kinds';
-import { counted, grouped, lasting } from '../phrases';
+import { grouped, lasting } from '../phrases';
 import type { ParamsOf } from '../../../kernel/params';
 import type { DatabaseState } from './index';
 import type { databaseParams } from './params';
@@ -73,27 +73,34 @@ function head(seen: Database): Pick<Inside, 'setting' | 'said'> {
   };
 }
 
-/** The reads that have found no place in the queue, or else those that a link has lost while their caller still waits. */
+/** The reads that have found no place in the queue. */
 function failures(seen: Database): Slots | null {
-  const { node, nowUs, recent, shows } = seen;
-  if (shows.length === 0) return null;
   const { key, refused } = hottest(seen);
-  const lost = recent()
-    .flatMap(({ kind, subject }) => (kind === 'drop' ? (subject as LostMessage).message : []))
-    .filter(({ to, type, deadlineUs }) => to === node.id && type === 'read' && deadlineUs > nowUs);
-  const texts =
-    refused > 0 ? Array<string>(refused).fill(keyWord(seen, key)) : lost.map((one) => textOf(one, seen));
-  const title =
-    refused > 0
-      ? `${String(refused)} of them refused`
-      : `${counted(lost.length, 'load')} lost on the way here`;
-  const pieces = texts.map((text) => ({ text, look: 'wrong' }) as const);
+  if (seen.shows.length === 0 || refused === 0) return null;
+  const pieces = Array.from(
+    { length: refused },
+    () => ({ text: keyWord(seen, key), look: 'wrong' }) as const,
+  );
   return {
     is: 'slots',
     slots: [],
     more: 0,
-    lists: [texts.length > 0 ? { title, stress: 'hurts', pieces } : { title: 'No load is refused', pieces }],
+    lists: [{ title: `${String(refused)} of them refused`, stress: 'hurts', pieces }],
   };
+}
+
+/** The wires of many callers lie close to each other, and one says enough: first one that has lost an awaited read. */
+function wires(sampled: readonly Wire[], seen: Watched): Wire[] {
+  const { node, nowUs, recent, shows } = seen;
+  const lost = recent()
+    .flatMap(({ kind, subject }) => (kind === 'drop' ? (subject as LostMessage).message : []))
+    .findLast(({ to, type, deadlineUs }) => to === node.id && type === 'read' && deadlineUs > nowUs);
+  if (!lost || !shows.includes('seats'))
+    return sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) }));
+  const pieces = [{ id: lost.number, text: textOf(lost, seen), look: 'wrong' } as const];
+  return [
+    { from: lost.from, to: lost.to, pieces, said: { value: '', says: 'lost on the way', stress: 'hurts' } },
+  ];
 }
 
 function textOf(message: Message, seen: Watched): string {
@@ -115,19 +122,18 @@ function seats(seen: Database): Seats {
 }
 
 function values(seen: Watched<Params>): Slots {
-  const { node, nowUs, secondUs } = seen;
+  const { node } = seen;
   const table = diskOf(node, DATABASE)?.table ?? new Map<number, never>();
   const written = Array.from({ length: ROWS_SHOWN }, (_, key) => key).filter((key) => table.has(key));
   const keys = firstKeys([...written, ...keysAsked(seen)], ROWS_SHOWN);
   const slots = keys.map((key): Slot => {
     const { value, version } = rowOf(node, key);
-    const isNew = version > 0 && nowUs - version < 0.3 * secondUs;
     const isOld = versionsAt(seen.world, node.id, key).some((one) => one > version);
     return {
       id: key,
       title: keyWord(seen, key),
-      state: isOld ? 'dim' : isNew ? 'hit' : 'held',
-      note: isOld ? [`the old ${seen.names.words?.thing ?? 'value'}`, 'old'] : isNew ? ['just changed'] : [],
+      state: isOld ? 'dim' : 'held',
+      note: isOld ? [`the old ${seen.names.words?.thing ?? 'value'}`, 'old'] : [],
       value: valueWord(seen, key, value),
     };
   });
@@ -182,6 +188,5 @@ export const inside = defineInside<DatabaseState, Params>({
   parts: { seats, funnel, failures },
   lasting: { values, logins },
   piece,
-  // The wires of many callers lie close to each other, and one of them says enough.
-  wires: (sampled) => sampled.slice(0, 1).map((wire) => ({ ...wire, pieces: wire.pieces.slice(-2) })),
+  wires,
 });

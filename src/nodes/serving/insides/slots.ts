@@ -27,6 +27,8 @@ export type Slot = {
   dots?: readonly { look: Piece['look']; count: number }[];
   /** It is the case that is followed, and twice as wide. */
   isWide?: boolean;
+  /** Its dots are so small that this many would fit, as in the slots beside it. */
+  dotRoom?: number;
   /** It has a padlock at its left. */
   hasLock?: boolean;
   /** Its place in a row that has `columns`. */
@@ -55,6 +57,9 @@ export type List = {
   pieces: readonly Pick<Piece, 'text' | 'look'>[];
 };
 
+/** A message with words on its outside, and a slip inside. */
+export type Envelope = { outside: Slot; inside: Slot; note?: string };
+
 export type Slots = {
   is: 'slots';
   slots: readonly Slot[];
@@ -64,6 +69,8 @@ export type Slots = {
   caption?: { words: readonly string[]; stress?: Stress; frame?: 'on' | 'off' };
   /** The slots stand in so many columns, which several cards share. In a narrow card the first are left out. */
   columns?: number;
+  /** The first slot stands above them and reads their outsides. The others stand below. */
+  envelopes?: readonly Envelope[];
   /** In place of slots. */
   lists?: readonly List[];
   shelf?: Shelf;

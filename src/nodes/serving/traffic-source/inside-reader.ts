@@ -12,12 +12,15 @@ interface Read {
   sentAtUs: number;
   deadlineUs: number;
   reply?: Message;
+  /** The first node that has answered it. */
+  by?: string;
   /** The versions of its key that were confirmed to these clients after it began. */
   later: number[];
 }
 
-/** In real seconds: from when a read is slow, and how long a harmed one stays on the phone. */
+/** In real seconds: from when a read is slow and too slow, and how long a harmed one stays on the phone. */
 const SLOW_SEC = 0.75;
+const LONG_SEC = 2;
 const STAYS_SEC = 1;
 const LOOKS_BACK_SEC = 8;
 
@@ -32,6 +35,8 @@ function readsOf({ recent, node, nowUs, secondUs }: Watched): Read[] {
     const { type, role, from, to, request, deadlineUs } = message;
     if (kind === 'send' && type === 'read' && role === 'request' && from === node.id)
       reads.set(request, { key: clientFields(message).key ?? 0, sentAtUs: atUs, deadlineUs, later: [] });
+    const own = kind === 'send' && type === 'read' && role === 'reply' ? reads.get(request) : undefined;
+    if (own) own.by ??= from;
     if (kind !== 'deliver' || role !== 'reply' || to !== node.id) continue;
     const read = reads.get(request);
     if (read) read.reply = message;
@@ -96,11 +101,14 @@ function shown(seen: Watched, read: Read): Pick<Screen, 'items' | 'verdict'> {
           state: 'waits',
         },
       ],
-      verdict: { text: 'Has to wait.', stress: 'warns' },
+      verdict:
+        seen.nowUs - read.sentAtUs > LONG_SEC * seen.secondUs
+          ? { text: 'Waits far too long.', stress: 'hurts' }
+          : { text: 'Waits a moment.', stress: 'warns' },
     };
   const { value = 0 } = (reply.body ?? {}) as { value?: number };
   const item: Screen['items'][number] = seen.names.values
-    ? { form: 'value', small: name, text: valueWord(seen, key, value) }
+    ? { form: 'value', small: `${name}, from ${read.by ?? reply.from}`, text: valueWord(seen, key, value) }
     : { form: 'photo', text: name };
   const thing = seen.names.words?.thing ?? 'page';
   if (truth === undefined) return { items: [item], verdict: { text: `Gets the ${thing}.`, stress: 'calm' } };

@@ -95,7 +95,14 @@ function transfer(seen: Watched<Params>): Coins {
     amount: AMOUNT,
     purses: [purse('payer', shards.at(0)), purse('receiver', shards.at(1))],
     are: one?.status === 'completed' ? 'given' : one?.trips ? 'lost' : 'kept',
-    frame: { name: isOn ? 'One transaction' : 'No transaction', isOn },
+    frame: {
+      name: !isOn
+        ? 'No transaction'
+        : SINGLE_WRITERS.includes(seen.params.family)
+          ? 'Transaction added'
+          : 'One transaction',
+      isOn,
+    },
     steps: ['take', 'give'].map((verb, step) => ({
       name: `${verb} ${String(AMOUNT)}`,
       pieces: one ? piecesOf(seen, one, step) : [],

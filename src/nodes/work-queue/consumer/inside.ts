@@ -37,7 +37,7 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
   const isForgotten = held.some(({ atMostOnce }) => atMostOnce);
   const owed: List =
     again.size > 0
-      ? { title: 'Its jobs go to the others', pieces: piecesOf([...again, ...kept], 'repeat') }
+      ? { title: `${counted(again.size, 'job')} sent to the others`, pieces: piecesOf(again, 'repeat') }
       : {
           title: isForgotten ? 'Its jobs have no copy' : 'The queue has its jobs',
           pieces: piecesOf(kept, isForgotten ? 'wrong' : 'answers'),
@@ -45,7 +45,7 @@ function unfinished({ node, params, named, recent }: Watched<Params>): Slots | n
   const list: List =
     gone.length > 0
       ? {
-          title: `${counted(gone.length, 'job')} lost with it`,
+          title: `${counted(gone.length, 'job')} sent here: lost`,
           stress: 'hurts',
           pieces: piecesOf(gone, 'wrong'),
         }

@@ -1,9 +1,9 @@
 /** The inside of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that are given up. */
-import type { Message } from '../../../kernel/message';
+import type { LostMessage, Message } from '../../../kernel/message';
 import { US_PER_MS } from '../../../kernel/time';
 import type { Entry } from '../../../patterns/work-queue/index';
-import { defineInside, type Seen } from '../../serving/insides/contract';
-import type { Piece } from '../../serving/insides/instruments';
+import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
+import type { Piece, Wire } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import type { DeliveryBody } from '../../serving/messages';
@@ -92,6 +92,18 @@ function harm(seen: Queue): Vessel[] {
     .map((pile) => ({ ...pile, isHarm: true }));
 }
 
+/** The wires on which a fault has swallowed acknowledgements, and is still there. */
+function lostAcknowledgements({ recent, node, world, named }: Watched): Wire[] {
+  const senders = recent().flatMap(({ kind, subject }) => {
+    if (kind !== 'drop') return [];
+    const { type, role, from, to, link } = (subject as LostMessage).message;
+    const isCut = world.links[link].rules.length > 0 && named(from).every(({ up }) => up);
+    return type === 'delivery' && role === 'reply' && to === node.id && isCut ? from : [];
+  });
+  const said = { value: '', says: '“done” is lost', stress: 'hurts' } as const;
+  return [...new Set(senders)].map((from) => ({ from, to: node.id, pieces: [], said }));
+}
+
 export const inside = defineInside<QueueState, QueueContext['params']>({
   kind: QUEUE,
   head: ({ params, shows }) => ({
@@ -103,7 +115,7 @@ export const inside = defineInside<QueueState, QueueContext['params']>({
         : `waits ${lasting(params.visibilityTimeoutMs * US_PER_MS)} for an acknowledgement`,
   }),
   parts: {
-    messages: (seen) => [waiting(seen), kept(seen), ...harm(seen)],
+    messages: (seen) => [...[waiting(seen)].filter(({ level }) => level > 0), kept(seen), ...harm(seen)],
     waiting: (seen) => (seen.shows.includes('waiting') ? backlog(seen) : null),
   },
   // A job is drawn where it is. The wires show only the acknowledgements.
@@ -115,5 +127,8 @@ export const inside = defineInside<QueueState, QueueContext['params']>({
     params.delivery !== 'atMostOnce'
       ? { text: 'done', look: 'answers' }
       : null,
-  wires: (sampled) => sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
+  wires: (sampled, seen) => [
+    ...lostAcknowledgements(seen),
+    ...sampled.map((wire) => ({ ...wire, pieces: wire.pieces.slice(-1) })),
+  ],
 });
