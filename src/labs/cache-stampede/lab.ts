@@ -23,7 +23,7 @@ export const lab: Lab = {
     opened: [
       { id: 'apps', shows: ['reader'], asOne: true, wide: 0.32, high: 0.5 },
       { id: 'cache', high: 1.6 },
-      { id: 'db', shows: ['seats', 'failures'], high: 2.2 },
+      { id: 'db', shows: ['failures', 'seats'], high: 2.2 },
     ],
   },
   names: { keys: PAGES },

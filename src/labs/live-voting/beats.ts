@@ -41,7 +41,7 @@ export const beats: CureBeats = {
       during:
         'Now the option chooses the partition. Votes that wait: {#figure.before split by voter}, {#figure split by option}.',
       outcome:
-        'The pitfall: one tally gets the favourite, and a voter can count twice. Waiting: {#figure.before by voter}, {#figure by option}.',
+        'The pitfall: one tally gets all votes for the favourite. Waiting: {#figure.before when split by voter}, {#figure by option}.',
     },
   },
 };

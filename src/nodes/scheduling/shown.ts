@@ -32,7 +32,7 @@ export type Schedule = {
     catchUp: 'none' | 'latest' | 'all';
     /** `02:30 CEST`. */
     clock: string;
-    /** The local time of each minute, and the scheduler that led in its middle; empty for nobody. */
+    /** The local time of each minute, and the scheduler that led in its middle or after that; empty for nobody. */
     minutes: { time: string; leader: string; isAfterChange: boolean }[];
     /** The index of the current minute. */
     now: number;

@@ -45,7 +45,7 @@ export function envelopesMarks(
   const [reader, rule] = slots;
   const isHigh = height >= 260;
   const [bar, gap, foot] = isHigh ? [58, 30, 58 + NOTE] : [height >= 130 ? 40 : 0, 10, 0];
-  const size = { width: 0, height: Math.min(170, height - bar - gap - foot) };
+  const size = { width: 0, height: Math.min(200, height - bar - gap - foot) };
   const shown = all.slice(-Math.max(1, Math.floor(width / LEAST_WIDTH)));
   size.width = Math.min(240, width / Math.max(1, shown.length) - 12);
   const y = bar + gap + size.height / 2 - 2;

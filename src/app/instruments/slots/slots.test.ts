@@ -28,7 +28,7 @@ it('the database counts every load of the expired key, also those that it refuse
   expect(of('cache').slots[0]).toMatchObject({ title: 'home', state: 'missed' });
   expect(cards.db?.said).toMatchObject({ value, says: 'loads of home' });
   // Four workers and a queue of 16 have the others.
-  expect((cards.db?.instruments[1] as Named<'slots'>).lists?.[0]?.pieces).toHaveLength(value - 20);
+  expect(of('db').lists?.[0]?.pieces).toHaveLength(value - 20);
 });
 
 it('scans evict popular keys under LRU, and only each other under LFU', async () => {

@@ -41,7 +41,7 @@ function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
       items: [
         {
           form: 'hole',
-          text: 'Sorry, that did not work',
+          text: 'Sorry, it failed',
           small: `after ${statusWords(response.status)}`,
           state: 'waits',
         },
@@ -58,7 +58,7 @@ function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
 }
 
 function page(seen: Watched): Screen {
-  return { is: 'screen', title: 'The shop', who: 'one of them', ...shown(followed(seen)) };
+  return { is: 'screen', title: 'The shop', of: '', who: 'one of the users', ...shown(followed(seen)) };
 }
 
 export const inside = defineInside({ kind: API_CLIENT, parts: { page } });

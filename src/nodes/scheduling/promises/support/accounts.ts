@@ -185,7 +185,7 @@ export function readAccounts(all: Accounts, world: SeenWorld, changed: readonly 
   checkQueues(all, world);
   all.nowUs = world.nowUs;
   const minute = Math.floor(world.nowUs / US_PER_S);
-  if (world.nowUs % US_PER_S > US_PER_S / 2 && all.leaders.has(minute)) return;
+  if (world.nowUs % US_PER_S > US_PER_S / 2 && all.leaders.get(minute)) return;
   const leader = world.nodes.find((node) => node.pauses === 0 && stateOf(node, SCHEDULER)?.lanes);
   keep(all.leaders, minute, leader?.id ?? '');
   if (leader) all.catchUp = leader.params.catchUp as CatchUp;
