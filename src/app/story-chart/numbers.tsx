@@ -139,7 +139,7 @@ function TimeNumbers({
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={RESPONSE_TIME.help}>
       <span className={styles.title}>{RESPONSE_TIME.title}</span>
       {isSilent || !(half ?? most) ? (
-        <span>no answer</span>
+        <span>no good answer</span>
       ) : lane.edge.length === 0 ? (
         <span data-hurts={hurts(lane.line, atUs / 1e6, faults)}>
           median <b>{time(half)}</b> {inSec ? 's' : 'ms'}

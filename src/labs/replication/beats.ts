@@ -36,7 +36,7 @@ export const beats: CureBeats = {
     button: 'What does it cost?',
     inputs: [],
     figure: { says: 'ms at p95 when calm', metric: 'responseTimeMs', stat: 'p95' },
-    chart: { says: 'ms for slow answers (p95)' },
+    chart: { says: 'ms for a slow answer' },
     words: {
       during:
         'Nothing fails now, but every write waits for a replica. Slow answers take {#figure.before ms without waiting}, {#figure ms with it}.',

@@ -2,6 +2,8 @@ import type { CureBeats } from '../../scenario/beats';
 
 const FAILED = 'clients.requests.{failed,rejected,timedOut,dropped}';
 
+const TOKENS = { figure: { chart: 'queue', series: 'retry tokens', title: 'Retry tokens' } };
+
 export const beats: CureBeats = {
   opening: {
     'clients.retryBackoff': 'immediate',
@@ -41,7 +43,8 @@ export const beats: CureBeats = {
       during:
         'Same stall, but each retry costs a token. Requests failed: {#total.before without a budget}, {#total with it}.',
       outcome:
-        'The tokens ran out, retries stopped, and {api} has caught up. Failed: {#total.before and rising without a budget}, {#total with it}.',
+        'With no tokens, retries stopped. {api} has caught up, and tokens refill. Failed: {#total.before and rising without a budget}, {#total with it}.',
+      picture: TOKENS,
     },
   },
   price: {
@@ -50,6 +53,7 @@ export const beats: CureBeats = {
     figure: { says: 'requests failed', metric: FAILED, stat: 'count' },
     words: {
       trouble: 'three tries in ten fail',
+      picture: TOKENS,
       during:
         'Now {api} only fails three tries in ten. Requests failed so far: {#total.before without a budget}, {#total with it}.',
       outcome:

@@ -191,10 +191,10 @@ export const lab: Lab = {
     {
       id: 'queue',
       title: 'Queue',
-      unit: 'requests',
+      unit: '',
       help: 'Requests that wait in the service, and retries that the budget still allows.',
       series: [
-        { label: 'waiting', metric: 'api.queueLength', stat: 'mean', colour: 'warn' },
+        { label: 'waiting', metric: 'api.queueLength', stat: 'last', colour: 'warn' },
         { label: 'retry tokens', metric: 'clients.retryTokens', stat: 'last', colour: 'muted' },
       ],
     },

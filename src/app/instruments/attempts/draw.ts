@@ -73,14 +73,14 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
   const stepOf = ({ bars }: Row): number => Math.floor((10 * (bars[0]?.fromUs ?? 0)) / spanUs);
   const shown = rows.filter((row) => stepOf(row) % every === 0).slice(-places);
   const bottom = height - AXIS;
-  const grid = [0, 1, 2, 3, 4, 5].map((i) => {
+  const grid = [0, 1, 2, 3, 4].map((i) => {
     const x = left + ((right - left) * i) / 5;
     return line(
       [
         [x, 0],
         [x, bottom],
       ],
-      { stroke: i === 5 ? 'link' : 'line', thick: 1 },
+      { stroke: 'line', thick: 1 },
     );
   });
   const axis = [

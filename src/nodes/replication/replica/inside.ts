@@ -55,7 +55,7 @@ function noteOf(entries: readonly LogEntry[], own: Copy, { primary, former }: Co
     noteOver(
       entries,
       'tentative',
-      own === primary ? ['not “saved” until it is copied', 'waits for a copy'] : ['never confirmed'],
+      own === primary ? ['first copied, then “saved”', 'waits for a copy'] : ['never confirmed'],
     ) ??
     noteOver(entries, 'fresh', ['“saved”, but not copied yet', 'not copied yet'], 'warns')
   );

@@ -27,7 +27,7 @@ function head({ params, rate }: Clients): Pick<Inside, 'setting' | 'said'> {
   if (!params.retry || !(ended > 0))
     return { setting, said: { value: Math.round(rate('requests.arrived')), says: 'requests/s' } };
   const tries = Math.round(10 * (1 + rate('retries') / ended)) / 10;
-  const says = `${tries === 1 ? 'try' : 'tries'} a request`;
+  const says = `${tries === 1 ? 'try' : 'tries'} per request`;
   return { setting, said: { value: tries, says, stress: tries >= MANY_TRIES ? 'warns' : 'calm' } };
 }
 
@@ -67,19 +67,22 @@ function budget({ node }: Clients): Vessel | null {
   };
 }
 
-/** The tries of the last second on their way out, and on the way back that nobody waits for the answers. */
+/** Cards read their rates over so many real seconds too. */
+const RATE_SEC = 2.5;
+
+/** The rate of tries on their way out, and on the way back that nobody waits for the answers. */
 function saidOf({ from, to, pieces }: Wire, { node, recent, nowUs, secondUs }: Watched): Wire['said'] {
   if (from !== node.id)
     return pieces.every(({ look }) => look === 'gone')
       ? { value: '', says: 'too late', stress: 'hurts' }
       : undefined;
-  const fromUs = nowUs - secondUs;
-  if (recent()[0].atUs > fromUs) return undefined;
+  const fromUs = Math.max(nowUs - RATE_SEC * secondUs, recent()[0].atUs);
+  if (nowUs - fromUs < secondUs) return undefined;
   const tries = recent()
     .flatMap(({ kind, subject, atUs }) => (kind === 'send' && atUs > fromUs ? [subject as Message] : []))
     .filter((sent) => sent.from === from && sent.to === to && sent.role === 'request');
   const isMany = tries.length >= MANY_TRIES * tries.filter(({ attempt }) => attempt === 1).length;
-  const value = Math.round((tries.length * US_PER_S) / secondUs);
+  const value = Math.round((tries.length * US_PER_S) / (nowUs - fromUs));
   return { value, says: 'tries/s', stress: isMany ? 'warns' : 'calm' };
 }
 
