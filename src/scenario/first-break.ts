@@ -23,7 +23,7 @@ function breakIn(text: string, actor: string | undefined): Break | null {
 
 /**
  * The faults that show something, each once: first the lab's own choice, then the faults of its experiments that
- * need no other settings. Faults of nodes that the first picture lacks are left out. When the lab's own choice is an
+ * need no other settings. Of those, faults of nodes that the first picture lacks are left out. When the lab's own choice is an
  * action of a node, the other actions of that node count too.
  * @throws Error when its words cannot be read: the lab is wrong
  */
@@ -39,9 +39,10 @@ export function breaksOf({ firstBreak: own, experiments, scenario, opening }: La
   );
   const actor = /^do (\S+)/.exec(own ?? '')?.[1];
   const breaks = new Map<string, Break>();
-  for (const text of texts) {
+  for (const [i, text] of texts.entries()) {
     const found = breakIn(text, actor);
-    if (found?.target.split(/<?->|[ ,|]+/).every((id) => !absent.has(id)))
+    const isOwn = i === 0 && own !== undefined;
+    if (found?.target.split(/<?->|[ ,|]+/).every((id) => isOwn || !absent.has(id)))
       breaks.set(nameOf(found), breaks.get(nameOf(found)) ?? found);
   }
   return [...breaks.values()];

@@ -87,7 +87,7 @@ export interface Moment {
   speed: number;
   /** Trace hash at this moment; null when it is not included. */
   hash: string | null;
-  /** The beats lead the visitor: the number of the one on screen, from 1, or 0 for none. */
+  /** The beats lead the visitor: the number of the last one played, from 1, or 0 for none. */
   beat?: number;
   /** The request that *Why?* replays. */
   why?: number;

@@ -7,7 +7,7 @@ import { controller } from '../run/controller';
 import { remember } from '../run/history';
 import { OPENS_AT_SEC } from '../run/place';
 import { select, useLab, type RunPlace } from '../run/store';
-import { beatOn, beatsFor, isCalm, isRunOf, noteBeat, useBeats } from './store';
+import { beatOn, beatsFor, isCalm, noteBeat, useBeats } from './store';
 
 const US_PER_S = 1_000_000;
 const RUNS_BACK_MS = 600;
@@ -97,5 +97,6 @@ export async function takeUpBeat(number: number): Promise<void> {
   const press = { seed: spec.seed, atSec: Math.max(0, first.atUs - 1) / US_PER_S };
   if (press.atSec > LATEST_SEC) return;
   const staged = await controller.look('beat', { beats, index: number - 1, press });
-  if (useLab.getState().spec === spec && staged && isRunOf(staged, useLab.getState())) noteBeat(spec, staged);
+  // A run that has left its beat leads back to it.
+  if (useLab.getState().spec === spec && staged) noteBeat(spec, staged);
 }

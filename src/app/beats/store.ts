@@ -63,7 +63,7 @@ export function sameKnobs(a: RunSpec['knobs'], b: RunSpec['knobs']): boolean {
 }
 
 /** Tells whether the run on screen is that of a beat, with no other input. */
-export function isRunOf({ now, press }: StagedBeat, { spec, log }: LabState): boolean {
+function isRunOf({ now, press }: StagedBeat, { spec, log }: LabState): boolean {
   if (!spec || !log || spec.seed !== press.seed || !sameKnobs(spec.knobs, now.knobs)) return false;
   const { inputs } = currentBranch(log);
   return (
@@ -82,11 +82,11 @@ export function beatOn(state: LabState): StagedBeat | null {
   return staged && beatsFor(state) && isRunOf(staged, state) ? staged : null;
 }
 
-/** The beat on screen as a moment stores it: from 1, or 0 for none. Null where the beats are not offered. */
+/** The beat that was played last, as a moment stores it: from 1, or 0 for none. Null where the beats are not offered. */
 export function beatNumber(): number | null {
   const state = useLab.getState();
   if (!useBeats.getState().isOffered || !beatsFor(state)) return null;
-  return (beatOn(state)?.index ?? -1) + 1;
+  return isCalm(state) ? 0 : ((beatOn(state) ?? useBeats.getState().last)?.index ?? -1) + 1;
 }
 
 /** Tells whether the run has the opening knobs, and nothing has been done to it. */

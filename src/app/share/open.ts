@@ -163,7 +163,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
     },
   });
   if (moment.beat !== undefined) void takeUpBeat(moment.beat);
-  if (moment.why !== undefined) void replayRequest(moment.why);
+  if (moment.why !== undefined) void replayRequest(moment.why, true);
 }
 
 /** The selection of the moment, as far as its elements exist. */

@@ -42,7 +42,7 @@ export async function takeMoment(): Promise<Checked<Moment> | null> {
   await controller.comeBack?.();
   const place = controller.place();
   const facts = place ? await controller.ask('moment', {}) : null;
-  if (why !== null) void replayRequest(why);
+  if (why !== null) void replayRequest(why, true);
   if (!place || !facts) return null;
   const { log, position, hash } = facts;
   const moment = momentAt({ ...place, spec: { ...place.spec, log }, position }, hash);

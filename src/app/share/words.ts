@@ -13,14 +13,14 @@ export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | '
 
 /** The content of a moment besides its lab, part by part. Missing parts are not named. */
 export function momentParts({ us, seed, knobs, log, scenario, beat }: Told): string[] {
-  // The knobs and inputs of a beat are not the visitor's own.
-  if (beat) return [`at ${formatMoment(us)}`, `step ${String(beat)} of 3`];
   const turned = Object.keys(knobs).length;
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
     `at ${formatMoment(us)}`,
     ...(scenario ? ['a scenario of its own'] : []),
     `seed ${String(seed)}`,
+    // The knobs of a beat are not the visitor's own.
+    ...(beat ? [`step ${String(beat)} of 3`] : []),
     ...(turned > 0 && beat === undefined ? [`${counted(turned, 'knob')} turned`] : []),
     inputs > 0 ? counted(inputs, 'input') : 'no inputs',
     ...(log.branches.length > 1 ? [counted(log.branches.length, 'branch', 'branches')] : []),

@@ -122,7 +122,7 @@ export function ghostPath(picture: Picture): Path2D {
 
 /** The total and the setting of the other run, right of its end. */
 export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, ink: Palette): void {
-  const { ghost, subject, axis, width, heights, pitch, endUs, playheadUs } = picture;
+  const { ghost, subject, axis, width, heights, pitch, endUs, shownUs } = picture;
   const last = ghost.at(-1);
   const { staged } = subject;
   if (!last || !subject.ghost || !staged) return;
@@ -130,7 +130,7 @@ export function paintGhostName(to: CanvasRenderingContext2D, picture: Picture, i
   // The same moment as in the line.
   const total =
     counted &&
-    numberAt(staged, staged.before, 'total', Math.max(staged.now.atUs, Math.min(playheadUs, staged.endUs)));
+    numberAt(staged, staged.before, 'total', Math.max(staged.now.atUs, Math.min(shownUs, staged.endUs)));
   // Two runs without harm have nothing to compare.
   if (total === 0 && picture.now.every(({ down }) => down === 0)) return;
   // A run that plays on pushes the name before it.

@@ -42,6 +42,8 @@ export interface Picture {
   clips: readonly Clip[];
   headUs: number;
   playheadUs: number;
+  /** The time of the line, which may be newer than the columns. */
+  shownUs: number;
   /** The end of the column in which the playhead stands. */
   endUs: number;
   /** The newest deed and the first answer of the system, in words. */
@@ -50,7 +52,10 @@ export interface Picture {
   showsLosses: boolean;
 }
 
-interface Around extends Pick<Picture, 'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses'> {
+interface Around extends Pick<
+  Picture,
+  'width' | 'heights' | 'clips' | 'headUs' | 'told' | 'showsLosses' | 'shownUs'
+> {
   shot: StoryShot;
   /** The beats lead the visitor: the response time is its median alone. */
   isGuided: boolean;
@@ -135,7 +140,9 @@ function shownLanes(shot: StoryShot, { future, ghostSpan, isGuided, isOwn }: Lan
     return now ? [{ spec, now, ahead, ghost }] : [];
   });
   const hasFailed = barsOf(story, isOwn).some(({ atUs, failed }) => failed > 0 && atUs >= axis.fromUs);
-  const [others, failed] = [lanes.slice(0, -1), lanes.slice(-1)];
+  const isRepeated = ({ spec }: (typeof lanes)[number]): boolean =>
+    hasFailed && spec.series[0]?.metric === 'errorsPerSec';
+  const [others, failed] = [lanes.slice(0, -1).filter((lane) => !isRepeated(lane)), lanes.slice(-1)];
   // Where room is short, failures take the place of the lab's own figure, and of nothing else.
   const hasRoom = others.length < MOST_LANES || others.at(-1)?.spec.id !== 'hit-ratio';
   return hasFailed && hasRoom ? [...others.slice(0, MOST_LANES - 1), ...failed] : others;

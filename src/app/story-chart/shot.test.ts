@@ -28,6 +28,7 @@ const around = {
   told: null,
   showsLosses: false,
   isGuided: false,
+  shownUs: 0,
 };
 
 it('who goes back still sees what came after, until another input makes another future', () => {

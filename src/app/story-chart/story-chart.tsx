@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
-import { beatOn, isCalm, useBeats } from '../beats/store';
+import { beatNumber, beatOn, isCalm, useBeats } from '../beats/store';
 import { useSize } from '../charts/use-size';
 import { useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
@@ -45,7 +45,8 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
   // Experiments and talks are about requests, and a bare chart has no words for anything else.
   const isPlain = useLab(({ trial }) => trial !== null) || (isBare && !staged);
   const beats = useBeats((state) => (state.lab === lab && !isPlain ? state.beats : null));
-  const subject = useMemo(() => subjectOf(lab, beats, staged), [lab, beats, staged]);
+  const left = useLab((state) => Math.max(0, state.spec ? (beatNumber() ?? 0) - 1 : 0));
+  const subject = useMemo(() => subjectOf(lab, beats, staged, left), [lab, beats, staged, left]);
   const isGuided = useLab((state) => staged !== null || (isCalm(state) && useBeats.getState().isOffered));
   const heights = isLow ? LOW : TALL;
   useEffect(() => {
@@ -55,9 +56,9 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
   const picture = useMemo(
     () =>
       shot && width > 0
-        ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses, isGuided })
+        ? pictureOf({ shot, width, heights, clips, headUs, told, showsLosses, isGuided, shownUs })
         : null,
-    [shot, width, heights, clips, headUs, told, showsLosses, isGuided],
+    [shot, width, heights, clips, headUs, told, showsLosses, isGuided, shownUs],
   );
   if (isBare) {
     return (

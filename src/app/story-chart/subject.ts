@@ -22,8 +22,15 @@ export interface Subject {
   } | null;
 }
 
-export function subjectOf(lab: Lab | null, beats: Beats | null, staged: StagedBeat | null): Subject {
-  const beat = beats && beatsOf(beats)[staged?.index ?? 0];
+/** @param left the beat that an act has left. Its picture stays, so a rival or a broken rule stays what is counted. */
+export function subjectOf(
+  lab: Lab | null,
+  beats: Beats | null,
+  staged: StagedBeat | null,
+  left = 0,
+): Subject {
+  const stays = beats !== null && (!('harm' in beats) || beats.cure.rival !== undefined);
+  const beat = beats && beatsOf(beats)[staged?.index ?? (stays ? left : 0)];
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
   const lacksAnswers = (counted?.opposite?.says ?? 'answered') !== 'answered';
   const lanes = lab ? lanesOf({ ...lab, ...(staged && beat?.words?.picture) }, lacksAnswers) : [];

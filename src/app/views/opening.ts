@@ -1,19 +1,28 @@
 /** The parts of a lab's first picture. */
 import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
+import { useBeats } from '../beats/store';
+import { useGuide } from '../guide/store';
+import { openFaults } from '../run/open-clips';
 import { useLab } from '../run/store';
 import { useShownCards } from './open-views';
 
 /**
  * The nodes that the first picture is limited to; null for all. Without another view beside them, a selected node that
- * the picture lacks brings all of them.
+ * the picture lacks brings all of them. So does a fault on such a node, unless beats or a guide lead the visitor.
  */
 export function useOpeningCards(opening: Opening | null): readonly string[] | null {
   const cards = opening?.cards ?? null;
-  const isOutside = useLab(({ selection, opened }) => {
-    if (!cards || opening?.view || selection?.kind !== 'node') return false;
-    const node = opened?.nodes.find(({ id }) => id === selection.id);
-    return node !== undefined && !cards.includes(node.id) && !cards.includes(node.group);
+  const isLed = useBeats(({ isOffered }) => isOffered);
+  const isGuided = useGuide(({ guide }) => guide !== null);
+  const isOutside = useLab((state) => {
+    const { selection, opened } = state;
+    if (!cards || opening?.view) return false;
+    const hit = isLed || isGuided ? [] : openFaults(state).map(({ input }) => input.target);
+    const ids = selection?.kind === 'node' ? [selection.id, ...hit] : hit;
+    return (opened?.nodes ?? []).some(
+      ({ id, group }) => ids.includes(id) && !cards.includes(id) && !cards.includes(group),
+    );
   });
   const shown = isOutside ? null : cards;
   useEffect(() => {

@@ -20,8 +20,8 @@ export const beats: CureBeats = {
     },
   },
   invitation: {
-    is: 'Each consumer reads one partition of a log. It commits its place first, and works afterwards.',
-    try: 'Crash c2 in between.',
+    is: 'Consumer c2 reads orders from a log. It marks a batch as done, or commits it, before the work.',
+    try: 'Crash it in between.',
   },
   break: {
     button: 'Crash c2 amid a batch',

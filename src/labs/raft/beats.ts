@@ -3,8 +3,8 @@ import type { ProtocolBeats } from '../../scenario/beats';
 export const beats: ProtocolBeats = {
   opening: { 'clients.casRatio': 0 },
   invitation: {
-    is: 'Five servers elect a leader, and it copies each write into the logs of all.',
-    try: 'Crash the leader and see who takes over.',
+    is: 'Five servers elect a leader. A write is final, or committed, once three logs have it.',
+    try: 'Crash the leader. Who takes over?',
   },
   chart: { says: 'entries in conflict', metric: 'conflicts', stat: 'count', fromSec: 0 },
   holds: {
@@ -22,7 +22,7 @@ export const beats: ProtocolBeats = {
       during:
         '{$leader} led, and has crashed. A server whose timer runs out asks for votes, and needs three of five.',
       outcome:
-        '{$leader} crashed. Three of five votes are a majority, so a new leader was elected. It answers the clients.',
+        '{$leader} crashed. Each election begins a new term, and with three votes of five a new leader was elected.',
     },
   },
   limit: {
@@ -47,7 +47,7 @@ export const beats: ProtocolBeats = {
       trouble: 'split; two votes are enough',
       during: 'The network is split, and now two of five votes count as enough. Each side may have a leader.',
       outcome:
-        'Two of five is no majority: each side had a leader, and they committed different entries. With three of five, they cannot.',
+        'Two of five is no majority: each side had a leader, and they made different writes final. With three of five, they cannot.',
     },
   },
 };

@@ -16,10 +16,10 @@ const servers: ScenarioNode[] = Array.from({ length: 8 }, (_, i) => ({
 
 export const lab: Lab = {
   invitation: {
-    is: 'lb shares the requests among four servers. The logins of the users are in sessions.',
-    try: 'Crash a server and see whether its users stay logged in.',
+    is: 'Each request is sent twice, to compare: to one big server, and to four small ones behind lb.',
+    try: 'Crash the big one, later a small one, and compare the losses.',
   },
-  firstBreak: 'crash s2',
+  firstBreak: 'crash big',
   opening: {
     cards: ['clients', 'lb', 'servers', 'sessions'],
     columns: [1, 1, 1, 1],

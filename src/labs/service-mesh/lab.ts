@@ -26,10 +26,10 @@ function links(
 
 export const lab: Lab = {
   invitation: {
-    is: 'A request goes from web to orders, pay and bank. A sidecar proxy makes each call.',
-    try: 'Crash bank1 and see how long calls go to it.',
+    is: 'A sidecar proxy makes each call. It gets its routes and its certificate from control.',
+    try: 'Crash control and see how long calls go on.',
   },
-  firstBreak: 'crash bank1',
+  firstBreak: 'crash control',
   opening: {
     cards: ['users', 'web', 'orders', 'pay', 'bank'],
     columns: [1, 1, 1, 1, 1],

@@ -19,7 +19,7 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
     const { index, epoch, short } = entry;
     const rival = rivalOf(log, entry, sorted);
     if (rival && leads(log) + leads(rival) === 2)
-      return `Two leaders: ${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
+      return `The leaders ${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
     if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
     const right = entryOf(leader, index);
     if (leader && right?.epoch === epoch && right.short !== short)

@@ -44,7 +44,7 @@ let isAsking = false;
 let sinceMs = 0;
 let stopWatching = (): void => undefined;
 
-export async function begin(about: WhyAsk | null): Promise<void> {
+export async function begin(about: WhyAsk | null, isPaused: boolean): Promise<void> {
   if (isAsking) return;
   isAsking = true;
   const left = usePlayer.getState().left ?? (await leave());
@@ -66,6 +66,7 @@ export async function begin(about: WhyAsk | null): Promise<void> {
     stopWatching = watch();
   }
   show(replay);
+  if (isPaused) goTo(replay.captions.length - 1);
 }
 
 /** Pauses the run, and learns where exactly it has come to stand. */
