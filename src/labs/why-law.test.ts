@@ -67,7 +67,7 @@ function checkClaims(session: Session, replay: Replay): void {
     session.sim.world.metrics.gauges[session.model.catalog.places.get(name)?.index ?? -1];
   const claims: [RegExp, (found: string[], caption: Caption) => boolean][] = [
     [
-      /^(?:One of the )?\{(\S+)\} sends .* to \{(\S+)\}/,
+      /^(?:One of the |The client )?\{(\S+)\} sends .* to \{(\S+)\}/,
       ([a, b]) => has('send', ({ from, to }) => from === a && to === b),
     ],
     [

@@ -9,6 +9,7 @@ import { Tip } from '../../ui/tip';
 import { useBeatAbout, useBeatTrouble } from '../beats/about';
 import { formatNumber } from '../format';
 import { CanOpen, toggleCard } from '../inside/open-cards';
+import { CardInside } from '../inside/parts';
 import { useIsPointed } from '../line/pointed';
 import { part } from '../loading/part';
 import type { Level } from '../picture/types';
@@ -33,10 +34,6 @@ import { useCardFace, useSide } from './side';
 import { Tally } from './tally';
 
 const NodeInside = part('The inside of the node', async () => (await import('./node-inside')).NodeInside, {
-  waiting: null,
-});
-
-const CardInside = part('The inside of the card', async () => (await import('../inside/index')).CardInside, {
   waiting: null,
 });
 

@@ -62,6 +62,7 @@ export const CardInside = memo(function CardInside({ id, members, glyph, ...card
       >
         <Drawing marks={phone ?? drawInside(ask)} />
       </svg>
+      {insides === NOTHING && <p className={styles.loading}>Loading…</p>}
       <div className="visually-hidden">
         {sayInside(ask).map(([sentence, ...entries], i) => (
           <div key={i}>

@@ -1,13 +1,9 @@
 import type { OpenedCard } from '../../scenario/types';
 import type { Scene } from '../canvas/scene';
-import { part } from '../loading/part';
 import { openedNodes } from '../picture/first';
 import type { Picture } from '../picture/types';
 import { NONE, useLab } from '../run/store';
-
-export const Wires = part('The inside of the cards', async () => (await import('./index')).Wires, {
-  waiting: null,
-});
+import { Wires } from './parts';
 
 interface OpenedWiresProps {
   picture: Picture;

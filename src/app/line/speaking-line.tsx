@@ -96,6 +96,7 @@ function Telling({ told }: { told: Told }) {
         <Words parts={told.parts} isBad={told.tone === 'bad'} />
       </p>
       <Buttons>
+        {isOffered && !isHealed && !staged && <CureButton isMain={false} />}
         {last !== undefined && (
           <Button
             onClick={() => void undo()}
@@ -112,8 +113,7 @@ function Telling({ told }: { told: Told }) {
           </Button>
         )}
         {ofRun && <StepThroughButton input={ofRun.aboutInput} />}
-        {!isHealed && !staged && <CureButton isMain={!isOffered} />}
-        {isOffered ? <BeatButton /> : isHealed && <BreakButton />}
+        {isOffered ? <BeatButton /> : isHealed ? <BreakButton /> : <CureButton />}
       </Buttons>
     </>
   );

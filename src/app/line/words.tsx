@@ -1,6 +1,6 @@
 import type { ToldPart } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
-import { select } from '../run/store';
+import { select, useLab } from '../run/store';
 import { askWhy } from '../why/why-store';
 import { lossesIn, pointing } from './pointed';
 import styles from './speaking-line.module.css';
@@ -14,7 +14,13 @@ export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; is
 const MARK = /^[.,:;]/;
 
 function Part({ part, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
-  const { text, link, mark } = part;
+  const { link, mark } = part;
+  // The picture shows keys by their names.
+  const keys = useLab(({ lab }) => lab?.names?.keys);
+  const text = part.text.replace(/\b[Kk]ey (\d+)\b/g, (all, key: string) => {
+    const name = keys?.[Number(key)];
+    return name === undefined ? all : `“${name}”`;
+  });
   if (mark)
     return (
       <span className={styles.whole}>

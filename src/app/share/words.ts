@@ -9,10 +9,10 @@ import type { Draft } from './drafts';
 const DONE_TOLD = 3;
 
 /** The parts of a moment that its words describe. */
-export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat'>;
+export type Told = Pick<Moment, 'us' | 'seed' | 'knobs' | 'log' | 'scenario' | 'beat' | 'why'>;
 
 /** The content of a moment besides its lab, part by part. Missing parts are not named. */
-export function momentParts({ us, seed, knobs, log, scenario, beat }: Told): string[] {
+export function momentParts({ us, seed, knobs, log, scenario, beat, why }: Told): string[] {
   const turned = Object.keys(knobs).length;
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
@@ -23,6 +23,7 @@ export function momentParts({ us, seed, knobs, log, scenario, beat }: Told): str
     ...(beat ? [`step ${String(beat)} of 3`] : []),
     ...(turned > 0 && beat === undefined ? [`${counted(turned, 'knob')} turned`] : []),
     inputs > 0 ? counted(inputs, 'input') : 'no inputs',
+    ...(why === undefined ? [] : ['the answer to “Why?”']),
     ...(log.branches.length > 1 ? [counted(log.branches.length, 'branch', 'branches')] : []),
     ...(log.bookmarks?.length ? [counted(log.bookmarks.length, 'bookmark')] : []),
   ];

@@ -127,10 +127,8 @@ export function failedLane(
 ): Lane {
   const count = Math.ceil(1e6 / columnUs);
   // Requests that may still fail must not look like a recovery.
-  const open = columns.findIndex(
-    ({ undecided, failed }, i) => undecided > failed && i >= columns.length - 3 * count,
-  );
-  const line = columns.slice(0, open < 0 ? undefined : open).map(({ atUs }, i) => {
+  const open = columns.findLastIndex(({ undecided, failed }) => failed > 0 || undecided === 0) + 1;
+  const line = columns.slice(0, open).map(({ atUs }, i) => {
     const failed = columns.slice(Math.max(0, i + 1 - count), i + 1).reduce((sum, one) => sum + one.failed, 0);
     return { sec: atUs / 1e6, value: (failed * 1e6) / (count * columnUs) };
   });

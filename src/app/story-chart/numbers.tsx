@@ -72,7 +72,8 @@ function Total({ picture, shot, playheadUs }: Omit<NumbersProps, 'atUs'>) {
       role="group"
       aria-label="Harm"
     >
-      <b>{total < 1e6 ? written(total) : formatNumber(total)}</b> <span>{says}</span>
+      <b>{total < 1e6 ? written(total) : formatNumber(total)}</b>{' '}
+      <span>{afterNumber(written(total), says)}</span>
     </div>
   );
 }

@@ -57,5 +57,5 @@ it('a level is an area that is harm beyond the usual, and only a count is square
 it('failed requests beside another harm have a lane, when there are any', () => {
   expect(withHarm('count', [0, 0, 0, 4, 5]).lanes).toEqual([]);
   const [lane] = withHarm('count', [0, 0, 0, 4, 5], [0, 0, 0, 2, 7]).lanes;
-  expect([lane?.spec.id, lane?.now.line.map(({ value }) => value)]).toEqual(['failed', [0, 0, 0, 2, 7]]);
+  expect([lane.spec.id, lane.now.line.map(({ value }) => value)]).toEqual(['failed', [0, 0, 0, 2, 7]]);
 });

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { Opening } from '../../scenario/types';
 import { useBeatOpening } from '../beats/picture';
 import { isStepped, useGuide } from '../guide/store';
-import { Wires } from '../inside/opened-wires';
+import { CardInside, Wires } from '../inside/parts';
 import { usePrefs } from '../prefs';
 import { NONE, useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
@@ -48,7 +48,7 @@ export function useShownViews(): ShownViews {
   const hasOpened = first.opened !== undefined;
   useEffect(() => {
     for (const id of firstIds.split(' ')) void VIEWS[id]?.preload();
-    if (hasOpened) void Wires.preload();
+    for (const one of hasOpened ? [CardInside, Wires] : []) void one.preload();
   }, [firstIds, hasOpened]);
   return {
     all,

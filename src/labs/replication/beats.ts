@@ -28,7 +28,7 @@ export const beats: CureBeats = {
       during:
         'Same crash, but {db1} said “saved” only when a replica had the write. Lost: {#total.before without waiting}, {#total with it}.',
       outcome:
-        'Same crash, but {db1} waited for a replica before it said “saved”. Writes lost: {#total.before without waiting}, {#total with it}.',
+        'Same crash, with synchronous copies: {db1} waited for a replica. Writes lost: {#total.before without waiting}, {#total with it}.',
       atSec: 3.5,
     },
   },
@@ -36,12 +36,12 @@ export const beats: CureBeats = {
     button: 'What does it cost?',
     inputs: [],
     figure: { says: 'ms at p95 when calm', metric: 'responseTimeMs', stat: 'p95' },
-    chart: { says: 'ms for a slow answer' },
+    chart: { says: 'ms for 95 % of answers' },
     words: {
       during:
-        'Nothing fails now, but every write waits for a replica. Slow answers take {#figure.before ms without waiting}, {#figure ms with it}.',
+        'Now every write waits for a replica. 95 % of all answers come in {#figure.before ms without waiting}, {#figure ms with it}.',
       outcome:
-        'The price: every write waits for a replica, also when nothing fails. Slow answers: {#figure.before ms without waiting}, {#figure ms with it}.',
+        'The price: every write waits for a replica. 95 % of all answers come in {#figure.before ms without waiting}, {#figure ms with it}.',
       atSec: 5,
     },
   },

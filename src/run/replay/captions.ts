@@ -63,8 +63,10 @@ function nounOf(model: Model, { from, to, type }: Hop): string {
 function wanted({ model, one, trouble: { hops } }: Case): Caption {
   const first = hops.at(0);
   const { node } = one.start;
-  const sends = first && `${senderWords(node)} sends ${nounOf(model, first)} to {${first.to}}.`;
-  return caption(one.start, 'asks', sends, `${senderWords(node)} begins a request.`);
+  // The picture may show a phone in place of the client.
+  const who = senderWords(node).replace(/^\{/, kindOf(model, node).isSource ? 'The client {' : '{');
+  const sends = first && `${who} sends ${nounOf(model, first)} to {${first.to}}.`;
+  return caption(one.start, 'asks', sends, `${who} begins a request.`);
 }
 
 const REFUSES: Readonly<Partial<Record<string, string>>> = {

@@ -35,7 +35,13 @@ function screen(seen: Router): Screen {
   const saved = copies && (writeAtRisk(seen, copies) ?? anyWrite(seen, copies));
   const title = seen.names.words?.title ?? 'Your data';
   const outcome = saved ? outcomeOf(seen, copies, saved) : { items: [] };
-  return { is: 'screen', title, of: '', who: 'one user', ...outcome };
+  return {
+    is: 'screen',
+    title,
+    of: '',
+    who: saved ? `one user, through ${saved.router}` : 'one user',
+    ...outcome,
+  };
 }
 
 export const inside = defineInside({ kind: 'replica-router', lasting: { screen } });
