@@ -69,9 +69,7 @@ function sinceSecond({ sim }: Session): { failed: number; answered: number } {
 /** @param alone the same numbers in the run with the first fault alone */
 function wrongBlame(session: Session, text: string, alone: ReturnType<typeof sinceSecond>): string[] {
   const { failed, answered } = sinceSecond(session);
-  const blamesFirst = / because (?!of this).* still |without this fault|(none of them|not) because of/.test(
-    text,
-  );
+  const blamesFirst = / because (?!of this).* still |without this /.test(text);
   if (
     blamesFirst &&
     !text.includes('first case') &&

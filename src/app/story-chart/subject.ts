@@ -33,7 +33,9 @@ export function subjectOf(
   const beat = beats && beatsOf(beats)[staged?.index ?? (stays ? left : 0)];
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
   const lacksAnswers = (counted?.opposite?.says ?? 'answered') !== 'answered';
-  const lanes = lab ? lanesOf({ ...lab, ...(staged && beat?.words?.picture) }, lacksAnswers) : [];
+  const lanes = lab
+    ? lanesOf({ ...lab, ...((staged !== null || (stays && left > 0)) && beat?.words?.picture) }, lacksAnswers)
+    : [];
   if (!beat || !staged) return { counted, lanes, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
   const ghost = {

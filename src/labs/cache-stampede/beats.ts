@@ -14,7 +14,7 @@ export const beats: CureBeats = {
     'db.serviceTimeMs': 1000,
   },
   invitation: {
-    is: 'All readers want the page “home”. It was loaded once into the cache, so db is idle.',
+    is: 'Readers ask three apps for the page “home”. The cache has a copy, so db is idle.',
     try: 'Let that copy expire.',
   },
   break: {

@@ -29,7 +29,7 @@ export const beats: CureBeats = {
       during:
         'The same answers are lost, but each payment has a key. Double charges: {#total.before without keys}, {#total with keys}.',
       outcome:
-        '{pay1} knows a retry by its key, and charges nothing. Double charges: {#total.before without keys}, {#total with keys}.',
+        'The app gives each payment a key, so {pay1} knows a retry. Double charges: {#total.before without keys}, {#total with keys}.',
       atSec: 3,
     },
   },

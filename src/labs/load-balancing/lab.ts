@@ -178,7 +178,7 @@ export const lab: Lab = {
       series: [{ label: '', metric: ['busyWorkers', 'queueLength'], of: 'servers', stat: 'mean' }],
     },
   ],
-  figure: { chart: 'share', title: 'Largest share' },
+  figure: { chart: 'throughput', series: 'errors', title: 'Errors' },
   views: ['statechart', 'space-time'],
   invariants: ['no-request-to-removed', 'sticky-clients', 'spares-the-busiest'],
   outcomes: [

@@ -22,7 +22,7 @@ export interface Side {
 const LOOKED_BACK = 200;
 
 export function detectsSplits({ params }: SeenNode): boolean {
-  return params.whenSplit !== undefined && params.whenSplit !== 'unaware';
+  return Object.hasOwn(params, 'whenSplit') && params.whenSplit !== 'unaware';
 }
 
 export function isSplit(node: SeenNode): boolean {

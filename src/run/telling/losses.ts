@@ -142,9 +142,8 @@ export function ended(facts: Facts): Said | null {
 export function blame(facts: Facts): string {
   const { look, fate, byDeed } = facts;
   if (byDeed === null || byDeed === fate.since.givenUp) return soFar(facts);
-  const none = fate.since.givenUp === 1 ? 'not' : 'none of them';
-  const part = byDeed > 0 ? `${grouped(byDeed)} of them` : none;
-  return `since then, ${part} because of this ${deedNoun(look.deed)}`;
+  const part = byDeed > 0 ? `${grouped(byDeed)} of them because of` : 'as many as without';
+  return `since then, ${part} this ${deedNoun(look.deed)}`;
 }
 
 export function loses(facts: Facts): Said | null {
