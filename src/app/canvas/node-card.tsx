@@ -228,7 +228,8 @@ function Body({ face, room, isRoomy }: PartProps) {
   const { headline, slots, tally } = face;
   if (room.level === 'name') return null;
   if (face.life === 'down') return <Down sinceUs={face.sinceUs} />;
-  if (tally) return <Tally {...tally} overdue={isRoomy ? manyOverdue(face) : 0} />;
+  if (tally)
+    return <Tally {...tally} overdue={isRoomy ? manyOverdue(face) : 0} isTile={room.level === 'tile'} />;
   const value = readingOf(headline.value, headline.unit);
   const place = placeOfSlots(room, face);
   return (

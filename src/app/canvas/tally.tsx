@@ -4,19 +4,26 @@ import { useLab } from '../run/store';
 import { useSide } from './side';
 import styles from './tally.module.css';
 
+interface TallyProps extends NonNullable<ShownFace['tally']> {
+  /** A tile shows one number: the failures, if there are any. Screen readers get both. */
+  isTile?: boolean;
+}
+
 /** The recent requests of clients, answered and failed. The numbers are large, so that a disaster looks like one. */
-export function Tally({ answered, givenUp, overdue }: NonNullable<ShownFace['tally']>) {
+export function Tally({ answered, givenUp, overdue, isTile = false }: TallyProps) {
   // Failures of the last seconds that are over must not look like new ones.
   const isOwn = useSide() === 'own';
   const isOver = useLab(({ told }) => isOwn && told?.rule === 'well');
+  const isBad = givenUp > 0 && !isOver;
+  const hidden = isTile ? 'visually-hidden' : undefined;
   return (
     <>
       <dl className={styles.tally}>
-        <div>
+        <div className={isBad ? hidden : undefined}>
           <dd>{formatNumber(answered)}</dd>
           <dt>answered</dt>
         </div>
-        <div className={givenUp > 0 && !isOver ? styles.bad : styles.none}>
+        <div className={isBad ? styles.bad : (hidden ?? styles.none)}>
           <dd>{formatNumber(givenUp)}</dd>
           <dt>failed</dt>
         </div>

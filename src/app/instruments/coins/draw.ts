@@ -131,16 +131,23 @@ function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
   ];
 }
 
+/** The words stand beside the purses, or below them where the place is narrow. */
 function drawLow(data: Coins, { width, height }: Size): Mark[] {
-  const x = Math.min(260, width * 0.46);
-  const at = (row: number): Point => ({ x: x + 8, y: height / 2 + row * Math.min(24, height / 3) });
-  const small = { size: height < 70 ? 13 : 15 };
+  const isNarrow = width < 270 && height >= 110;
+  const purses = isNarrow
+    ? { width, height: height - 60 }
+    : { width: Math.min(260, width * 0.46), height: Math.min(height, 130) };
+  const [x, y, pitch] = isNarrow
+    ? [0, height - 27, 19]
+    : [purses.width + 8, height / 2, Math.min(24, height / 3)];
+  const at = (row: number): Point => ({ x, y: y + row * pitch });
+  const small = { size: height < 70 || isNarrow ? 13 : 15 };
   const lost: Type = { ...small, ink: STRESS[data.lost.stress ?? 'calm'] };
   return [
-    ...purseMarks(data, { width: x, height: Math.min(height, 130) }),
-    ...fitted([data.frame.name], at(-1), width - x - 8, { ...frameType(data), ...small }),
-    ...fitted(data.verdict.words, at(0), width - x - 8, { ...verdictType(data), ...small }),
-    ...fitted([saidWords(data.lost)], at(1), width - x - 8, lost),
+    ...purseMarks(data, purses),
+    ...fitted([data.frame.name], at(-1), width - x, { ...frameType(data), ...small }),
+    ...fitted(data.verdict.words, at(0), width - x, { ...verdictType(data), ...small }),
+    ...fitted([saidWords(data.lost)], at(1), width - x, lost),
   ];
 }
 
