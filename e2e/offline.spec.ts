@@ -6,6 +6,9 @@ import { join } from 'node:path';
 import { pageServer } from '../src/cli/serve';
 import { expect, isAlive, openTool, openView, test } from './support';
 
+/** The service worker fetches every file of the page first. */
+const ALL_KEPT = { timeout: 150_000 };
+
 test('after a visit every lab opens without a network', async ({ browser, baseURL }) => {
   // Another name for this machine: on its usual ones no service worker is used.
   const site = (baseURL ?? '').replace('127.0.0.1', 'faultline.localhost');
@@ -25,7 +28,7 @@ test('after a visit every lab opens without a network', async ({ browser, baseUR
       const kept = (await (await caches.open(name)).keys()).map(({ url }) => new URL(url).pathname);
       return files.filter((file) => !kept.includes(`/${file}`)).length;
     });
-  await expect(page.getByText('Faultline now works without a network.')).toBeVisible();
+  await expect(page.getByText('Faultline now works without a network.')).toBeVisible(ALL_KEPT);
   expect(await left()).toBe(0);
   await context.setOffline(true);
   await page.goto('about:blank');
@@ -49,7 +52,7 @@ test('a new release takes over with all its files, or not at all', async ({ brow
   const page = await context.newPage();
   await page.goto('/');
   await page.evaluate(async () => (await navigator.serviceWorker.ready).active?.postMessage('keep all'));
-  await expect(page.getByText('Faultline now works without a network.')).toBeVisible();
+  await expect(page.getByText('Faultline now works without a network.')).toBeVisible(ALL_KEPT);
 
   const script = join(folder, 'service-worker.js');
   const release = readFileSync(script, 'utf8').replace('VERSION = "', 'VERSION = "new');

@@ -42,11 +42,12 @@ export function hasDrawers(insides: ShownInsides): boolean {
   return instrumentsOf(insides).every(({ is }) => loaded.has(is));
 }
 
-export function loadDrawers(insides?: ShownInsides): Promise<unknown[]> {
-  const wanted = new Set<string>(instrumentsOf(insides).map(({ is }) => is));
+/** @param insides `all` for a talk, which may open any card without a network */
+export function loadDrawers(insides?: ShownInsides | 'all'): Promise<unknown[]> {
+  const wanted = insides === 'all' ? null : new Set<string>(instrumentsOf(insides).map(({ is }) => is));
   const loads = Object.entries(found).flatMap(([path, load]) => {
     const name = path.split('/')[1] ?? '';
-    return wanted.has(name) ? load().then((drawer) => loaded.set(name, drawer)) : [];
+    return (wanted?.has(name) ?? true) ? load().then((drawer) => loaded.set(name, drawer)) : [];
   });
   return Promise.all(loads);
 }

@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react';
 import { preloadLetters } from '../canvas/letter/parts';
 import { Plot } from '../charts/lazy-plot';
+import { CardInside, Wires } from '../inside/parts';
+import { loadDrawers } from '../instruments/drawers';
 import { loadMenus } from '../loading/menu-code';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
@@ -17,13 +19,20 @@ export function usePrepared(): boolean {
   const [isPrepared, setPrepared] = useState(false);
   useEffect(() => {
     if (!isOpen) return;
-    const { lab, labId } = useLab.getState();
+    const { lab, labId, opened } = useLab.getState();
     loadMenus();
     void Promise.allSettled([
       controller.ask('prepare', {}),
       stageGuide(labId),
       Plot.preload(),
       preloadLetters(),
+      CardInside.preload(),
+      Wires.preload(),
+      loadDrawers('all'),
+      controller.look('insides', {
+        cards: opened?.nodes.filter(({ hasInside }) => hasInside).map(({ id }) => ({ id })) ?? [],
+        names: {},
+      }),
       import('../commands/palette'),
       ...(lab?.views ?? []).map(async (id) => VIEWS[id]?.preload()),
       document.fonts.load(`1em ${getComputedStyle(document.body).getPropertyValue('--mono')}`),
