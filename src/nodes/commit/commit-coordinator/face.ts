@@ -85,7 +85,11 @@ export function inspect({ open, durable }: CoordinatorState): Plain {
 /** The most ended transactions that a view gets. */
 const TOLD = 40;
 
-export const picture: Picture<Transactions, CoordinatorState | { durable: CommitDisk }, CoordinatorContext['params']> = {
+export const picture: Picture<
+  Transactions,
+  CoordinatorState | { durable: CommitDisk },
+  CoordinatorContext['params']
+> = {
   name: 'transactions',
   draw: (state, params) => ({ ...drawTransactions(state), hasPreCommit: params.protocol === 'threePhase' }),
 };
