@@ -66,7 +66,9 @@ describe('the harm of a lab', { timeout: 60_000 }, () => {
 
   it('is every order whose money stays held, and no undo is tried', async () => {
     const stop = ['5s set web.ratePerSec 0', '5s set app.ratePerSec 0'];
-    const session = await ran('saga', 9, ['1s..4s set shipping.refusalRatio 1', ...stop]);
+    const session = await ran('saga', 9, ['1s..4s set shipping.refusalRatio 1', ...stop], {
+      'app.ratePerSec': 6,
+    });
     expect(total(session, 'orchestrator.abandoned')).toBeGreaterThan(0);
     expect(total(session, 'shipping.abandoned')).toBeGreaterThan(0);
     expect(total(session, 'orchestrator.abandoned', 'shipping.abandoned')).toBe(

@@ -14,10 +14,11 @@ async function after(id: string, beat: number) {
   if (!beats) throw new Error(`${id} has no beats.`);
   const { session } = play(lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 4 });
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
-  const first = (node: string) =>
-    showInsides(session, { cards: [{ id: node }], names: {} }).cards[node]?.instruments[0];
+  const first = (node: string, shows?: string[]) =>
+    showInsides(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.instruments[0];
   const { model, sim, playheadUs } = session;
   return {
+    first,
     count: (metric: string) => countOf(model, sim.world.metrics, metric, 0, playheadUs, playheadUs),
     entries: (node: string, state: string) => {
       const log = first(node);
@@ -25,14 +26,13 @@ async function after(id: string, beat: number) {
       return (log.form === 'list' ? log : log.rows[0]).entries.filter((one) => one.state === state).length;
     },
     verdict: (node: string) => {
-      const screen = first(node);
+      const screen = first(node, id === 'outbox' ? ['outbox-database:customer'] : undefined);
       return screen?.is === 'screen' ? screen.verdict?.stress : 'no screen';
     },
   };
 }
 
 it.each([
-  ['idempotency', 'ledger', 'harm', 'ledger.chargedAgain'],
   ['replication', 'db1', 'harm', 'lostWrites'],
   ['replication', 'db3', 'gap', 'lostWrites'],
   ['pub-sub', 'screen', 'gap', 'screen.missed'],
@@ -43,11 +43,23 @@ it.each([
   expect(cured.entries(node, state)).toBe(0);
 });
 
+it('the ledger lists both charges of the followed order, and has the number of all double charges', async () => {
+  const [broken, cured] = [await after('idempotency', 0), await after('idempotency', 1)];
+  const log = broken.first('ledger');
+  if (log?.is !== 'log' || log.form !== 'list') throw new Error('The ledger shows no list.');
+  expect(log.entries.filter(({ isFollowed }) => isFollowed).map(({ state }) => state)).toEqual([
+    'fresh',
+    'harm',
+  ]);
+  expect(log.said?.value).toBe(broken.count('ledger.chargedAgain'));
+  expect(cured.entries('ledger', 'harm')).toBe(0);
+});
+
 it.each([
   ['idempotency', 'clients'],
   ['replication', 'app1'],
   ['consistency-models', 'c'],
-  ['outbox', 'orders'],
+  ['outbox', 'shipments'],
   ['cqrs', 'users'],
   ['quorum-store', 'c1'],
 ])('in %s, the user of %s is harmed by the break, and not with the cure', async (id, node) => {

@@ -33,8 +33,9 @@ it.each(labs)(
     const ids = lanes.map((lane) => lane.id);
     const hasCache = [...shown.model.catalog.places.keys()].some((name) => name.endsWith('.hits'));
     expect(ids[0]).toBe('response-time');
-    // Without an opposite, the answers stand above the axis, with their rate.
-    expect(ids.includes('throughput')).toBe(counted?.opposite !== undefined);
+    // The answers stand above the axis, with their rate, or else have a lane.
+    const isAbove = (counted?.opposite?.says ?? 'answered') === 'answered';
+    expect(lanes.some(({ title }) => title === 'Answered')).toBe(!isAbove);
     expect(ids.includes('hit-ratio')).toBe(hasCache);
     const stretch = { fromUs: 0, toUs: 24e6, stepUs: 5e5, columnUs: 2e5 };
     expect(storyOf(shown, { ...stretch, lanes, clients: null, counted }).lanes).toHaveLength(lanes.length);
