@@ -1,11 +1,10 @@
-import { ArrowLeft, ArrowRight, Check, RotateCcw, X, Zap } from 'lucide-react';
+import { ArrowLeft, ArrowRight, Check, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { ToldPart } from '../../protocol/messages';
-import { stopUs, taskInput, type Guide, type Stop } from '../../scenario/guide';
+import { stopUs } from '../../scenario/guide';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { ActionButtons } from '../canvas/action-buttons';
-import { useAimAt } from '../canvas/aimed';
 import { useBarPlace } from '../canvas/bar-place';
 import { formatSince } from '../format';
 import { followLine, useHeldLine } from '../line/held-line';
@@ -16,20 +15,15 @@ import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { WIDE } from '../shell/sheet';
 import { speedWords } from '../timeline/speed';
+import { Asking, VerdictLine, type AtStop } from './asking';
 import styles from './guide-card.module.css';
-import { doTask, goToStop, guess, leaveGuide, nextStop, previousStop, restartGuide } from './player';
+import { goToStop, leaveGuide, nextStop, previousStop, restartGuide } from './player';
 import { offersStep } from './steps';
 import { scoreOf, verdictOf } from './result';
-import { ResultDialog, VerdictLine } from './result-dialog';
+import { ResultDialog } from './result-dialog';
 import { awaitsGuess, useGuide } from './store';
 
 const GuideChart = part('The chart', async () => (await import('./guide-chart')).GuideChart);
-
-interface AtStop {
-  guide: Guide;
-  index: number;
-  stop: Stop;
-}
 
 /** The open guide, in place of the line and the chart. For a visitor on a way of their own, it offers the way back. */
 export function GuideCard() {
@@ -150,40 +144,6 @@ function Told() {
 
 function isOffer(part: ToldPart | undefined): boolean {
   return part?.link !== undefined && part.text.startsWith('(');
-}
-
-function Asking({ guide, index, stop: { question, task } }: AtStop) {
-  const guessed = useGuide(({ guesses }) => guesses[index]);
-  const input = taskInput(guide, index);
-  useAimAt(input?.target ?? null);
-  const hasNodes = question?.answers.some(({ node }) => node !== undefined) === true;
-  const way = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';
-  return (
-    <div className={styles.column} role="group" aria-label={question ? 'Prediction' : 'Task'}>
-      <h3 className={styles.asks}>{question?.asks ?? 'Your turn'}</h3>
-      {question && (
-        <div className={styles.answers}>
-          {question.answers.map(({ text }, i) => (
-            <Button key={i} aria-pressed={guessed === i} onClick={() => void guess(i)}>
-              {text}
-            </Button>
-          ))}
-        </div>
-      )}
-      {task && (
-        <Button className={styles.task} onClick={() => void doTask()}>
-          <Zap size={18} aria-hidden="true" /> {question && 'After your guess: '}
-          {task.says.replace(/\.$/, '')}
-        </Button>
-      )}
-      {!question && <p className={styles.hint}>{way}</p>}
-      {!task && (
-        <p className={styles.hint}>
-          {hasNodes ? 'Or click it in the picture.' : 'Make a guess. The run will show the answer.'}
-        </p>
-      )}
-    </div>
-  );
 }
 
 function Foot({ guide, index, stop }: AtStop) {

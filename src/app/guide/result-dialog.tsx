@@ -1,25 +1,12 @@
-import { Check, Minus, X } from 'lucide-react';
 import type { Guide } from '../../scenario/guide';
-import { classes } from '../../ui/classes';
 import { Dialog } from '../../ui/dialog';
+import { VerdictLine } from './asking';
 import { CopyButton } from './copy-button';
 import styles from './dialogs.module.css';
-import card from './guide-card.module.css';
 import { linkTo } from './link';
 import { pathTo } from './open';
-import { resultText, revisionCode, scoreOf, verdictsOf, workCode, type Verdict } from './result';
+import { resultText, revisionCode, scoreOf, verdictsOf, workCode } from './result';
 import { useGuide } from './store';
-
-const ICONS = { good: Check, bad: X, skipped: Minus };
-
-export function VerdictLine({ verdict: { outcome, says } }: { verdict: Verdict }) {
-  const Icon = ICONS[outcome];
-  return (
-    <p className={classes(card.verdict, card[outcome])}>
-      <Icon size={18} aria-hidden="true" /> {says}
-    </p>
-  );
-}
 
 /** What was predicted and done, to be sent back as text or as a link. */
 export function ResultDialog({ guide }: { guide: Guide }) {

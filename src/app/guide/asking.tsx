@@ -1,0 +1,62 @@
+/** What a stop asks of the visitor, and the verdict on it: for the card of a guide, and wherever else a guide is shown. */
+import { Check, Minus, X, Zap } from 'lucide-react';
+import { taskInput, type Guide, type Stop } from '../../scenario/guide';
+import { Button } from '../../ui/button';
+import { classes } from '../../ui/classes';
+import { useAimAt } from '../canvas/aimed';
+import styles from './guide-card.module.css';
+import { doTask, guess } from './player';
+import type { Verdict } from './result';
+import { useGuide } from './store';
+
+export interface AtStop {
+  guide: Guide;
+  index: number;
+  stop: Stop;
+}
+
+const ICONS = { good: Check, bad: X, skipped: Minus };
+
+export function VerdictLine({ verdict: { outcome, says } }: { verdict: Verdict }) {
+  const Icon = ICONS[outcome];
+  return (
+    <p className={classes(styles.verdict, styles[outcome])}>
+      <Icon size={18} aria-hidden="true" /> {says}
+    </p>
+  );
+}
+
+/** The question of a stop with its answers, and its task. */
+export function Asking({ guide, index, stop: { question, task } }: AtStop) {
+  const guessed = useGuide(({ guesses }) => guesses[index]);
+  const input = taskInput(guide, index);
+  useAimAt(input?.target ?? null);
+  const hasNodes = question?.answers.some(({ node }) => node !== undefined) === true;
+  const way = input?.action === 'set' ? 'Or do it under Knobs.' : 'Or do it in the picture.';
+  return (
+    <div className={styles.column} role="group" aria-label={question ? 'Prediction' : 'Task'}>
+      <h3 className={styles.asks}>{question?.asks ?? 'Your turn'}</h3>
+      {question && (
+        <div className={styles.answers}>
+          {question.answers.map(({ text }, i) => (
+            <Button key={i} aria-pressed={guessed === i} onClick={() => void guess(i)}>
+              {text}
+            </Button>
+          ))}
+        </div>
+      )}
+      {task && (
+        <Button className={styles.task} onClick={() => void doTask()}>
+          <Zap size={18} aria-hidden="true" /> {question && 'After your guess: '}
+          {task.says.replace(/\.$/, '')}
+        </Button>
+      )}
+      {!question && <p className={styles.hint}>{way}</p>}
+      {!task && (
+        <p className={styles.hint}>
+          {hasNodes ? 'Or click it in the picture.' : 'Make a guess. The run will show the answer.'}
+        </p>
+      )}
+    </div>
+  );
+}
