@@ -155,13 +155,13 @@ test('one stretch gives the same GIF, whatever the window and the playhead', asy
 test('the interview keeps an own answer, and leads to the run that shows a good one', async ({ page }) => {
   await page.goto('/#/raft/interview');
   const tool = page.getByRole('region', { name: 'Interview' });
-  await expect(tool).toContainText('Can there be two leaders?');
-  await expect(tool).not.toContainText('different terms');
+  await expect(tool).toContainText('How does Raft elect a leader?');
+  await expect(tool).not.toContainText('majority of votes');
   await tool.getByRole('textbox').fill('<b>Never</b>');
   await page.reload();
   await expect(tool.getByRole('textbox')).toHaveValue('<b>Never</b>');
   await button(page, 'Compare with a good answer').click();
-  await expect(tool.locator('[data-experiment="leader-isolated"]')).toBeVisible();
+  await expect(tool.locator('[data-experiment="stable-election"]')).toBeVisible();
   await button(page, 'Next question').click();
   await expect(tool.getByRole('textbox')).toHaveValue('');
   await page.evaluate(() => {

@@ -240,9 +240,9 @@ function testStory({ lab, story }: OpenedLab): void {
     expect(story).toContain(slowMessagesOf(lab.scenario));
   });
 
-  it('asks two or three questions, whose answers point at an experiment', () => {
+  it('asks three or four questions, whose answers point at an experiment', () => {
     const questions = partsOf(partsOf(story, 2).at(-1)?.text ?? '', 3);
-    expect([2, 3]).toContain(questions.length);
+    expect([3, 4]).toContain(questions.length);
     for (const { title, text } of questions) {
       expect(title).toMatch(/\?$/);
       expect(text).toMatch(/\(#experiment:/);
