@@ -37,6 +37,8 @@ export interface BeatWords {
   during?: string;
   /** The line once the run has borne out the claim. */
   outcome?: string;
+  /** Notes for a speaker. */
+  notes?: string;
   /** The time from the press at which the outcome is told, and the run pauses. By default the end of the window. */
   atSec?: number;
   /** Ids of the nodes and groups that the beat is about, where several systems are drawn. They are outlined. */
@@ -66,6 +68,8 @@ interface Opened {
   picture?: Pick<Lab, 'opening'>;
   /** The line before the first press. It is true of the opening knobs. */
   invitation?: Invitation;
+  /** Notes for a speaker, on the opening. */
+  notes?: string;
   /** What differs in the chart from the harm. */
   chart?: Partial<Counted>;
   /** More numbers for the sentences, by name. */

@@ -2,10 +2,11 @@
 import type { StagedBeat } from '../../protocol/messages';
 import { changeBranch, createLog, currentBranch } from '../../run/log';
 import { beatsOf } from '../../scenario/beats';
+import type { Lab } from '../../scenario/types';
 import { prefersStillness } from '../canvas/stillness';
 import { controller } from '../run/controller';
 import { remember } from '../run/history';
-import { OPENS_AT_SEC } from '../run/place';
+import { OPENS_AT_SEC, type RunStart } from '../run/place';
 import { select, useLab, type RunPlace } from '../run/store';
 import { beatOn, beatsFor, isCalm, noteBeat, useBeats } from './store';
 
@@ -36,11 +37,28 @@ export async function playBeat(index: number): Promise<void> {
     if (isHere) await giveInputs(words, staged, place);
     else {
       await runBack(place.position.us, startOf(staged), isWanted);
-      if (isWanted()) await openAnew(words, staged, place);
+      if (isWanted()) await controller.openInstead(words, startWith(place.lab, staged, startOf(staged)), place);
     }
   } finally {
     useBeats.setState({ isBusy: false });
   }
+}
+
+/**
+ * Opens a beat with the lab's own press, so that it is the same each time.
+ * @param plays from the press on; otherwise it stands where it is told
+ */
+export async function openBeat(index: number, plays: boolean): Promise<boolean> {
+  const { lab, beats } = useBeats.getState();
+  controller.pause();
+  const staged = lab && beats && (await controller.ask('beat', { beats, index, press: ownPress(lab) }));
+  if (!staged) return false;
+  const start = startWith(lab, staged, plays ? startOf(staged) : staged.toldUs);
+  return controller.openInstead(`“${beatsOf(beats)[index]?.button ?? ''}”`, { ...start, playing: plays });
+}
+
+function ownPress({ scenario, opensAtSec = OPENS_AT_SEC }: Lab): StagedBeat['press'] {
+  return { seed: scenario.seed, atSec: opensAtSec + 1 };
 }
 
 /** The first press is at the playhead, and the later ones go back to it. */
@@ -49,7 +67,7 @@ function pressAt({ spec, position, lab }: RunPlace): StagedBeat['press'] {
   const atSec = position.us / US_PER_S;
   if (isCalm(state) && atSec <= LATEST_SEC) return { seed: spec.seed, atSec };
   const known = beatOn(state) ?? useBeats.getState().last;
-  return known?.press ?? { seed: lab.scenario.seed, atSec: (lab.opensAtSec ?? OPENS_AT_SEC) + 1 };
+  return known?.press ?? ownPress(lab);
 }
 
 function startOf({ press }: StagedBeat): number {
@@ -67,13 +85,13 @@ async function giveInputs(words: string, staged: StagedBeat, { spec }: RunPlace)
   controller.play();
 }
 
-async function openAnew(words: string, staged: StagedBeat, place: RunPlace): Promise<void> {
-  const { scenario, invariants } = place.lab;
+/** The run of a beat at a time. */
+function startWith({ scenario, invariants }: Lab, staged: StagedBeat, us: number): RunStart {
   const log = createLog(staged.now.inputs);
   const spec = { scenario, invariants, knobs: staged.now.knobs, seed: staged.press.seed, log };
-  const at = { branch: log.current, us: startOf(staged), events: Number.MAX_SAFE_INTEGER };
+  const at = { branch: log.current, us, events: Number.MAX_SAFE_INTEGER };
   noteBeat(spec, staged);
-  await controller.openInstead(words, { spec, at }, place);
+  return { spec, at };
 }
 
 async function runBack(fromUs: number, toUs: number, isWanted: () => boolean): Promise<void> {

@@ -13,14 +13,18 @@ export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; is
 /** A punctuation mark stays in the line of the name before it. */
 const MARK = /^[.,:;]/;
 
-function Part({ part, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
-  const { link, mark } = part;
-  // The picture shows keys by their names.
-  const keys = useLab(({ lab }) => lab?.names?.keys);
-  const text = part.text.replace(/\b[Kk]ey (\d+)\b/g, (all, key: string) => {
+/** The picture shows keys by their names. */
+export function withKeyNames(text: string, keys: readonly string[] | undefined): string {
+  return text.replace(/\b[Kk]ey (\d+)\b/g, (all, key: string) => {
     const name = keys?.[Number(key)];
     return name === undefined ? all : `“${name}”`;
   });
+}
+
+function Part({ part, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
+  const { link, mark } = part;
+  const keys = useLab(({ lab }) => lab?.names?.keys);
+  const text = withKeyNames(part.text, keys);
   if (mark)
     return (
       <span className={styles.whole}>

@@ -1,41 +1,23 @@
 /** The keys of a presenter's remote. On the stage they come before all other keys. */
-import { guideIds, loadGuide } from '../../labs/guides';
 import { keyName } from '../commands/keys';
-import { goToStop, nextStop, previousStop, startGuide } from '../guide/player';
-import { useGuide } from '../guide/store';
 import { controller } from '../run/controller';
 import { select, useLab } from '../run/store';
 import { leaveWhy } from '../why/why-store';
 import { leaveStage, useOnStage } from './state';
-
-/** The lab's talk, or else its tour. */
-export function stageGuide(labId: string): ReturnType<typeof loadGuide> {
-  return loadGuide(labId, guideIds(labId).at(-1) ?? '');
-}
-
-/** Goes to the next stop. Without a guide, it begins that of the lab. */
-export async function goOn(): Promise<void> {
-  const { guide, index } = useGuide.getState();
-  const first = guide ? null : await stageGuide(useLab.getState().labId);
-  if (first) await startGuide(first);
-  else if (guide && index < guide.stops.length - 1) await nextStop();
-}
+import { goBack, goHome, goOn, inTurn } from './talk';
 
 let wasPlaying = false;
 
-function toggleBlank(): void {
+function toggleBlank(): Promise<void> {
   const isBlank = !useOnStage.getState().isBlank;
   useOnStage.setState({ isBlank });
-  if (isBlank) {
-    wasPlaying = controller.playing;
-    controller.pause();
-  } else if (wasPlaying) controller.play();
-}
-
-/** Goes to the start of this stop, and from there to the first stop. */
-function goHome(): Promise<void> {
-  const { guide, index, phase } = useGuide.getState();
-  return guide ? goToStop(phase === 'standing' ? 0 : index) : controller.seek(0);
+  // A move that is under way may start the run.
+  return inTurn(() => {
+    if (isBlank) {
+      wasPlaying = controller.playing;
+      controller.pause();
+    } else if (wasPlaying) controller.play();
+  });
 }
 
 function leaveLayer(): void {
@@ -47,8 +29,8 @@ function leaveLayer(): void {
 const KEYS = new Map<string, () => unknown>([
   ['PageDown', goOn],
   ['ArrowRight', goOn],
-  ['PageUp', previousStop],
-  ['ArrowLeft', previousStop],
+  ['PageUp', goBack],
+  ['ArrowLeft', goBack],
   ['Home', goHome],
   ['b', toggleBlank],
   ['.', toggleBlank],
@@ -62,7 +44,7 @@ function onKeyDown(event: KeyboardEvent): void {
   event.stopImmediatePropagation();
   if (event.repeat) return;
   // Any key brings the picture back first, so that no stop passes unseen.
-  if (useOnStage.getState().isBlank) toggleBlank();
+  if (useOnStage.getState().isBlank) void toggleBlank();
   else run();
 }
 

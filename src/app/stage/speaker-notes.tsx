@@ -1,32 +1,34 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import { Button } from '../../ui/button';
 import { useGuide } from '../guide/store';
-import { notify } from '../run/store';
+import { notify, useLab } from '../run/store';
+import { copyStyles, mirror } from './mirror';
+import { NextButton } from './progress';
 import { listenToRemote } from './remote';
-import styles from './stage.module.css';
+import { notesOf, pressOf, titleOf } from './script';
+import styles from './speaker-notes.module.css';
 import { useOnStage } from './state';
+import { goBack } from './talk';
+import { BEFORE, isOver, usePhase, useTalk } from './talk-store';
 
-/** An empty window with the styles of this page. They are copied, so that it needs no network. */
+interface OfStage {
+  stage: RefObject<HTMLElement | null>;
+}
+
 function openWindow(): Window | null {
-  const opened = window.open('', '_blank', 'popup,width=720,height=560');
+  const opened = window.open('', '_blank', 'popup,width=1120,height=680');
   if (!opened) {
     notify('The browser blocked the window with the notes. Allow pop-ups for this page.', 'warn');
     return null;
   }
-  const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
-  const style = opened.document.createElement('style');
-  style.textContent = rules
-    .flatMap((rule) => (rule instanceof CSSFontFaceRule ? [] : rule.cssText))
-    .join('\n');
-  opened.document.head.append(style);
+  copyStyles(opened.document);
   opened.document.title = 'Speaker’s notes · Faultline';
-  opened.document.documentElement.dataset.theme = document.documentElement.dataset.theme;
   return opened;
 }
 
 /** The button for the speaker's window, and that window. The remote works in both windows. */
-export function SpeakerNotes() {
+export function SpeakerNotes({ stage }: OfStage) {
   const [second, setSecond] = useState<Window | null>(null);
   useEffect(() => {
     if (!second) return;
@@ -50,33 +52,65 @@ export function SpeakerNotes() {
       >
         Speaker’s notes
       </Button>
-      {second && !second.closed && createPortal(<Notes />, second.document.body)}
+      {second && !second.closed && createPortal(<Notes stage={stage} />, second.document.body)}
     </>
   );
 }
 
-function Notes() {
-  const { guide, index } = useGuide();
-  const isBlank = useOnStage((stage) => stage.isBlank);
-  const [stop, next] = guide?.stops.slice(index) ?? [];
+function Notes({ stage }: OfStage) {
+  const [talk, phase] = [useTalk(), usePhase()];
+  const { at, stops } = talk;
+  const labId = useLab((state) => state.labId);
+  const isBlank = useOnStage((state) => state.isBlank);
+  const question = useGuide(({ guide, index }) => guide?.stops[index]?.question);
+  const place = isOver(talk) ? 'The end' : `Stop ${String(at + 1)} of ${String(stops.length)}`;
   return (
     <main className={styles.notes}>
       <header>
         <span>
-          {guide && `Stop ${String(index + 1)} of ${String(guide.stops.length)}`}
+          {at === BEFORE ? `${String(stops.length)} stops` : place}
+          {phase === 'playing' && ' · playing'}
           {isBlank && ' · the screen is blank'}
         </span>
         <Clock />
       </header>
-      <h1>{stop?.caption ?? 'PageDown starts the talk.'}</h1>
-      <p>{stop?.notes ?? stop?.text}</p>
-      {stop && (
-        <footer>
-          {stop.task && <p>PageDown does this: {stop.task.says}</p>}
-          <p>{next ? `Next: ${next.caption}` : 'This is the last stop.'}</p>
-        </footer>
-      )}
+      <Screen stage={stage} />
+      <section aria-label="Notes">
+        <h1>{titleOf(talk, at)}</h1>
+        {question && !isOver(talk) && (
+          <div className={styles.question}>
+            <b>Ask: {question.asks}</b>
+            <ul>
+              {question.answers.map(({ text }, i) => (
+                <li key={i}>{text}</li>
+              ))}
+            </ul>
+          </div>
+        )}
+        <p>{notesOf(talk, labId)}</p>
+      </section>
+      <footer>
+        <div>
+          <p className={styles.press}>{pressOf(talk, phase)}</p>
+          {at + 1 < stops.length && <p>Next: {titleOf(talk, at + 1)}</p>}
+        </div>
+        <Button refusal={at <= 0 ? 'No stop lies before this one.' : null} onClick={() => void goBack()}>
+          Back
+        </Button>
+        <NextButton />
+      </footer>
     </main>
+  );
+}
+
+/** What the hall sees. */
+function Screen({ stage }: OfStage) {
+  const frame = useRef<HTMLIFrameElement>(null);
+  useEffect(() => (stage.current && frame.current ? mirror(stage.current, frame.current) : undefined), [stage]);
+  return (
+    <div className={styles.screen}>
+      <iframe ref={frame} title="The stage" inert />
+    </div>
   );
 }
 

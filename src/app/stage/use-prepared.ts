@@ -8,7 +8,7 @@ import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { useShare } from '../share/state';
 import { VIEWS } from '../views/views';
-import { stageGuide } from './remote';
+import { planTalk } from './talk';
 
 /**
  * Loads all that a talk can need, so that it goes on without a network.
@@ -19,11 +19,11 @@ export function usePrepared(): boolean {
   const [isPrepared, setPrepared] = useState(false);
   useEffect(() => {
     if (!isOpen) return;
-    const { lab, labId, opened } = useLab.getState();
+    const { lab, opened } = useLab.getState();
     loadMenus();
     void Promise.allSettled([
       controller.ask('prepare', {}),
-      stageGuide(labId),
+      planTalk(),
       Plot.preload(),
       preloadLetters(),
       CardInside.preload(),
