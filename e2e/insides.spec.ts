@@ -1,6 +1,6 @@
 /** Cards that open and show their inside. */
 import type { Page } from '@playwright/test';
-import { barriers, clock, expect, goTo, node, openLab, press, test, testedLabs } from './support';
+import { barriers, clock, expect, goTo, node, openLab, press, test } from './support';
 
 const inside = (page: Page, id: string) => page.locator(`[data-inside="${id}"]`);
 
@@ -37,27 +37,4 @@ test('a click on the row of a request replays it, and Escape leads back', async 
   await expect(page.getByText('How was this request answered?').first()).toBeVisible();
   await press(page, 'Escape');
   await clock(page).toBe(12);
-});
-
-test.describe('on a stage of 1280 × 720', () => {
-  test.use({ viewport: { width: 1280, height: 720 } });
-  for (const id of testedLabs) {
-    test(`no word of ${id} is under 18 px`, async ({ page }) => {
-      await page.goto(`/#/${id}/stage`);
-      const picture = page.locator('[data-scale]');
-      await expect(picture).toContainText(/\d/);
-      await expect(picture).not.toContainText('Loading');
-      await page.keyboard.press('k');
-      const least = await picture.evaluate((root: HTMLElement) => {
-        const sizes = [...root.querySelectorAll('*')]
-          .filter((one) =>
-            [...one.childNodes].some((child) => child instanceof Text && child.data.trim() !== ''),
-          )
-          .filter((one) => one.checkVisibility() && !one.closest('.visually-hidden'))
-          .map((one) => parseFloat(getComputedStyle(one).fontSize));
-        return Math.min(...sizes) * Number(root.dataset.scale);
-      });
-      expect(least).toBeGreaterThanOrEqual(18);
-    });
-  }
 });

@@ -1,77 +1,10 @@
-/** The stage, a lab in a frame, films and the interview. */
+/** A lab in a frame, films and the interview. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { guide as raft } from '../src/labs/raft/talk';
 import { guide as retries } from '../src/labs/retries/talk';
-import { barriers, command, expect, node, openAt, openLab, press, test } from './support';
+import { command, expect, openAt, test } from './support';
 
-const stage = (page: Page) => page.getByRole('main', { name: 'Stage' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-
-async function standsAt(page: Page, stop: number): Promise<void> {
-  await expect(page.getByRole('img', { name: `Stop ${String(stop)} of` })).toHaveAttribute(
-    'data-phase',
-    'standing',
-  );
-}
-
-for (const [id, { stops }] of Object.entries({ raft, retries })) {
-  test(`${id}: PageDown alone reaches every stop of the talk, without a network`, async ({
-    browser,
-    baseURL,
-  }) => {
-    const page = await browser.newPage({ baseURL, serviceWorkers: 'block' });
-    await page.goto(`/#/${id}/stage`);
-    await expect(stage(page)).toHaveAttribute('aria-busy', 'false');
-    await page.waitForLoadState('networkidle');
-    const asked: string[] = [];
-    page.on('request', (request) => asked.push(request.url()));
-    await page.context().setOffline(true);
-    for (const [i, { caption, run, atSec }] of stops.entries()) {
-      await page.keyboard.press('PageDown');
-      // The second press does not wait for the run.
-      if (i > 0 && !run) await page.keyboard.press('PageDown');
-      await standsAt(page, i + 1);
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText(caption);
-      expect(await page.evaluate('window.faultline.run()')).toMatchObject({ us: Math.round(atSec * 1e6) });
-    }
-    expect(asked.filter((url) => !url.endsWith('.woff2'))).toEqual([]);
-    await page.close();
-  });
-}
-
-test('a speaker blanks, reads notes, breaks something unplanned and returns', async ({ page }) => {
-  await openLab(page, 'retries');
-  await press(page, 'f');
-  await button(page, 'Start the talk').click();
-  await standsAt(page, 1);
-  expect(await barriers(page)).toEqual([]);
-  await press(page, 'b');
-  await expect(page.getByRole('img', { name: 'Blank screen' })).toBeVisible();
-  await press(page, 'PageDown');
-  await expect(page.getByRole('img', { name: 'Blank screen' })).toBeHidden();
-  await standsAt(page, 1);
-
-  const opened = page.waitForEvent('popup');
-  await button(page, 'Speaker’s notes').click();
-  const notes = await opened;
-  await expect(notes.getByRole('main')).toContainText(`Next: ${retries.stops[1]?.caption ?? ''}`);
-  await notes.keyboard.press('PageDown');
-  await standsAt(page, 2);
-  const before = await page.evaluate('window.faultline.run()');
-
-  await node(page, 'api').click();
-  await button(page, 'Crash').click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('api crashed.');
-  await press(page, 'Home');
-  await standsAt(page, 2);
-  expect(await page.evaluate('window.faultline.run()')).toEqual(before);
-  await press(page, 'Home');
-  await standsAt(page, 1);
-  await press(page, 'Escape');
-  await expect(stage(page)).toBeHidden();
-  await expect.poll(() => notes.isClosed()).toBe(true);
-});
 
 /** Puts a frame into an empty page, and waits for its first state. */
 async function embed(page: Page, code: string): Promise<void> {

@@ -35,14 +35,15 @@ export interface Wanted {
   names: Record<string, string[]>;
   /** The nodes at which the stop points, besides those in its caption. */
   nodes: readonly string[];
+  caption?: string;
   /** The title of its chart. */
   chart?: string;
 }
 
 /** All that is wrong with the stage as it is now, a line each. */
-export async function flawsOf({ names, nodes, chart }: Wanted): Promise<string[]> {
+export async function flawsOf({ names, nodes, chart, caption: wanted }: Wanted): Promise<string[]> {
   // The worker answers in order, so after this it has answered what the picture has asked for.
-  for (let i = 0; i < 3; i++) {
+  for (let i = 0; i < 2; i++) {
     await window.faultline?.run();
     await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   }
@@ -85,7 +86,8 @@ export async function flawsOf({ names, nodes, chart }: Wanted): Promise<string[]
     const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
     const own = element.closest<HTMLElement>('[data-scale]')?.dataset.scale;
     const scale = Number(own ?? (getComputedStyle(element).getPropertyValue('--scale') || 1));
-    const px = parseFloat(getComputedStyle(element).fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : scale);
+    const px =
+      parseFloat(getComputedStyle(element).fontSize) * (matrix ? Math.hypot(matrix.a, matrix.b) : scale);
     const range = new Range();
     range.selectNode(walker.currentNode);
     for (const { x, y, width, height } of range.getClientRects()) {
@@ -105,21 +107,25 @@ export async function flawsOf({ names, nodes, chart }: Wanted): Promise<string[]
   }
   for (const [i, { text, box: a, element }] of words.entries())
     for (const { text: other, box: b, element: second } of words.slice(0, i)) {
-      const isOver = a.left + 2 < b.right && b.left + 2 < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
+      const isOver =
+        a.left + 2 < b.right && b.left + 2 < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
       if (isOver && element !== second) flaws.add(`collides: ${text} with ${other}`);
     }
   for (const card of picture.querySelectorAll('.react-flow__node'))
     if (seen(card.getBoundingClientRect(), card.parentElement).share < 0.99)
       flaws.add(`cut: the card ${card.ariaLabel ?? ''}`);
-  const has = (text: string, name: string): boolean => new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'i').test(text);
+  const has = (text: string, name: string): boolean =>
+    new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'i').test(text);
   const caption = stage.querySelector('h1')?.textContent ?? '';
+  if (wanted !== undefined && caption !== wanted) flaws.add(`another caption: ${caption}`);
   const all = shown.join(' ');
   for (const [name, signs] of Object.entries(names)) {
     if (!has(caption, name) && !nodes.includes(name)) continue;
     if (!signs.some((sign) => has(all, sign))) flaws.add(`not drawn: ${name}`);
     const row = picture.querySelector(`[data-log="${name}"]`);
     const isEmpty = row && !row.querySelector('[data-state]');
-    if (isEmpty && picture.querySelector('[data-log] [data-state]')) flaws.add(`no entry in the log of ${name}`);
+    if (isEmpty && picture.querySelector('[data-log] [data-state]'))
+      flaws.add(`no entry in the log of ${name}`);
   }
   if (chart !== undefined && !all.includes(chart)) flaws.add(`not drawn: the chart ${chart}`);
   if (caption.includes('At this moment')) flaws.add('the run does not bear out the beat');

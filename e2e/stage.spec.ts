@@ -1,21 +1,27 @@
 /** Every lab as a talk. With `STAGE_SHOTS=folder` the test of the stops also saves a picture of each. */
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { guide as gossip } from '../src/labs/gossip/guide';
+import { guide as raft } from '../src/labs/raft/talk';
+import { guide as retries } from '../src/labs/retries/talk';
 import type { Guide, Stop } from '../src/scenario/guide';
 import type { Lab } from '../src/scenario/types';
 import { flawsOf, notePaintedWords, type Wanted } from './stage-flaws';
-import { expect, LABS, test, testedLabs } from './support';
+import { barriers, expect, LABS, node, openLab, press, test, testedLabs } from './support';
 
 const SHOTS = process.env.STAGE_SHOTS;
 
 const stage = (page: Page) => page.getByRole('main', { name: 'Stage' });
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const caption = (page: Page) => page.getByRole('heading', { level: 1 });
+const runOf = (page: Page) => page.evaluate(() => window.faultline?.run());
 
 async function isAt(page: Page, stop: number, phase = 'standing'): Promise<void> {
   await page.waitForFunction(
-    (selector) => document.querySelector(selector),
+    (selector) => document.querySelector(selector) !== null && !document.querySelector('[aria-busy="true"]'),
     `[aria-label^="Stop ${String(stop)} of"][data-phase="${phase}"]`,
-    { timeout: 60_000 },
+    { timeout: 60_000, polling: 50 },
   );
 }
 
@@ -37,6 +43,16 @@ function namesOf({ scenario: { nodes } }: Lab): Wanted['names'] {
     if (group !== undefined) (names[group] ??= [group, group.replace(/s$/, '')]).push(id);
   }
   return names;
+}
+
+/** Saves pictures for less than Playwright's own screenshots cost. */
+async function camera(page: Page, folder: string): Promise<(name: string) => Promise<void>> {
+  const session = await page.context().newCDPSession(page);
+  mkdirSync(folder, { recursive: true });
+  return async (name) => {
+    const { data } = await session.send('Page.captureScreenshot', { format: 'jpeg', optimizeForSpeed: true });
+    writeFileSync(join(folder, `${name}.jpg`), data, 'base64');
+  };
 }
 
 interface Visit {
@@ -63,23 +79,25 @@ for (const id of testedLabs) {
     const { lab } = (await import(join(LABS, id, 'lab.ts'))) as { lab: Lab };
     const [tour, talk] = [visitsOf(await guideOf(id, 'guide.ts')), visitsOf(await guideOf(id, 'talk.ts'))];
     const found: string[] = [];
+    const shoot = SHOTS === undefined ? null : await camera(page, SHOTS);
     const measure = async ({ name, stop }: Visit, place: number): Promise<void> => {
       await isAt(page, place + 1);
       const wanted = {
         names: namesOf(lab),
         nodes: stop?.look?.nodes ?? [],
+        caption: stop?.caption,
         chart: lab.charts.find((chart) => chart.id === stop?.look?.chart)?.title,
       };
-      if (stop) await expect(page.locator('h1')).toHaveText(stop.caption);
-      await expect(stage(page).locator('[aria-busy="true"]')).toHaveCount(0);
+      // The opening plays on, which costs more than all else.
+      if (name === 'opening') await page.keyboard.press('k');
       let flaws = await page.evaluate(flawsOf, wanted);
       // Some views ask the worker only a few times a second.
-      for (let tries = SHOTS ? 2 : 20; flaws.length > 0 && tries > 0; tries--) {
+      for (let tries = shoot ? 1 : 20; flaws.length > 0 && tries > 0; tries--) {
         await page.waitForTimeout(250);
         flaws = await page.evaluate(flawsOf, wanted);
       }
       found.push(...flaws.map((flaw) => `${id}, ${name}: ${flaw}`));
-      if (SHOTS) await page.screenshot({ path: join(SHOTS, `${id}-${name.replace(' ', '-')}.jpg`) });
+      await shoot?.(`${id}-${name.replace(' ', '-')}`);
     };
     const walk = async (visits: readonly Visit[], isAtFirst = false): Promise<void> => {
       for (const [place, visit] of visits.entries()) {
@@ -100,3 +118,106 @@ for (const id of testedLabs) {
     expect(found).toEqual([]);
   });
 }
+
+const TALKS = {
+  gossip: [...BEATS, ...visitsOf(gossip)],
+  raft: [...visitsOf(raft), ...BEATS],
+};
+
+for (const [id, visits] of Object.entries(TALKS)) {
+  test(`${id}: the remote leads through the whole talk without a network`, async ({ browser, baseURL }) => {
+    const page = await browser.newPage({ baseURL, serviceWorkers: 'block' });
+    await openStage(page, `${id}/stage`);
+    await expect(stage(page)).toContainText('Press PageDown or → to start');
+    await page.waitForLoadState('networkidle');
+    const asked: string[] = [];
+    page.on('request', (request) => asked.push(request.url()));
+    await page.context().setOffline(true);
+    for (const [place, { plays, stop }] of visits.entries()) {
+      for (let presses = plays ? 2 : 1; presses > 0; presses--) await page.keyboard.press('PageDown');
+      await isAt(page, place + 1);
+      if (!stop) continue;
+      await expect(caption(page)).toHaveText(stop.caption);
+      expect(await runOf(page)).toMatchObject({ us: Math.round(stop.atSec * 1e6) });
+    }
+    await page.keyboard.press('PageDown');
+    await expect(page.getByRole('definition')).toHaveCount(3);
+    await page.keyboard.press('PageUp');
+    await isAt(page, visits.length);
+    expect(asked.filter((url) => !url.endsWith('.woff2'))).toEqual([]);
+    await page.close();
+  });
+}
+
+test('a beat plays to its sentence, and is the same after PageUp and after an unplanned fault', async ({
+  page,
+}) => {
+  await openStage(page, 'load-balancing/stage');
+  for (const key of ['PageDown', 'PageDown', 'b']) await page.keyboard.press(key);
+  await isAt(page, 2, 'playing');
+  const blank = await runOf(page);
+  await page.waitForTimeout(300);
+  expect(await runOf(page)).toEqual(blank);
+  await page.keyboard.press('PageDown');
+  await isAt(page, 2);
+  await expect(caption(page)).toContainText('Round robin does not look at load.');
+  const told = await runOf(page);
+
+  await node(page, 's1').click({ position: { x: 20, y: 14 } });
+  await button(page, 'Crash').click();
+  await isAt(page, 2, 'astray');
+  await expect(caption(page)).toContainText('s1 crashed.');
+  await page.keyboard.press('Home');
+  await isAt(page, 2);
+  expect(await runOf(page)).toEqual(told);
+
+  await page.getByTitle('Four servers share').click();
+  await isAt(page, 5);
+  for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');
+  await isAt(page, 2);
+  expect(await runOf(page)).toEqual(told);
+  await page.keyboard.press('Home');
+  await isAt(page, 1);
+});
+
+test('a speaker blanks, reads notes, breaks something unplanned and returns', async ({ page }) => {
+  await openLab(page, 'retries');
+  await press(page, 'f');
+  await button(page, 'Start the talk').click();
+  await isAt(page, 1);
+  expect(await barriers(page)).toEqual([]);
+  await press(page, 'b');
+  await expect(page.getByRole('img', { name: 'Blank screen' })).toBeVisible();
+  await press(page, 'PageDown');
+  await expect(page.getByRole('img', { name: 'Blank screen' })).toBeHidden();
+  await isAt(page, 1);
+
+  const opened = page.waitForEvent('popup');
+  await button(page, 'Speaker’s notes').click();
+  const notes = await opened;
+  const [, second, third] = retries.stops;
+  await expect(notes.getByRole('main')).toContainText(`Next: ${second.caption}`);
+  await notes.keyboard.press('PageDown');
+  await isAt(page, 2);
+  const screen = notes.frameLocator('iframe');
+  await expect(screen.locator('h1')).toHaveText(second.caption);
+  await expect(screen.locator('[data-inside="api"]')).toContainText('254');
+  const before = await runOf(page);
+
+  await node(page, 'api').click();
+  await button(page, 'Crash').click();
+  await expect(caption(page)).toContainText('api crashed.');
+  await press(page, 'Home');
+  await isAt(page, 2);
+  expect(await runOf(page)).toEqual(before);
+  for (let i = 0; i < 2; i++) await notes.keyboard.press('PageDown');
+  await expect(notes.getByRole('listitem')).toHaveText(
+    third.question?.answers.map(({ text }) => text) ?? 'none',
+  );
+  await isAt(page, 3);
+  await press(page, 'Home');
+  await isAt(page, 1);
+  await press(page, 'Escape');
+  await expect(stage(page)).toBeHidden();
+  await expect.poll(() => notes.isClosed()).toBe(true);
+});

@@ -75,9 +75,13 @@ function waysOf(lab: Lab, { stops }: Guide): (number | null)[] {
   });
 }
 
-function wordsOf({ caption, text, task, question, notes }: Stop): number {
+/** @param isSpoken the notes count, which a reader does not see */
+function wordsOf({ caption, text, task, question, notes }: Stop, isSpoken: boolean): number {
   const answers = question?.answers.map((answer) => answer.text) ?? [];
-  return [caption, text, task?.says, question?.asks, ...answers, notes].join(' ').trim().split(/\s+/).length;
+  return [caption, text, task?.says, question?.asks, ...answers, isSpoken ? notes : '']
+    .join(' ')
+    .trim()
+    .split(/\s+/).length;
 }
 
 it('every lab has a tour', () => {
@@ -174,7 +178,10 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
     expect(guide.id).toBe(id);
     const isTalk = id === 'talk';
     const wordsPerSec = isTalk ? SPOKEN_WORDS_PER_SEC : READ_WORDS_PER_SEC;
-    const sec = stops.reduce((sum, stop, index) => sum + wordsOf(stop) / wordsPerSec + (ways[index] ?? 0), 0);
+    const sec = stops.reduce(
+      (sum, stop, index) => sum + wordsOf(stop, isTalk) / wordsPerSec + (ways[index] ?? 0),
+      0,
+    );
     expect(sec).toBeGreaterThanOrEqual(isTalk ? 240 : 60);
     expect(sec).toBeLessThanOrEqual(isTalk ? 660 : 120);
     if (isTalk) expect(stops.filter(({ notes }) => !notes)).toEqual([]);

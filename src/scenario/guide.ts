@@ -43,6 +43,8 @@ export interface Stop {
     nodes?: readonly string[];
     link?: readonly [from: string, to: string];
     chart?: string;
+    /** On a stage, the only cards: ids of nodes or groups. Above a chart or another view they stand in a row. */
+    cards?: readonly string[];
   };
   /**
    * The run stands at a step of its protocol: the next message is a letter, and the visitor can step on to the next

@@ -37,7 +37,8 @@ export async function playBeat(index: number): Promise<void> {
     if (isHere) await giveInputs(words, staged, place);
     else {
       await runBack(place.position.us, startOf(staged), isWanted);
-      if (isWanted()) await controller.openInstead(words, startWith(place.lab, staged, startOf(staged)), place);
+      if (isWanted())
+        await controller.openInstead(words, startWith(place.lab, staged, startOf(staged)), place);
     }
   } finally {
     useBeats.setState({ isBusy: false });

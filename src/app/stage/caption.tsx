@@ -15,8 +15,8 @@ import { useTalk } from './talk-store';
 
 interface Said {
   main: ReactNode;
-  /** It may have the size of a headline. */
-  isShort?: boolean;
+  /** The length of the main words, which decides their size. */
+  letters: number;
   below?: ReactNode;
 }
 
@@ -33,8 +33,8 @@ export function Caption() {
   const said = (): Said => {
     if (stop && phase === 'playing') return onTheWay(stop, told && !isSecret ? textOf(told) : '');
     // At a stop its caption stands until the speaker takes a step.
-    if (step && (!stop || step.at.us !== stopUs(stop))) return { main: textOf(step) };
-    if (!stop) return { main: told ? <Marked {...told} /> : invitation };
+    if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
+    if (!stop) return told ? { ...plain(textOf(told)), main: <Marked {...told} /> } : plain(invitation ?? '');
     const asked = stop.run ? undefined : guide?.stops[index - 1]?.question;
     const answers = (right[index - 1] ?? []).map((i) => asked?.answers[i]?.text);
     const verdict = asked && answers.length > 0 && (
@@ -42,10 +42,13 @@ export function Caption() {
         {asked.asks} <b>{answers.join(' · ')}</b>
       </>
     );
-    const below = asking(stop) ?? verdict;
-    return { main: stop.caption, isShort: !below, below };
+    return plain(stop.caption, asking(stop) ?? verdict);
   };
   return <Words {...said()} isMoving={isMoving} />;
+}
+
+function plain(main: string, below?: ReactNode): Said {
+  return { main, letters: main.length, below };
 }
 
 function asking({ question }: Stop): ReactNode {
@@ -61,16 +64,20 @@ function asking({ question }: Stop): ReactNode {
 /** The caption of the stop that the run has left would not be true any more. */
 function onTheWay(stop: Stop, told: string): Said {
   const below = asking(stop);
-  if (stop.task) return { main: stop.task.says, below: below ?? told };
-  return { main: (!below && told) || 'The run goes on. Watch what follows.', below };
+  if (stop.task) return plain(stop.task.says, below ?? told);
+  return plain((!below && told) || 'The run goes on. Watch what follows.', below);
 }
+
+/** So many letters fit two lines. */
+const LETTERS = { large: 88, middle: 118 };
 
 /** While one run gives way to another, the old words stay. */
 const Words = memo(
-  function Words({ main, isShort = false, below }: Said & { isMoving: boolean }) {
+  function Words({ main, letters, below }: Said & { isMoving: boolean }) {
+    const size = below || letters > LETTERS.middle ? styles.long : letters > LETTERS.large && styles.middle;
     return (
       <div className={styles.caption}>
-        <h1 className={classes(!isShort && styles.long)}>{main}</h1>
+        <h1 className={classes(size)}>{main}</h1>
         {Boolean(below) && <p>{below}</p>}
       </div>
     );

@@ -106,7 +106,10 @@ function Notes({ stage }: OfStage) {
 /** What the hall sees. */
 function Screen({ stage }: OfStage) {
   const frame = useRef<HTMLIFrameElement>(null);
-  useEffect(() => (stage.current && frame.current ? mirror(stage.current, frame.current) : undefined), [stage]);
+  useEffect(
+    () => (stage.current && frame.current ? mirror(stage.current, frame.current) : undefined),
+    [stage],
+  );
   return (
     <div className={styles.screen}>
       <iframe ref={frame} title="The stage" inert />

@@ -28,6 +28,7 @@ export function Stage() {
   useEffect(followLine, []);
   useEffect(followTalk, []);
   const chart = useGuide((state) => (state.phase === 'standing' ? lookOf(state)?.chart : undefined));
+  const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const isPrepared = usePrepared();
   const hasEnded = useTalk(isOver);
   const isBlank = useOnStage(({ isBlank }) => isBlank);
@@ -41,6 +42,7 @@ export function Stage() {
         <>
           <BarePicture
             enlarges
+            stop={stop}
             below={<StoryChart isBare />}
             instead={
               chart === undefined ? null : (

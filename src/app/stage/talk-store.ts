@@ -21,7 +21,14 @@ export interface Talk {
   outcomes: Readonly<Partial<Record<number, string>>>;
 }
 
-export const NO_TALK: Talk = { beats: null, guide: null, stops: [], at: BEFORE, isMoving: false, outcomes: {} };
+export const NO_TALK: Talk = {
+  beats: null,
+  guide: null,
+  stops: [],
+  at: BEFORE,
+  isMoving: false,
+  outcomes: {},
+};
 
 export const useTalk = create<Talk>(() => NO_TALK);
 

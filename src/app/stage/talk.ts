@@ -13,7 +13,6 @@ import { startOf } from '../run/place';
 import { useLab } from '../run/store';
 import { useShare } from '../share/state';
 import { setOpenViews } from '../views/open-views';
-import { leaveWhy } from '../why/why-store';
 import { placeOf, stopsOf } from './stops';
 import { BEFORE, isOver, NO_TALK, phaseNow, stopOf, useTalk } from './talk-store';
 
@@ -78,7 +77,6 @@ async function open(at: number, plays = false): Promise<void> {
   const { stops, guide } = useTalk.getState();
   const [stop, { home }] = [stops[at], useShare.getState()];
   if (!stop || !home) return;
-  leaveWhy();
   if (stop.part === 'guide' && guide) {
     await (useGuide.getState().guide === guide ? goToStop(stop.index) : startGuide(guide, stop.index));
   } else {
@@ -98,6 +96,13 @@ async function open(at: number, plays = false): Promise<void> {
   useTalk.setState({ at });
 }
 
+async function skipBeat(): Promise<void> {
+  const staged = beatOn(useLab.getState());
+  controller.pause();
+  if (staged) await controller.runUntil(staged.toldUs);
+  controller.refresh();
+}
+
 function noteOutcome(): void {
   const [{ beats, outcomes }, staged] = [useTalk.getState(), beatOn(useLab.getState())];
   const told = beats && staged && beatLine(beats, staged, staged.toldUs);
@@ -115,7 +120,7 @@ export function goOn(): Promise<void> {
     const talk = useTalk.getState();
     const [stop, next] = [stopOf(talk), talk.stops[talk.at + 1]];
     if (stop?.part === 'guide' && next?.part === 'guide') await nextStop();
-    else if (stop?.part === 'beat' && phaseNow() === 'playing') await open(talk.at);
+    else if (stop?.part === 'beat' && phaseNow() === 'playing') await skipBeat();
     else if (next) await open(talk.at + 1, true);
     else if (stop) {
       controller.pause();

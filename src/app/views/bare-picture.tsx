@@ -1,13 +1,16 @@
-import { useRef, type ReactNode } from 'react';
+import { useMemo, useRef, type ReactNode } from 'react';
+import type { Stop } from '../../scenario/guide';
+import type { Opening } from '../../scenario/types';
 import { ActionMenu } from '../canvas/action-menu';
 import { Canvas } from '../canvas/canvas';
 import { ChosenMessage } from '../canvas/letter';
 import { useSize, type Size } from '../charts/use-size';
 import { useOpenedCards } from '../inside/open-cards';
 import { Missing } from '../loading/missing';
-import { useLab } from '../run/store';
+import { NONE, useLab } from '../run/store';
 import styles from './bare-picture.module.css';
 import { TOPOLOGY } from './choice';
+import { namedBy, onlyCards, rowOf, withCards } from './named';
 import { shareOf, useOpeningCards } from './opening';
 import { useShownViews } from './use-shown-views';
 import { VIEWS } from './views';
@@ -32,20 +35,38 @@ interface BarePictureProps {
   below?: ReactNode;
   /** It takes the place of the picture, as large as one of few cards. */
   instead?: ReactNode;
+  /** The stop of a guide, whose cards the picture must have. */
+  stop?: Stop;
+}
+
+/** The open views and their cards, and the row of cards that stands above views which have none. */
+function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
+  const { open, opening: first } = useShownViews();
+  const nodes = useLab((state) => state.opened?.nodes) ?? NONE;
+  const hasCanvas = !hasChart && open.includes(TOPOLOGY);
+  const pictures = useMemo((): { opening: Opening | null; row?: Opening } => {
+    if (!stop) return { opening: first };
+    const { cards, nodes: pointed = [] } = stop.look ?? {};
+    if (hasCanvas && cards) return { opening: { ...onlyCards(first, cards), view: first?.view } };
+    if (hasCanvas) return { opening: first && withCards(first, pointed, nodes) };
+    const ids = cards ?? (hasChart ? namedBy(stop, nodes) : []);
+    return { opening: first, row: ids.length > 0 ? rowOf(ids, nodes) : undefined };
+  }, [stop, first, nodes, hasCanvas, hasChart]);
+  return { open, ...pictures };
 }
 
 /** The open views without any control around them, scaled to their room. */
-export function BarePicture({ enlarges = false, below, instead }: BarePictureProps) {
+export function BarePicture({ enlarges = false, below, instead, stop }: BarePictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const { open, opening } = useShownViews();
+  const { open, opening, row } = usePictureOf(stop, Boolean(instead));
   const cards = useOpeningCards(opening);
   const missing = useLab((state) => state.missing);
   const nodes = useLab((state) => state.opened?.nodes);
   const shown = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
   // Opened cards take the room of many.
   const count = useOpenedCards(opening).length > 0 ? Infinity : (shown?.length ?? 0);
-  const least = instead ? leastRoom([TOPOLOGY], 0) : leastRoom(open, count, enlarges);
+  const least = instead ? leastRoom([TOPOLOGY], row ? Infinity : 0) : leastRoom(open, count, enlarges);
   const scale = size
     ? Math.min(size.width / least.width, size.height / least.height, enlarges ? Infinity : 1)
     : 0;
@@ -58,6 +79,11 @@ export function BarePicture({ enlarges = false, below, instead }: BarePicturePro
           data-scale={scale}
           style={{ width: size.width / scale, height: size.height / scale, scale }}
         >
+          {row && (
+            <div className={styles.row}>
+              <Canvas cards={row.cards} opens={{ opening: row }} />
+            </div>
+          )}
           {instead ?? (
             <>
               <div className={styles.views}>

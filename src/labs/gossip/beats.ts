@@ -6,11 +6,15 @@ export const beats: CureBeats = {
     is: '30 members probe each other and spread what they learn. A member that misses a probe is declared dead at once.',
     try: 'Pause m7, and watch the news spread.',
   },
+  notes:
+    'Each circle is a server, called a member: m1 to m30. No leader watches them. Each second, every member pings one other: that is a probe. News about who is dead rides on these messages, and spreads like gossip. The hard question: is a silent member dead, or only slow?',
   break: {
     button: 'Pause m7 for 5 s',
     inputs: ['0s..5s pause m7'],
     words: {
       atSec: 4.9,
+      notes:
+        'A pause is common: think of a long garbage collection. Point at the dashed arrow: one probe got no answer. Each member that turns orange has heard “m7 is dead”, and tells others. But m7 is healthy.',
       trouble: 'm7 pauses for 5 s',
       during:
         'm7 pauses for 5 s, and misses its probes. So far {#total member has|members have} declared it dead.',
@@ -25,6 +29,8 @@ export const beats: CureBeats = {
     setting: 'suspicion',
     words: {
       atSec: 7,
+      notes:
+        'The same pause at the same moment. Now a missed probe only makes m7 suspected, and m7 gets some seconds to object. It wakes up and says “I am alive”. That spreads by gossip too: these members are green. This protocol is called SWIM.',
       during:
         'Same pause, but m7 is first only suspected. Declared it dead: {#total.before without suspicion}, {#total with it}.',
       outcome:
@@ -37,6 +43,8 @@ export const beats: CureBeats = {
     figure: { says: 'only suspect m7', metric: 'm*.suspected', stat: 'last', toSec: 7 },
     words: {
       trouble: 'm7 crashes',
+      notes:
+        'The others cannot tell a crash from a pause, so they wait for an objection that never comes. Each arrow is a request that goes to m7 and fails. A longer suspicion spares healthy members, and costs more requests. Next we follow one crash to its end.',
       during:
         'Now m7 has really crashed, but the others first only suspect it, and keep sending it requests.',
       outcome:

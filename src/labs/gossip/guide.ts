@@ -8,6 +8,8 @@ export const guide: Guide = {
       atSec: 3,
       caption: '30 members each keep a list of the others. All believe that all are alive.',
       text: 'Each second, every member probes one other: it sends a ping. Each arrow is one.',
+      notes:
+        'A new run, with suspicion on. There is no central list: each member has its own, and the lists can differ. Each member sends one probe a second, however large the group is. We crash m7, and follow the news.',
       task: { says: 'Crash m7.', does: 'crash m7' },
       shows: [
         { metric: 'turnedSuspected', stat: 'count', atMost: 0 },
@@ -17,7 +19,9 @@ export const guide: Guide = {
     {
       atSec: 7,
       caption: 'A probe of m7 failed. The suspicion spreads from member to member.',
-      text: 'The news rides on the probes. If m7 ran, it could refute the suspicion now.',
+      text: 'The news rides on the probes. If m7 ran, it could object now.',
+      notes:
+        'Filled members suspect m7. The pale ones have not heard it yet. Nobody tells everybody: each passes the news on with its next probes. Watch the rest turn.',
       look: { nodes: ['m7'] },
       pace: 2,
       shows: [
@@ -27,8 +31,10 @@ export const guide: Guide = {
     },
     {
       atSec: 24,
-      caption: 'm7 did not refute. It is dead in all 29 lists, and no request fails any more.',
+      caption: 'm7 never objected. It is dead in all 29 lists, and no request fails any more.',
       text: 'Until then, members passed requests to m7, and those failed.',
+      notes:
+        'The time of the suspicion ran out, so one member declared m7 dead. That spread in the same way. Now all lists agree, without any leader, and nobody sends requests to m7. A crash is the easy case.',
       look: { nodes: ['m7'] },
       shows: [
         { metric: 'turnedDead', stat: 'count', atLeast: 29, atMost: 29 },
@@ -40,6 +46,8 @@ export const guide: Guide = {
       run: {},
       atSec: 3,
       caption: 'We start again. This time m7 keeps running, but becomes very slow.',
+      notes:
+        'Ask for a show of hands. Give a hint: m7 also probes the others, and it has to read their answers in time.',
       look: { nodes: ['m7'] },
       pace: 2,
       task: { says: 'Make m7 500 times slower.', does: 'slow m7 500' },
@@ -56,6 +64,8 @@ export const guide: Guide = {
       atSec: 18,
       caption: 'm7 reads answers too late, and suspects healthy members. See its row in the table.',
       text: 'A row is the list of one member. Each cross is a failed probe. Many crosses in one row mean that the accuser is sick.',
+      notes:
+        'A row is what one member believes, and a column is what all believe of one member. Point at the column of m7: all call it dead. Then point at its row: each cross is a healthy member that m7 accuses. Some accusations have spread, and fill other columns.',
       look: { views: ['board'], nodes: ['m7'] },
       shows: [
         { metric: 'm7.suspected', stat: 'now', atLeast: 8 },
@@ -67,6 +77,8 @@ export const guide: Guide = {
       run: { knobs: { 'members.stretches': true } },
       atSec: 3,
       caption: 'We start again. Now a member waits longer each time one of its probes fails.',
+      notes:
+        'The idea: if many of my probes fail, perhaps I am the sick one. So I slow down. The table is calm now. We make m7 slow again: watch its row.',
       look: { views: ['board'], nodes: ['m7'] },
       pace: 2,
       task: { says: 'Make m7 500 times slower.', does: 'slow m7 500' },
@@ -76,6 +88,8 @@ export const guide: Guide = {
       atSec: 18,
       caption: 'The others still declare m7 dead. But m7 now suspects only a few of them.',
       text: 'The price: a member that waits longer also finds a real crash later.',
+      notes:
+        'Compare the row of m7 with the run before: far fewer crosses. The price: a member that waits longer also finds a real crash later. Sum up: gossip needs no leader, but for some seconds the lists differ. So do not choose a leader or grant a lock by it.',
       look: { views: ['board'], nodes: ['m7'] },
       shows: [
         { metric: 'm1.dead', stat: 'now', atLeast: 1 },

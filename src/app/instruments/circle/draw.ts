@@ -55,7 +55,6 @@ function circleMarks({ members, arrows }: Circle, { width, height }: Size): Mark
   const [places, apart] = placesIn(inner, members.length);
   const radius = Math.max(2, Math.min(edge - 5, apart / 2 - 3));
   const size = radius > 18 ? 14 : 12;
-  const hasNames = members.every(({ name }) => widthOf(name, { size, isBold: true }) <= 2 * radius);
   const placeOf = (id: string): Point | undefined => places[members.findIndex(({ name }) => name === id)];
   return [
     ...arrows.flatMap(({ from, to, tone }) => {
@@ -83,7 +82,7 @@ function circleMarks({ members, arrows }: Circle, { width, height }: Size): Mark
               ? { stroke: INKS[tone], thick: 2.5, dash: [4, 3] }
               : { fill: INKS[tone] },
         ),
-        ...fitted([hasNames ? name : name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, type),
+        ...fitted([name, name.replace(/^\D+(?=\d)/, '')], at, 2 * radius, type),
       ];
     }),
   ];
