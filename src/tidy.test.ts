@@ -55,11 +55,17 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // Beats as data.
     'labs/beats',
     'labs/routes',
+    // The words of the search, and the former words of questions.
+    'labs/words',
+    'labs/former-questions',
     'scenario/beats',
     'scenario/main-knobs',
     // A part that somebody opens, and a lab around it.
     'scenario/file',
     'scenario/recording',
+    'scenario/checking',
+    'scenario/text',
+    'scenario/json',
     'scenario/fitted',
     // Outcomes as data and words, and the distribution of seeds, which needs no simulation.
     'scenario/outcome',
@@ -147,6 +153,7 @@ const GLOB_FILES = [
   'labs/claims.ts',
   'labs/guides.ts',
   'labs/released.ts',
+  'labs/words.ts',
   'app/instruments/drawers.ts',
   'app/views/views.ts',
   'app/panels/stories.ts',
@@ -167,7 +174,7 @@ const ENTRIES = [
   /^app\/instruments\/[^/]+\/draw\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/promises\/[^/]+\.ts$/,
-  /^labs\/[^/]+\/(card|lab|beats|claims|guide|talk)\.ts$/,
+  /^labs\/[^/]+\/(card|words|lab|beats|claims|guide|talk)\.ts$/,
   /^app\/views\/[^/]+\/index\.tsx$/,
   /^patterns\/machine\/stand-in\.ts$/,
 ];

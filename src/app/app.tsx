@@ -6,6 +6,7 @@ import { part } from './loading/part';
 import { pathOf } from './share/address';
 
 const LabPage = part('The lab', async () => (await import('./running')).LabPage);
+const InterviewPage = part('The interview', async () => (await import('./interview/page')).InterviewPage);
 
 /** The path in the fragment of the address. It is correct even if another program has escaped the link. */
 function useAddress(): ReturnType<typeof useHashLocation> {
@@ -14,7 +15,7 @@ function useAddress(): ReturnType<typeof useHashLocation> {
 }
 useAddress.hrefs = (href: string) => `#${href}`;
 
-/** The whole application: a gallery of labs, and the page of one lab. The address of a page is in the fragment. */
+/** The whole application: a gallery of labs, the interview, and the page of one lab. The address of a page is in the fragment. */
 export function App() {
   return (
     <Router hook={useAddress}>
@@ -22,12 +23,15 @@ export function App() {
         <Route path="/">
           <Gallery />
         </Route>
+        <Route path="/interview">
+          <InterviewPage />
+        </Route>
         <Route path="/:lab/*?">
           {({ lab }) =>
             labEntries.some(({ id }) => id === lab) ? (
               <LabPage key={lab} labId={lab} />
             ) : (
-              <Gallery notice={`There is no lab called “${lab.slice(0, 60)}”. Pick one from the list.`} />
+              <Gallery notice={`There is no lab called “${lab.slice(0, 60)}”. Pick one from the map.`} />
             )
           }
         </Route>

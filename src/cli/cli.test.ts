@@ -1,6 +1,7 @@
 /** Tests the command line from outside, as users run it. */
 import { describe, expect, it, vi } from 'vitest';
 import { labEntries } from '../labs/index';
+import { wordsOf } from '../labs/words';
 import { lab } from '../labs/load-balancing/lab';
 import type { RunSummary } from '../run/view';
 import { recordingText } from '../scenario/recording';
@@ -19,7 +20,9 @@ describe('list', () => {
   it('names every lab, for people and for programs', () => {
     const { out } = sim('list');
     for (const { id, summary: says } of labEntries) expect(out).toMatch(new RegExp(`${id} +${says}`));
-    expect(JSON.parse(sim('list', '--json').out)).toEqual(JSON.parse(JSON.stringify(labEntries)));
+    expect(JSON.parse(sim('list', '--json').out)).toEqual(
+      labEntries.map((lab) => ({ ...lab, ...wordsOf(lab.id) })),
+    );
   });
 });
 

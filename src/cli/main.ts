@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { labEntries } from '../labs/index';
+import { wordsOf } from '../labs/words';
 import { FAMILIES } from '../scenario/types';
 import { checkLab } from './check';
 import { COMMAND, isPackage, VERSION } from './command';
@@ -79,7 +80,8 @@ function isAboutLab(command: string | undefined): boolean {
 
 function list(json: boolean): void {
   if (json) {
-    process.stdout.write(`${JSON.stringify(labEntries, null, 2)}\n`);
+    const labs = labEntries.map((lab) => ({ ...lab, ...wordsOf(lab.id) }));
+    process.stdout.write(`${JSON.stringify(labs, null, 2)}\n`);
     return;
   }
   for (const family of FAMILIES) {

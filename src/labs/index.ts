@@ -17,6 +17,11 @@ export const labEntries: readonly LabEntry[] = Object.entries(cards)
   .map(([path, card]) => ({ id: path.split('/')[1], ...card }))
   .sort((a, b) => a.order - b.order || (a.id < b.id ? -1 : 1));
 
+/** The cards of these labs, in this order. */
+export function entriesOf(ids: readonly string[]): LabEntry[] {
+  return ids.flatMap((id) => labEntries.filter((entry) => entry.id === id));
+}
+
 /** Loads a lab; null when there is no lab with this id. */
 export function loadLab(id: string): Promise<Lab> | null {
   const path = `./${id}/lab.ts`;

@@ -1,7 +1,14 @@
 /** The order in which a visitor goes through the labs. Every lab is on exactly one route. */
 
-export const ROUTES: readonly { title: string; labs: readonly string[] }[] = [
+interface Route {
+  id: string;
+  title: string;
+  labs: readonly string[];
+}
+
+export const ROUTES: readonly [start: Route, ...further: Route[]] = [
   {
+    id: 'start',
     title: 'Start here',
     labs: [
       'load-balancing',
@@ -15,6 +22,7 @@ export const ROUTES: readonly { title: string; labs: readonly string[] }[] = [
     ],
   },
   {
+    id: 'load',
     title: 'Stay up under load',
     labs: [
       'circuit-breaker',
@@ -31,6 +39,7 @@ export const ROUTES: readonly { title: string; labs: readonly string[] }[] = [
     ],
   },
   {
+    id: 'speed',
     title: 'Make it fast',
     labs: [
       'cache-eviction',
@@ -46,6 +55,7 @@ export const ROUTES: readonly { title: string; labs: readonly string[] }[] = [
     ],
   },
   {
+    id: 'truth',
     title: 'Agree on one truth',
     labs: [
       'consistency-models',
@@ -62,6 +72,7 @@ export const ROUTES: readonly { title: string; labs: readonly string[] }[] = [
     ],
   },
   {
+    id: 'services',
     title: 'Connect services safely',
     labs: [
       'work-queue',
@@ -79,8 +90,19 @@ export const ROUTES: readonly { title: string; labs: readonly string[] }[] = [
   },
 ];
 
+/** All labs, route by route. */
+export const COURSE = ROUTES.flatMap(({ labs }) => labs);
+
 /** The lab after this one. The end of a route leads to the next route, and the last lab to none. */
 export function nextLab(id: string): string | undefined {
-  const all = ROUTES.flatMap(({ labs }) => labs);
-  return all.at(all.indexOf(id) + 1);
+  return COURSE.at(COURSE.indexOf(id) + 1);
+}
+
+/**
+ * The lab to go on with: the one that was open last, or if that is done, the first open one of its route, or else of
+ * all routes. There is none when all labs are done.
+ */
+export function labToGoOn(done: readonly string[], last = ''): string | undefined {
+  const route = ROUTES.find(({ labs }) => labs.includes(last));
+  return [...(route ? [last, ...route.labs] : []), ...COURSE].find((id) => !done.includes(id));
 }

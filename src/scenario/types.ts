@@ -69,9 +69,20 @@ export interface LabCard {
   family: FamilyId;
   /** One sentence. */
   summary: string;
-  keywords: readonly string[];
+  /** What the lab's beats answer. It stands on the map, in two short lines. */
+  question: string;
   /** Place within its family. */
   order: number;
+}
+
+/** The words by which a search finds a lab. In each list, earlier ones count a little more. */
+export interface LabWords {
+  /** The terms of the field. */
+  keywords: readonly string[];
+  /** Real programs and services in which one meets the lab's idea. */
+  products: readonly string[];
+  /** The trouble, as somebody says it who does not know its name. */
+  symptoms: readonly string[];
 }
 
 /** A knob of a lab, which controls a parameter: `lb.strategy`. The first part is a node or a group. */

@@ -211,6 +211,12 @@ describe('finding commands', () => {
     expect(found('spike clints')[0]).toBe('Spike ×10 for 5 s clients');
   });
 
+  it('finds a lab by a product or a symptom, but not by one word of a command', () => {
+    expect(found('kafka')[0]).toBe('Partitioned log');
+    expect(found('my customers were charged twice')[0]).toBe('Idempotency');
+    expect(found('crash s9')).toEqual([]);
+  });
+
   it('leaves out what matches by chance', () => {
     expect(found('crash s1')).not.toContain('Stop the traffic for 5 s clients');
   });

@@ -373,14 +373,14 @@ function labCommands({ labId }: LabState): Command[] {
   const make = maker('Labs');
   const others = labEntries.filter(({ id }) => id !== labId);
   return [
-    ...others.map(({ id, title, summary, keywords }) =>
+    ...others.map(({ id, title, summary }) =>
       make(
         `lab ${id}`,
         title,
         () => {
           navigate(`/${id}`);
         },
-        { help: summary, keywords: ['open lab', ...keywords] },
+        { help: summary, keywords: ['open lab'] },
       ),
     ),
     make('labs', 'All labs', () => {

@@ -1,5 +1,6 @@
 /** Finds commands by the text that the user types. */
 import { defaultFilter } from 'cmdk';
+import { searchLabs } from '../search/search';
 import { FOUND_ONLY, type Command } from './commands';
 
 /** The number of results that are shown. */
@@ -12,6 +13,9 @@ const CHANCE = 0.05;
  * Commands of these groups replace the run on screen. They get a lower score, because Enter runs the first result.
  */
 const REPLACING: ReadonlySet<string> = new Set(['Experiments', 'Start from', 'Labs']);
+/** The score of the best lab that the search of labs finds: below a command that has the typed words in its title. */
+const BEST_LAB = 0.6;
+const LABS_SHOWN = 5;
 
 export interface CommandGroup {
   title: string;
@@ -25,12 +29,25 @@ export interface CommandGroup {
 export function findCommands(commands: readonly Command[], text: string): CommandGroup[] {
   const wanted = text.trim();
   if (wanted === '') return grouped(commands.filter(({ group }) => !FOUND_ONLY.has(group)));
-  const scored = commands
-    .map((command) => ({ command, score: scoreOf(command, wanted) }))
+  const own = commands.map((command) => ({ command, score: scoreOf(command, wanted) }));
+  // Whoever begins with the first word of a command means that command, even with a typo further on.
+  const verb = `${wanted.toLowerCase().split(' ')[0] ?? ''} `;
+  const meant = own.filter(({ command, score }) => score >= CHANCE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb));
+  const labs = labScores(wanted, Math.min(BEST_LAB, ...meant.map(({ score }) => score * 0.9)));
+  const scored = own
+    .map(({ command, score }) => ({ command, score: Math.max(score, labs.get(command.id) ?? 0) }))
     .sort((a, b) => b.score - a.score);
   const least = Math.max(CHANCE, (scored[0]?.score ?? 0) * WEAK);
   const found = scored.filter(({ score }) => score >= least).slice(0, SHOWN);
   return grouped(found.map(({ command }) => command));
+}
+
+/** Scores by the id of the command that opens a lab. A lab must know most of the words: `crash s9` opens none. */
+function labScores(wanted: string, best: number): Map<string, number> {
+  const hits = searchLabs(wanted)
+    .filter(({ share }) => share > 0.5)
+    .slice(0, LABS_SHOWN);
+  return new Map(hits.map(({ lab, score }) => [`lab ${lab.id}`, (best * score) / (hits[0]?.score ?? 1)]));
 }
 
 /** The score of a command for a text. Available commands come before refused ones. */

@@ -14,8 +14,8 @@ const DOORS = [
   {
     Icon: MessagesSquare,
     title: 'Prepare an interview',
-    says: 'Questions you answer by running',
-    to: `/${FIRST_LAB}/interview`,
+    says: 'Choose a route; easy questions first',
+    to: '/interview',
   },
 ];
 

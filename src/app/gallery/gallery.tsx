@@ -1,64 +1,113 @@
 import { Search } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
-import { classes } from '../../ui/classes';
+import { Missing } from '../loading/missing';
 import { part } from '../loading/part';
-import { BrandMark } from '../shell/brand-mark';
-import { Notices } from '../shell/notices';
-import { ThemeButton } from '../shell/theme-button';
+import { useLoaded } from '../panels/use-loaded';
+import { useMedia } from '../shell/use-media';
 import { Doors } from './doors';
 import styles from './gallery.module.css';
-import { LabIndex } from './lab-index';
+import { Head } from './head';
+import { LabMap } from './map';
 import { FIRST_LAB, Still } from './still';
 
 const Playing = part('The running system', async () => (await import('../running')).Playing, {
   waiting: <Still />,
   frame: (trouble) => <Still>{trouble}</Still>,
 });
+const ProgressBar = part(
+  'Your progress',
+  async () => (await import('../progress/progress-bar')).ProgressBar,
+  {
+    waiting: null,
+  },
+);
 
-/** The front page: one running system to break, and the index of all labs. */
+/** In narrower windows the picture has the height of its lab, and another one would move the map under the pointer. */
+const BESIDE = '(min-width: 1000px)';
+/** With less of the picture in sight, nobody would see another lab play. */
+const IN_SIGHT_PX = 200;
+
+const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./found'));
+
+/** The front page: one running system to break, and the map of all labs. A search takes the place of the system. */
 export function Gallery({ notice }: { notice?: string }) {
-  const [search, setSearch] = useState('');
+  const [typed, setTyped] = useState('');
+  const [wanted, setWanted] = useState('');
   const [labId, setLabId] = useState(FIRST_LAB);
+  const isBeside = useMedia(BESIDE);
+  const page = useRef<HTMLDivElement>(null);
+  const front = useRef<HTMLDivElement>(null);
+  const loaded = useLoaded(wanted, loadSearch);
+  const search = loaded.state === 'there' ? loaded.value : null;
+  const text = typed.trim();
+  const hits = text === '' ? undefined : search?.searchLabs(text);
   useEffect(() => {
     document.title = 'Faultline';
   }, []);
+  const openBest = async (): Promise<void> => {
+    // When the search does not come, its place says so.
+    const best = (await loadSearch(text).catch(() => null))?.searchLabs(text).at(0);
+    if (best) navigate(`/${best.lab.id}`);
+  };
   return (
-    <div className={styles.gallery}>
-      <header className={styles.head}>
-        <BrandMark />
-        <span className={styles.brand}>Faultline</span>
+    <div ref={page} className={styles.gallery}>
+      <Head>
         <label className={styles.search}>
           <Search size={16} aria-hidden="true" />
           <input
             type="search"
-            placeholder={`Search ${String(labEntries.length)} labs`}
+            placeholder={`Search ${String(labEntries.length)} labs${isBeside ? ' by name, product or symptom' : ''}`}
             aria-label="Search labs"
-            value={search}
+            value={typed}
+            onFocus={() => {
+              setWanted('search');
+            }}
             onChange={(event) => {
-              setSearch(event.target.value);
+              setTyped(event.target.value);
+              setWanted('search');
+              page.current?.scrollTo({ top: 0 });
+            }}
+            onKeyDown={({ key, nativeEvent }) => {
+              if (key === 'Enter' && !nativeEvent.isComposing) void openBest();
+              if (key === 'Escape') setTyped('');
             }}
           />
         </label>
-        <ThemeButton />
-      </header>
+      </Head>
       <main className={styles.main}>
         {notice !== undefined && (
           <p className={styles.notice} role="alert">
             {notice}
           </p>
         )}
-        <div className={classes(styles.front, search !== '' && styles.searching)}>
-          <h1>Break distributed systems on purpose</h1>
-          <Playing labId={labId} />
+        {text === '' ? (
+          <div ref={front} className={styles.front}>
+            <h1>Break distributed systems on purpose</h1>
+            <Playing labId={labId} />
+          </div>
+        ) : (
+          <div className={styles.found}>
+            <h1 className="visually-hidden">Search</h1>
+            {loaded.state === 'failed' && <Missing what="The search" {...loaded} />}
+            {search && hits && <search.Found text={text} hits={hits} />}
+          </div>
+        )}
+        <LabMap
+          matches={hits?.map(({ lab }) => lab.id) ?? null}
+          onRest={(id) => {
+            if (isBeside && (front.current?.getBoundingClientRect().bottom ?? 0) > IN_SIGHT_PX) setLabId(id);
+          }}
+        />
+        <Doors />
+        <div className={styles.progress}>
+          <ProgressBar />
         </div>
-        {search === '' && <Doors />}
-        <LabIndex search={search} playing={labId} onPlay={setLabId} />
         <p className={styles.credit}>
           The topologies are drawn with <a href="https://reactflow.dev">React Flow</a>.
         </p>
       </main>
-      <Notices />
     </div>
   );
 }

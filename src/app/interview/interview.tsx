@@ -1,126 +1,107 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
-import { labEntries } from '../../labs/index';
-import type { StoryNode, StorySection } from '../../scenario/story';
-import { FAMILIES } from '../../scenario/types';
+import { navigate } from 'wouter/use-hash-location';
+import { nextLab } from '../../labs/routes';
 import { Button } from '../../ui/button';
 import { Missing } from '../loading/missing';
-import { ExperimentItem } from '../panels/experiment-item';
-import { loadStory } from '../panels/stories';
-import { StoryNodes } from '../panels/story-nodes';
 import story from '../panels/story.module.css';
 import { useLoaded } from '../panels/use-loaded';
-import { NONE, useLab } from '../run/store';
-import { isUnstored, recall, remember, type Form } from '../storage';
-import styles from './interview.module.css';
+import { closeTool } from '../prefs';
+import { roundOf, ROUTE_ROUND, type Round } from '../progress/answers';
+import { useProgress } from '../progress/store';
+import { startExperiment } from '../run/experiments';
+import { notify, useLab } from '../run/store';
+import { pathOf } from '../share/address';
+import { useShare } from '../share/state';
+import { Asking } from './asking';
+import { turnTo } from './heading';
+import { loadQuestions, titleOf } from './questions';
+import { roundWith } from './round';
+import { Summary } from './summary';
 
-const FORM: Form = { subject: 'answers', version: 1, migrations: {} };
-
-/** All labs, family by family. */
-const COURSE = FAMILIES.flatMap(({ id }) => labEntries.filter(({ family }) => family === id));
-
-/** The questions of the lab's story, one at a time: first the visitor's own answer, then the run that shows it. */
+/** The interview as a tool of a lab: the lab's own questions, or the question of a route that has led here. */
 export function Interview() {
   const labId = useLab((state) => state.labId);
-  const loaded = useLoaded(labId, loadStory);
-  const [index, setIndex] = useState(0);
-  if (loaded.state === 'failed')
-    return <Missing what="The interview" error={loaded.error} again={loaded.again} />;
-  const questions =
-    loaded.state === 'loading' ? [] : (loaded.value?.sections.flatMap((one) => one.questions) ?? []);
-  const question = questions[index];
-  if (!question) return <p className={story.story}>Loading…</p>;
-  const nextLab = COURSE[COURSE.findIndex(({ id }) => id === labId) + 1];
+  const hasArrived = useShare((state) => state.hasArrived);
   return (
-    <div className={story.story}>
-      <p className={styles.count}>
-        Question {index + 1} of {questions.length}
-      </p>
-      <Question key={`${labId} ${String(index)}`} {...question} store={`faultline.answers.${labId}`} />
-      <nav className={styles.ways} aria-label="Questions">
-        {index > 0 && (
-          <Button
-            look="ghost"
-            onClick={() => {
-              setIndex(index - 1);
-            }}
-          >
-            Back
-          </Button>
-        )}
-        {index < questions.length - 1 ? (
-          <Button
-            onClick={() => {
-              setIndex(index + 1);
-            }}
-          >
-            Next question
-          </Button>
-        ) : (
-          nextLab && <Link href={`/${nextLab.id}/interview`}>Next lab: {nextLab.title}</Link>
-        )}
-      </nav>
-    </div>
+    <div className={story.story}>{hasArrived ? <Rounds key={labId} labId={labId} /> : <p>Loading…</p>}</div>
   );
 }
 
-/** All nodes of a text, with those inside them. */
-function flat(nodes: readonly StoryNode[]): StoryNode[] {
-  return nodes.flatMap((node) =>
-    typeof node === 'object' && 'inner' in node ? [node, ...flat(node.inner)] : node,
-  );
+/** The experiment that the address names: see `runPath`. */
+function namedExperiment(): string | undefined {
+  return /^\/[\w-]+\/run\/([\w.-]+)/.exec(pathOf(location.hash))?.[1];
 }
 
-function leadsTo(node: StoryNode, experiment: string): boolean {
+/** The run in which the named experiment was started. It is not started again when the tool is opened again. */
+let startedIn: unknown = null;
+
+function runNamedExperiment(): void {
+  const [id, { home }] = [namedExperiment(), useShare.getState()];
+  if (id === undefined || startedIn === home) return;
+  startedIn = home;
+  const experiment = home?.lab.experiments.find((one) => one.id === id);
+  if (experiment) void startExperiment(experiment);
+  else notify(`This lab has no experiment “${id.slice(0, 60)}”.`, 'bad');
+}
+
+/** The way back to the page of the route. The tool would else be open in every lab from now on. */
+function leave(): void {
+  closeTool('interview');
+  navigate('/interview');
+}
+
+function Rounds({ labId }: { labId: string }) {
+  useProgress();
+  useEffect(runNamedExperiment, []);
+  const route = roundOf(ROUTE_ROUND);
+  const asksHere = route?.steps[route.at]?.lab === labId;
+  const [isVisit] = useState(() => asksHere && namedExperiment() !== undefined);
+  return isVisit ? <Visit round={asksHere ? route : null} /> : <OwnRound labId={labId} />;
+}
+
+/** @param round null once the round has gone on to another lab, or to its end */
+function Visit({ round }: { round: Round | null }) {
+  const isOver = round === null;
+  useEffect(() => {
+    if (isOver) leave();
+  }, [isOver]);
   return (
-    typeof node === 'object' && node.tag === 'a' && node.to.kind === 'experiment' && node.to.id === experiment
+    round && (
+      <>
+        <Asking key={round.at} id={ROUTE_ROUND} round={round} isInLab />
+        <Button onClick={leave}>Back to the interview</Button>
+      </>
+    )
   );
 }
 
-function Question({ question, answer, store }: StorySection['questions'][number] & { store: string }) {
-  const words = flat(question)
-    .filter((node) => typeof node === 'string')
-    .join('');
-  const [own, setOwn] = useState(() => recall(store, FORM)[words]);
-  const [isShown, setShown] = useState(false);
-  const experiments = useLab(({ lab }) => lab?.experiments ?? NONE);
-  const proofs = experiments.filter(({ id }) => flat(answer).some((node) => leadsTo(node, id)));
+function OwnRound({ labId }: { labId: string }) {
+  const loaded = useLoaded(labId, loadQuestions);
+  if (loaded.state === 'failed') return <Missing what="The interview" {...loaded} />;
+  if (loaded.state === 'loading') return <p>Loading…</p>;
+  const whole = roundWith(labId, loaded.value);
+  const round = roundOf(labId) ?? whole;
+  const next = nextLab(labId);
   return (
     <>
-      <h3 className={styles.question}>{words}</h3>
-      <label className={styles.own}>
-        {isUnstored(store)
-          ? 'Your answer. This browser cannot store it: it is lost when you leave.'
-          : 'Your answer. It stays in this browser.'}
-        <textarea
-          rows={5}
-          value={typeof own === 'string' ? own : ''}
-          onChange={({ target: { value } }) => {
-            setOwn(value);
-            remember(store, FORM, { ...recall(store, FORM), [words]: value });
-          }}
-        />
-      </label>
-      <Button
-        look={isShown ? 'plain' : 'primary'}
-        aria-expanded={isShown}
-        onClick={() => {
-          setShown(!isShown);
-        }}
-      >
-        Compare with a good answer
-      </Button>
-      {isShown && (
+      {round.at < round.steps.length ? (
+        <Asking key={round.at} id={labId} round={round} isInLab />
+      ) : (
         <>
-          <h4>A good answer</h4>
-          <StoryNodes nodes={answer} />
-          <div className={story.experiments}>
-            {proofs.map((experiment) => (
-              <ExperimentItem key={experiment.id} experiment={experiment} />
-            ))}
-          </div>
+          <Summary id={labId} round={round} isInLab>
+            <Button
+              onClick={() => {
+                turnTo(labId, whole);
+              }}
+            >
+              Ask all again
+            </Button>
+          </Summary>
+          {next !== undefined && <Link href={`/${next}/interview`}>Next lab: {titleOf(next)}</Link>}
         </>
       )}
+      <Button onClick={leave}>Questions from a whole route</Button>
     </>
   );
 }

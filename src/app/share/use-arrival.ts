@@ -3,9 +3,11 @@ import { loadBeats } from '../../labs/beats';
 import { loadLab } from '../../labs/index';
 import { followBeats } from '../beats/follow';
 import { beforeReload } from '../loading/reload';
+import { followProgress } from '../progress/follow';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { untilThere } from '../run/until-there';
+import { formOf } from './address';
 import { keepDrafts } from './keep';
 import { offerRun } from './kept';
 import { linkOf } from './link';
@@ -56,6 +58,9 @@ export function useArrival(labId: string, keepsRuns: boolean): string | null {
   }, [labId, keepsRuns]);
   useEffect(() => beforeReload(linkAddress), []);
   useEffect(followBeats, []);
+  useEffect(() => {
+    if (keepsRuns) return followProgress(labId, formOf(location.hash).length === 0);
+  }, [labId, keepsRuns]);
   useForgottenArrival();
   return problem;
 }

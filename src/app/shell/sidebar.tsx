@@ -1,27 +1,35 @@
 import { Check, CircleAlert } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
-import { labEntries } from '../../labs/index';
+import { navigate } from 'wouter/use-hash-location';
+import { entriesOf, labEntries } from '../../labs/index';
+import { ROUTES } from '../../labs/routes';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { Tip } from '../../ui/tip';
 import { formatMoment } from '../format';
 import { openKeptRuns, openTrouble } from '../commands/dialogs';
 import { startWith } from '../run/baseline';
+import { doneLabs, useProgress } from '../progress/store';
 import { controller } from '../run/controller';
 import { NONE, useLab } from '../run/store';
-import { searchLabs } from './lab-search';
+import { searchLabs } from '../search/search';
 import { Outcomes } from './outcomes';
 import styles from './sidebar.module.css';
 
 /**
- * The labs by family with a search. The current lab also lists its scenarios to start from, its outcomes and its
+ * The labs by route, or those that a search finds, with the best first. The current lab also lists its scenarios to start from, its outcomes and its
  * promises.
  */
 export function Sidebar({ onLeave }: { onLeave?: () => void }) {
   const [text, setText] = useState('');
   const labId = useLab((state) => state.labId);
-  const families = searchLabs(text);
+  useProgress();
+  const done = doneLabs();
+  const found = text.trim() === '' ? null : searchLabs(text).map(({ lab }) => lab);
+  const groups = found
+    ? [{ title: `${String(found.length)} of ${String(labEntries.length)} labs`, labs: found }]
+    : ROUTES.map(({ title, labs }) => ({ title, labs: entriesOf(labs) }));
   return (
     <nav className={styles.sidebar} aria-label="Labs">
       <input
@@ -33,8 +41,14 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
         onChange={(event) => {
           setText(event.target.value);
         }}
+        onKeyDown={({ key, nativeEvent }) => {
+          const best = found?.at(0);
+          if (key !== 'Enter' || nativeEvent.isComposing || !best) return;
+          navigate(`/${best.id}`);
+          onLeave?.();
+        }}
       />
-      {families.map(({ title, labs }) => (
+      {groups.map(({ title, labs }) => (
         <section key={title}>
           <h2 className={styles.heading}>{title}</h2>
           <ul>
@@ -47,6 +61,8 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
                   onClick={onLeave}
                 >
                   {lab.title}
+                  {done.includes(lab.id) && <Check size={14} role="img" aria-label="done" />}
+                  {found && <small>{lab.question}</small>}
                 </Link>
                 {lab.id === labId && <OpenLab onLeave={onLeave} />}
               </li>
@@ -54,7 +70,7 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
           </ul>
         </section>
       ))}
-      {families.length === 0 && <p className={styles.nothing}>No lab matches “{text}”.</p>}
+      {found?.length === 0 && <p className={styles.nothing}>No lab matches “{text}”.</p>}
     </nav>
   );
 }

@@ -54,6 +54,7 @@ const PAIRS: readonly { what: readonly string[]; on: readonly string[]; least: n
   { what: ['ink', 'ink2'], on: ['warn2 ground'], least: WORDS },
   { what: ['bad'], on: ['bad2 panel'], least: WORDS },
   { what: LINES, on: ['ground', 'panel', 'raised'], least: SHAPES },
+  { what: ['warn-fill'], on: ['panel'], least: SHAPES },
   { what: ['link'], on: ['ground', 'panel', 'raised'], least: SHAPES },
   { what: ['acc', 'ok', 'warn', 'bad', 'you'], on: ['acc2', 'youbg panel'], least: SHAPES },
 ];

@@ -5,19 +5,6 @@ export const card: LabCard = {
   family: 'traffic',
   summary:
     'Slow the sender down instead of using unlimited queues, and choose who waits and which data is lost.',
-  keywords: [
-    'flow control',
-    'bounded buffer',
-    'blocking',
-    'drop oldest',
-    'drop newest',
-    'load shedding',
-    'reactive streams',
-    'request(n)',
-    'credits',
-    'out of memory',
-    'pipeline',
-    'producer and consumer',
-  ],
+  question: 'Where does the work pile up?',
   order: 4,
 };

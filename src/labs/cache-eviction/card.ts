@@ -5,19 +5,6 @@ export const card: LabCard = {
   family: 'caching',
   summary:
     'Compare eleven ways to choose the entry that a full cache removes, on the same reads, with the optimum.',
-  keywords: [
-    'replacement policy',
-    'LRU',
-    'LFU',
-    'FIFO',
-    'CLOCK',
-    'SIEVE',
-    'ARC',
-    'W-TinyLFU',
-    'Belady',
-    'hit ratio',
-    'Zipf',
-    'scan resistance',
-  ],
+  question: 'What should a full cache forget?',
   order: 1,
 };

@@ -4,17 +4,6 @@ export const card: LabCard = {
   title: 'CAP',
   family: 'replication',
   summary: 'Partition one network under three stores: one refuses requests, one merges conflicts, one stops.',
-  keywords: [
-    'cap theorem',
-    'consistency',
-    'availability',
-    'partition tolerance',
-    'network partition',
-    'split brain',
-    'majority',
-    'conflict',
-    'pacelc',
-    'brewer',
-  ],
+  question: 'Network split: old data or none?',
   order: 3,
 };

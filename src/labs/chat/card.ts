@@ -5,16 +5,6 @@ export const card: LabCard = {
   family: 'systems',
   summary:
     'Show every message once and in one order, while connections break and thousands of clients come back at once.',
-  keywords: [
-    'messaging',
-    'websocket',
-    'reconnect',
-    'thundering herd',
-    'jitter',
-    'sequence numbers',
-    'fencing',
-    'schema evolution',
-    'slack',
-  ],
+  question: 'What if all reconnect at once?',
   order: 4,
 };

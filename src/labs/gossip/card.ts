@@ -4,17 +4,6 @@ export const card: LabCard = {
   title: 'Gossip',
   family: 'consensus',
   summary: 'Thirty members find out who is dead, without a leader and with one probe a second each.',
-  keywords: [
-    'swim',
-    'membership',
-    'failure detector',
-    'memberlist',
-    'consul',
-    'lifeguard',
-    'rumour',
-    'epidemic',
-    'anti-entropy',
-    's3 outage',
-  ],
+  question: 'Is it dead, or is that only a rumour?',
   order: 5,
 };

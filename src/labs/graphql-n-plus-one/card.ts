@@ -4,16 +4,6 @@ export const card: LabCard = {
   title: 'GraphQL N+1',
   family: 'services',
   summary: 'Answer one GraphQL query with three SQL queries instead of forty-one.',
-  keywords: [
-    'graphql',
-    'n+1',
-    'dataloader',
-    'batching',
-    'connection pool',
-    'resolver',
-    'depth limit',
-    'query cost',
-    'orm',
-  ],
+  question: 'Why does one page make 41 queries?',
   order: 6,
 };

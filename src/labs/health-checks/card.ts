@@ -4,17 +4,6 @@ export const card: LabCard = {
   title: 'Health checks',
   family: 'resilience',
   summary: 'Check whether servers can serve, take out those that cannot, and restart only dead ones.',
-  keywords: [
-    'liveness',
-    'readiness',
-    'probe',
-    'kubernetes',
-    'restart loop',
-    'flapping',
-    'gray failure',
-    'outlier ejection',
-    'degraded',
-    'start-up',
-  ],
+  question: 'Who takes a stuck server out?',
   order: 5,
 };

@@ -4,17 +4,6 @@ export const card: LabCard = {
   title: 'Live voting',
   family: 'systems',
   summary: 'Accept a rush of votes at once, count each voter once, and know when the result is final.',
-  keywords: [
-    'poll',
-    'election',
-    'tally',
-    'stream processing',
-    'snapshot',
-    'replay',
-    'exactly once',
-    'hot partition',
-    'watermark',
-    'sybil attack',
-  ],
+  question: 'How do we count a rush of votes?',
   order: 3,
 };

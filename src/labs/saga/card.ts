@@ -5,21 +5,6 @@ export const card: LabCard = {
   family: 'messaging',
   summary:
     'Process an order in four services without a transaction, and undo its steps when one service refuses.',
-  keywords: [
-    'orchestration',
-    'choreography',
-    'compensation',
-    'compensating transaction',
-    'long-running transaction',
-    'pivot',
-    'retriable step',
-    'semantic lock',
-    'dirty read',
-    'idempotency key',
-    'durable execution',
-    'outbox',
-    'microservices',
-    'temporal',
-  ],
+  question: 'How do I undo half an order?',
   order: 6,
 };

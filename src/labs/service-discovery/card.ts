@@ -4,16 +4,6 @@ export const card: LabCard = {
   title: 'Service discovery',
   family: 'services',
   summary: 'Find the instances of a service through a registry, whose list is always a little out of date.',
-  keywords: [
-    'registry',
-    'eureka',
-    'consul',
-    'dns',
-    'heartbeat',
-    'lease',
-    'graceful shutdown',
-    'self-preservation',
-    'dynamodb outage',
-  ],
+  question: 'Why do we call a server that is gone?',
   order: 1,
 };

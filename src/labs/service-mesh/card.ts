@@ -5,17 +5,6 @@ export const card: LabCard = {
   family: 'services',
   summary:
     'Put a proxy beside every instance, and set routes, retries and certificates for all from one place.',
-  keywords: [
-    'sidecar',
-    'istio',
-    'envoy',
-    'linkerd',
-    'control plane',
-    'canary',
-    'mtls',
-    'certificate',
-    'retry budget',
-    'cloudflare outage',
-  ],
+  question: 'What if every proxy retries?',
   order: 3,
 };

@@ -20,6 +20,7 @@ import { outcomesOf } from '../../scenario/outcome';
 import { checkScenario } from '../../scenario/schema';
 import type { CodeFile } from '../../scenario/story';
 import { FAMILIES, type ChartSeries } from '../../scenario/types';
+import { wordsOf } from '../words';
 import { ACTION_SEC, userActionsOf, HEALED_SEC, messageActions, WELL_SECS } from './user-actions';
 import { testCauses } from './causes';
 import { sharedRun } from './experiments';
@@ -76,8 +77,12 @@ function testData({ id, card, lab }: OpenedLab): void {
     expect(FAMILIES.map((family) => family.id)).toContain(card.family);
     expect(card.summary).toSatisfy(isSentence);
     expect(card.summary.slice(0, -1)).not.toContain('. ');
-    expect(card.keywords.length).toBeGreaterThan(2);
-    expectUnique(card.keywords);
+    expect(card.question).toMatch(/^[A-Z].{9,42}\?$/);
+    const { keywords, products, symptoms } = wordsOf(id);
+    for (const list of [keywords, products, symptoms]) {
+      expect(list.length).toBeGreaterThan(2);
+      expectUnique(list);
+    }
   });
 
   it('has a scenario that can be run', () => {

@@ -5,6 +5,6 @@ export const card: LabCard = {
   family: 'services',
   summary:
     'Try five attacks on a simulated shop, and see which defence stops which, and whom else it refuses.',
-  keywords: ['sql injection', 'xss', 'csrf', 'idor', 'waf', 'csp', 'samesite', 'stride', 'owasp', 'security'],
+  question: 'Which defence stops which attack?',
   order: 9,
 };

@@ -5,17 +5,6 @@ export const card: LabCard = {
   family: 'consensus',
   summary:
     'The protocol of ZooKeeper: a new leader first gives its whole log to a majority, and only then takes writes.',
-  keywords: [
-    'zookeeper',
-    'atomic broadcast',
-    'consensus',
-    'leader election',
-    'epoch',
-    'zxid',
-    'primary order',
-    'primary-backup',
-    'stale read',
-    'session',
-  ],
+  question: 'Does the order survive a new leader?',
   order: 3,
 };

@@ -4,16 +4,6 @@ export const card: LabCard = {
   title: 'Zero trust',
   family: 'services',
   summary: 'Check the token, the device and the risk of every request, and record what was decided.',
-  keywords: [
-    'jwt',
-    'token',
-    'alg none',
-    'revocation',
-    'authorisation',
-    'rbac',
-    'policy engine',
-    'audit log',
-    'fail closed',
-  ],
+  question: 'What can a stolen token do?',
   order: 8,
 };

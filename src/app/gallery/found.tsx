@@ -1,0 +1,43 @@
+import type { Hit } from '../search/search';
+import { LabLink } from './lab-link';
+import styles from './map.module.css';
+
+export { searchLabs } from '../search/search';
+
+const SHOWN = 4;
+const QUOTED = 60;
+
+/** How many labs match, and the best of them: on the map they may be out of sight. */
+export function Found({ text, hits }: { text: string; hits: readonly Hit[] }) {
+  const quoted = `“${text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text}”`;
+  const best = hits.at(0)?.lab.title;
+  return (
+    <>
+      <p role="status">
+        {best === undefined ? (
+          <>
+            <b>No lab matches {quoted}.</b> Try a product, such as “redis”, or what goes wrong, such as “out
+            of memory”.
+          </>
+        ) : (
+          <>
+            <b>
+              {hits.length} {hits.length === 1 ? 'lab matches' : 'labs match'} {quoted}.
+            </b>{' '}
+            Enter opens {best}.
+            {hits.length > SHOWN && ` These are the best ${String(SHOWN)}; the map marks them all.`}
+          </>
+        )}
+      </p>
+      {best !== undefined && (
+        <ol className={styles.best} aria-label="Best matches">
+          {hits.slice(0, SHOWN).map(({ lab, by }) => (
+            <li key={lab.id}>
+              <LabLink lab={lab}>{by !== null && <q>{by}</q>}</LabLink>
+            </li>
+          ))}
+        </ol>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,20 @@
+import type { ReactNode } from 'react';
+import { BrandMark } from '../shell/brand-mark';
+import { Notices } from '../shell/notices';
+import { ThemeButton } from '../shell/theme-button';
+import styles from './gallery.module.css';
+
+/** The bar at the top of a page without a lab. It stays in sight, and so do its notices. */
+export function Head({ children }: { children: ReactNode }) {
+  return (
+    <header className={styles.head}>
+      <BrandMark />
+      <span className={styles.brand}>Faultline</span>
+      {children}
+      <ThemeButton />
+      <div className={styles.notices}>
+        <Notices />
+      </div>
+    </header>
+  );
+}

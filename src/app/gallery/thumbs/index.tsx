@@ -1,0 +1,13 @@
+import { DRAWINGS } from './drawings';
+
+/** The thumbnail of a lab. The question beside it says the same in words. */
+export function Thumb({ labId }: { labId: string }) {
+  const shapes = DRAWINGS[labId]?.flat() ?? [];
+  return (
+    <svg viewBox="0 0 120 72" strokeLinecap="round" strokeLinejoin="round" aria-hidden="true">
+      {shapes.map((shape, index) => (
+        <path key={index} {...shape} />
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,118 @@
+/** The shapes of which thumbnails are drawn, on a sheet of 120 × 72. Pure. */
+
+export interface Shape {
+  d: string;
+  fill: string;
+  fillOpacity?: number;
+  stroke?: string;
+  strokeWidth?: number;
+  strokeDasharray?: string;
+  transform?: string;
+}
+
+/** A thumbnail: shapes, and groups of them, from the back to the front. */
+export type Drawing = readonly (Shape | readonly Shape[])[];
+
+/** The colours, by the letters that name them in a drawing. */
+const INKS: Readonly<Record<string, string>> = {
+  a: 'acc',
+  w: 'warn-fill',
+  b: 'bad',
+  g: 'ok',
+  p: 'you',
+  v: 'r3',
+  t: 'r4',
+  y: 'r2',
+  k: 'link',
+  i: 'ink',
+};
+
+const colour = (ink: string): string => `var(--${String(INKS[ink.toLowerCase()])})`;
+
+/**
+ * A small letter fills with its colour, and a capital outlines. `d` is dim blue, `n` dim grey, and `x` the dashed
+ * outline of what is gone.
+ */
+function shape(d: string, look: string): Shape {
+  if (look === 'd' || look === 'n') return { d, fill: colour(look === 'd' ? 'a' : 'k'), fillOpacity: 0.36 };
+  if (look === 'x') return dashed(d, 'b');
+  return look in INKS ? { d, fill: colour(look) } : line(d, look, 1.6);
+}
+
+export function line(d: string, ink = 'k', strokeWidth = 2): Shape {
+  return { d, fill: 'none', stroke: colour(ink), strokeWidth };
+}
+
+export function dashed(d: string, ink = 'k'): Shape {
+  return { ...line(d, ink, 1.8), strokeDasharray: '2 4' };
+}
+
+const path = (...parts: readonly (string | number)[]): string => parts.join(' ');
+
+export function box(x: number, y: number, width: number, height: number, look: string): Shape {
+  const r = Math.min(3, width / 2, height / 2);
+  const [w, h] = [width - 2 * r, height - 2 * r];
+  const corner = (dx: number, dy: number): string => path('a', r, r, '0 0 1', dx * r, dy * r);
+  const sides = [
+    'h',
+    w,
+    corner(1, 1),
+    'v',
+    h,
+    corner(-1, 1),
+    'h',
+    -w,
+    corner(-1, -1),
+    'v',
+    -h,
+    corner(1, -1),
+  ];
+  return shape(path('M', x + r, y, ...sides, 'z'), look);
+}
+
+export function dot(x: number, y: number, r: number, look: string): Shape {
+  return shape(path('M', x - r, y, 'a', r, r, '0 1 0', 2 * r, 0, 'a', r, r, '0 1 0', -2 * r, 0), look);
+}
+
+/** A curve from left to right, as between two cards. */
+export function wire(x1: number, y1: number, x2: number, y2: number): Shape {
+  return line(path('M', x1, y1, 'C', (x1 + x2) / 2, y1, (x1 + x2) / 2, y2, x2, y2), 'k', 1.8);
+}
+
+/** An open vessel that stands at the floor of the sheet. */
+export function vessel(x: number, width: number, ink: string, top = 14): Shape {
+  return line(path('M', x, top, 'V 62 h', width, 'V', top), ink, 2.5);
+}
+
+export function cross(x: number, y: number, r: number): Shape {
+  return line(path('M', x - r, y - r, 'l', 2 * r, 2 * r, 'm 0', -2 * r, 'l', -2 * r, 2 * r), 'b', 2.5);
+}
+
+/** One thing for each letter of rows such as `aab/a.a`. A point leaves its place empty. */
+function each(rows: string, draw: (column: number, row: number, look: string) => Shape): Shape[] {
+  return rows
+    .split('/')
+    .flatMap((looks, row) =>
+      Array.from(looks).flatMap((look, column) => (look === '.' ? [] : draw(column, row, look))),
+    );
+}
+
+/** Boxes of one size in rows, 3 apart. */
+export function grid(x: number, y: number, width: number, height: number, rows: string): Shape[] {
+  return each(rows, (column, row, look) =>
+    box(x + column * (width + 3), y + row * (height + 3), width, height, look),
+  );
+}
+
+/** Dots in rows, whose middles are `step` apart. */
+export function dots(x: number, y: number, r: number, step: number, rows: string): Shape[] {
+  return each(rows, (column, row, look) => dot(x + column * step, y + row * step, r, look));
+}
+
+/** Dots on a circle around the middle of the sheet, clockwise from the top. */
+export function ring(looks: string, r: number): Shape[] {
+  return Array.from(looks, (look, i) => {
+    const angle = (2 * Math.PI * i) / looks.length;
+    return dot(60 + 27 * Math.sin(angle), 37 - 27 * Math.cos(angle), r, look);
+  });
+}

@@ -1,0 +1,54 @@
+import { useEffect } from 'react';
+import { Link } from 'wouter';
+import { Button } from '../../ui/button';
+import { classes } from '../../ui/classes';
+import gallery from '../gallery/gallery.module.css';
+import { Head } from '../gallery/head';
+import story from '../panels/story.module.css';
+import { roundOf, ROUTE_ROUND } from '../progress/answers';
+import { ProgressBar } from '../progress/progress-bar';
+import { useProgress } from '../progress/store';
+import { Asking } from './asking';
+import { turnTo } from './heading';
+import styles from './interview.module.css';
+import { Setup } from './setup';
+import { Summary } from './summary';
+
+/** The interview over a route: the choice of a round, its questions, and its summary. */
+export function InterviewPage() {
+  useProgress();
+  useEffect(() => {
+    document.title = 'Interview · Faultline';
+  }, []);
+  const last = roundOf(ROUTE_ROUND);
+  const round = last?.isClosed === true ? null : last;
+  return (
+    <div className={gallery.gallery}>
+      <Head>
+        <Link href="/">All labs</Link>
+      </Head>
+      <main className={classes(story.story, styles.page)}>
+        {!round ? (
+          <>
+            <Setup last={last?.topic} />
+            <footer>
+              <ProgressBar />
+            </footer>
+          </>
+        ) : round.at < round.steps.length ? (
+          <Asking key={round.at} id={ROUTE_ROUND} round={round} isInLab={false} />
+        ) : (
+          <Summary id={ROUTE_ROUND} round={round} isInLab={false}>
+            <Button
+              onClick={() => {
+                turnTo(ROUTE_ROUND, { ...round, isClosed: true });
+              }}
+            >
+              Choose a new round
+            </Button>
+          </Summary>
+        )}
+      </main>
+    </div>
+  );
+}

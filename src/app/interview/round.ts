@@ -1,0 +1,57 @@
+/** The course of a round of questions. Pure. */
+import type { Mark, Round, Step } from '../progress/answers';
+import type { Question } from './questions';
+
+type Asked = Pick<Step, 'lab' | 'words'>;
+
+export const isSame = (a: Asked, b: Asked): boolean => a.lab === b.lab && a.words === b.words;
+
+export function roundWith(topic: string, questions: readonly Asked[]): Round {
+  return { topic, steps: questions.map(({ lab, words }) => ({ lab, words })), at: 0, atMs: 0 };
+}
+
+/**
+ * The questions of a new round, the easy ones first. Places go first to those marked *Ask again*, then to new ones,
+ * then to those that have been known for longest.
+ */
+export function choose(
+  questions: readonly Question[],
+  length: number,
+  markOf: (question: Question) => Mark | undefined,
+): Question[] {
+  const need = (question: Question): number => {
+    const mark = markOf(question);
+    return mark?.is === 'knew' ? 2 + mark.atMs : Number(!mark);
+  };
+  const easyFirst = questions.toSorted((a, b) => a.rank - b.rank);
+  const needs = new Map(easyFirst.map((question) => [question, need(question)]));
+  const chosen = easyFirst.toSorted((a, b) => (needs.get(a) ?? 0) - (needs.get(b) ?? 0)).slice(0, length);
+  return easyFirst.filter((question) => chosen.includes(question));
+}
+
+/** Tells whether a step asks a question for the second time. */
+export function isRepeat({ steps }: Round, at: number): boolean {
+  const step = steps[at];
+  return step !== undefined && steps.findIndex((one) => isSame(one, step)) < at;
+}
+
+export function withShown(round: Round, isShown: boolean): Round {
+  return { ...round, steps: round.steps.map((step, at) => (at === round.at ? { ...step, isShown } : step)) };
+}
+
+/** Marks the question on screen, and goes on. With *Ask again* it comes back once, at the end of the round. */
+export function withMark(round: Round, mark: Mark['is']): Round {
+  const { at } = round;
+  const step = round.steps[at];
+  if (!step) return round;
+  const steps = round.steps.with(at, { ...step, mark }).filter((one, i) => i <= at || !isSame(one, step));
+  if (mark === 'again' && !isRepeat(round, at)) steps.push({ lab: step.lab, words: step.words });
+  return { ...round, steps, at: at + 1 };
+}
+
+/** Each question of a round once, with its latest mark in this round. */
+export function outcomesOf(round: Round): Step[] {
+  return round.steps
+    .filter((_, at) => !isRepeat(round, at))
+    .map((step) => round.steps.findLast((one) => isSame(one, step) && one.mark !== undefined) ?? step);
+}

@@ -1,0 +1,160 @@
+/** All progress as a file: saving it, loading it beside what the browser has, and deleting it. */
+import * as v from 'valibot';
+import { labEntries } from '../../labs/index';
+import { describeIssue, idText, listOf, outlawProblem } from '../../scenario/checking';
+import { sizeProblem } from '../../scenario/file';
+import { readJson } from '../../scenario/json';
+import { migrate } from '../../scenario/migrate';
+import type { Checked } from '../../scenario/schema';
+import { placeIn, readText } from '../../scenario/text';
+import { saveBlob } from '../export/save';
+import { notify } from '../run/store';
+import { fieldsOf, namesFrom, removeText } from '../storage';
+import {
+  ANSWERS,
+  answersOf,
+  keepAnswers,
+  keepMarks,
+  keepRound,
+  MARKS,
+  markSchema,
+  marksOf,
+  roundOf,
+  ROUNDS,
+  roundSchema,
+  timeSchema,
+} from './answers';
+import { DONE, doneLabs, keepPlace, lastPlace, PLACE, tellChange, tick } from './store';
+
+const VERSION = 1;
+const MOST_LABS = 500;
+/** Each new notice about progress takes the place of the last one. */
+const ABOUT = 'progress';
+
+/** An object with free names. `record` alone would take a list for one. */
+const byName = <T extends v.GenericSchema>(name: v.GenericSchema<string>, value: T) =>
+  v.pipe(
+    v.unknown(),
+    v.check((fields) => fields === fieldsOf(fields), 'must be an object'),
+    v.record(name, value),
+    v.check(
+      (fields) => Object.keys(fields).length <= MOST_LABS,
+      `must have at most ${String(MOST_LABS)} fields`,
+    ),
+  );
+
+const fileSchema = v.strictObject({
+  $schema: v.optional(v.string()),
+  faultline: v.literal('progress'),
+  version: v.number(),
+  done: v.optional(listOf(idText, MOST_LABS, 'labs'), []),
+  place: v.nullish(v.strictObject({ lab: idText, atMs: timeSchema }), null),
+  answers: v.optional(byName(idText, byName(v.string(), v.string('must be a text'))), {}),
+  marks: v.optional(byName(idText, byName(v.string(), markSchema)), {}),
+  rounds: v.optional(byName(idText, roundSchema), {}),
+});
+type Progress = v.InferOutput<typeof fileSchema>;
+
+/** What is stored under the names with this beginning, by the rest of the name. */
+function stored<T>(start: string, read: (id: string) => T | null): Record<string, T> {
+  const ids = namesFrom(start).map((name) => name.slice(start.length));
+  return Object.fromEntries(
+    ids.sort().flatMap((id) => {
+      const value = v.is(idText, id) ? read(id) : null;
+      return value === null ? [] : [[id, value] as const];
+    }),
+  );
+}
+
+export function currentProgress(): Progress {
+  return {
+    faultline: 'progress',
+    version: VERSION,
+    done: doneLabs(),
+    place: lastPlace(),
+    answers: stored(ANSWERS, (lab) => Object.fromEntries(answersOf(lab))),
+    marks: stored(MARKS, (lab) => Object.fromEntries(marksOf(lab))),
+    rounds: stored(ROUNDS, roundOf),
+  };
+}
+
+/** `3 ticks, 1 mark and 2 typed answers` */
+function countOf({ done, marks, answers }: Progress): string {
+  const some = (count: number, thing: string): string => `${String(count)} ${thing}${count === 1 ? '' : 's'}`;
+  const all = (byLab: Record<string, object>): number =>
+    Object.values(byLab).flatMap((one) => Object.keys(one)).length;
+  return `${some(new Set(done).size, 'tick')}, ${some(all(marks), 'interview mark')} and ${some(all(answers), 'typed answer')}`;
+}
+
+export function saveProgress(): void {
+  const progress = currentProgress();
+  const name = 'faultline.progress.json';
+  saveBlob(new Blob([`${JSON.stringify(progress, null, 2)}\n`], { type: 'application/json' }), name);
+  notify(`Saved ${name}, with ${countOf(progress)}.`, 'calm', undefined, ABOUT);
+}
+
+export function resetProgress(): void {
+  for (const name of [DONE, PLACE, ...[ANSWERS, MARKS, ROUNDS].flatMap(namesFrom)]) removeText(name);
+  tellChange();
+  notify('Your progress is deleted.', 'calm', undefined, ABOUT);
+}
+
+/** Tells whether a file calls itself progress, even if it is damaged further on. */
+export function isProgress(bytes: Uint8Array): boolean {
+  const read = readText(bytes);
+  return read.ok && /(?<!\\)"faultline"\s*:\s*"progress"/.test(read.value.text);
+}
+
+/** Reads a file. The problem is a sentence, or the end of one. */
+function readProgress(bytes: Uint8Array): Checked<Progress> {
+  const refused = (problem: string): Checked<never> => ({ ok: false, problem });
+  const read = readText(bytes);
+  if (!read.ok) return refused(`${read.problem}.`);
+  const { text, foreignAt } = read.value;
+  if (foreignAt >= 0) return refused(`it is not UTF-8 (${placeIn(text, foreignAt)}): save it as UTF-8.`);
+  const json = readJson(text);
+  if (!json.ok) return refused(`it is not JSON (${json.problem}).`);
+  const { value, placeOf } = json.value;
+  const { faultline, version } = fieldsOf(value);
+  if (faultline !== 'progress')
+    return refused('it holds no progress. Choose a file that “Save progress” has made.');
+  const whereabouts = (path: readonly PropertyKey[]): string => ` (${placeOf(path)})`;
+  const problem = outlawProblem(value, 'progress', whereabouts);
+  if (problem !== null) return refused(problem);
+  const current = migrate(value, version, VERSION, {}, 'progress');
+  if (!current.ok) return current;
+  const parsed = v.safeParse(fileSchema, current.value, { abortEarly: true });
+  return parsed.success
+    ? { ok: true, value: parsed.output }
+    : refused(describeIssue(parsed.issues[0], 'progress', whereabouts));
+}
+
+/** Ticks and answers are added. Of two marks, places or rounds, the later one counts. */
+function merge({ done, place, answers, marks, rounds }: Progress): void {
+  tick(done);
+  if (place && place.atMs > (lastPlace()?.atMs ?? -1)) keepPlace(place);
+  for (const [lab, more] of Object.entries(answers)) keepAnswers(lab, answersOf(lab, more));
+  for (const [lab, more] of Object.entries(marks)) keepMarks(lab, marksOf(lab, more));
+  for (const [id, round] of Object.entries(rounds)) {
+    if (round.atMs > (roundOf(id)?.atMs ?? -1)) keepRound(id, round, round.atMs);
+  }
+}
+
+/** Adds the progress of a file to that of this browser. A sentence says what came, or why nothing did. */
+export async function loadProgress(file: File): Promise<void> {
+  const { name } = file;
+  const tooLarge = sizeProblem(name, file.size);
+  const read = tooLarge === null ? readProgress(new Uint8Array(await file.arrayBuffer())) : null;
+  if (!read?.ok) {
+    notify(tooLarge ?? `${name} was not loaded: ${read?.problem ?? ''}`, 'bad', undefined, ABOUT);
+    return;
+  }
+  merge(read.value);
+  const { done, answers, marks } = read.value;
+  const foreign = [...done, ...Object.keys({ ...answers, ...marks })].find(
+    (lab) => !labEntries.some(({ id }) => id === lab),
+  );
+  const more =
+    foreign === undefined ? '' : ` This page has no lab “${foreign}”: its progress is kept, but not shown.`;
+  notify(`Loaded ${name}: ${countOf(read.value)} were merged with yours.${more}`, 'calm', undefined, ABOUT);
+}

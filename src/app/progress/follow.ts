@@ -1,0 +1,16 @@
+import { useBeats } from '../beats/store';
+import { keepPlace, tick } from './store';
+
+const THIRD_BEAT = 2;
+
+/**
+ * Remembers an open lab as the place to go on, and ticks it when its third beat is played.
+ * @param isPlace false where the lab only serves a talk or an interview
+ * @returns a function that ends this
+ */
+export function followProgress(labId: string, isPlace: boolean): () => void {
+  if (isPlace) keepPlace({ lab: labId, atMs: Date.now() });
+  return useBeats.subscribe(({ last }, before) => {
+    if (last !== before.last && last?.index === THIRD_BEAT) tick([labId]);
+  });
+}

@@ -1,0 +1,112 @@
+/** Turns text into the terms that a search compares: without filler, word endings and variants of spelling. Pure. */
+
+const FILLER = new Set(
+  `a about after also am an and any are as at be because been before being but by can cannot cant could did didnt do does
+  doesnt dont each even ever find for from get gets getting go goes going got had happen happens has have having help how
+  i if im in into is isnt issue issues it its ive just keep keeps kept lab labs learn me mine must my need never no not of
+  on or our ours please problem problems really seem seems should show shows so some something such than that the their
+  them then there these they thing things this those to us use very want was wasnt we were what when whenever where which
+  while who why will with wont would you your`.split(/\s+/),
+);
+
+/** Words that mean the same in a search. */
+const ALIKE = [
+  'twice double doubled duplicate duplicated duplicates duplication dupe',
+  'charge billed debited',
+  'user customer buyer visitor people',
+  'payment pay paid paying',
+  'lost lose losing loss missing disappear vanish',
+  'stale outdated obsolete',
+  'slow slowly slowness sluggish',
+  'crash die dies died dying',
+  'hang hung stuck freeze frozen',
+  'fail failure',
+  'write wrote written',
+  'send sent',
+  'run ran',
+  'see seen saw',
+  'steal stole stolen',
+  'database db',
+  'message msg',
+  'kubernetes k8s',
+  'postgres postgresql pg',
+  'mongodb mongo',
+  'rabbitmq rabbit',
+  'memcached memcache',
+  'zookeeper zk',
+  'opentelemetry otel',
+  'idempotency idempotent idempotence',
+  'replication replicate',
+  'consistency consistent',
+  'inconsistency inconsistent',
+  'invalidation invalidate',
+  'eviction evict',
+  'election elect',
+  'expire expiry expiration',
+  'synchronous sync',
+  'asynchronous async',
+  'website site',
+  'centre center datacentre datacenter',
+];
+
+/** A word without its ending, in British spelling or not: `charged`, `charges` and `charging` are one. */
+function stemOf(word: string): string {
+  if (word.length <= 3 || /\d/.test(word)) return word;
+  const one = word
+    .replace(/(?<=..)ie[sd]$/, 'y')
+    .replace(/(?<![sui])s$/, '')
+    .replace(/(?<=...)iz(?=e|ing|a)/, 'is')
+    .replace(/(?<=...)our$/, 'or');
+  const bare = one.replace(/(?<=[aeiouy].*)(?<=...)(?:ing|(?<!e)ed)$/, '');
+  return bare.replace(/(?<=...)e$/, '').replace(/(?<=..)([^aeiou])\1$/, '$1');
+}
+
+const SAME_AS = new Map(
+  ALIKE.flatMap((words) => {
+    const [first = '', ...others] = words.split(' ').map(stemOf);
+    return others.map((other) => [other, first] as const);
+  }),
+);
+
+/** The words of a text, in small letters and without accents. */
+export function wordsIn(text: string): string[] {
+  const plain = text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[\p{M}\p{Cf}'’]/gu, '')
+    .replace(/\b(?:(?:two|2|multiple|several) times|more than once)\b/g, 'twice')
+    .replace(/\btim(?:e|es|ed|ing) out\b/g, 'timeout');
+  return plain.match(/[\p{L}\p{N}]+/gu) ?? [];
+}
+
+export function isFiller(word: string): boolean {
+  return FILLER.has(word);
+}
+
+export function termOf(word: string): string {
+  const stem = stemOf(word);
+  return SAME_AS.get(stem) ?? stem;
+}
+
+/** The words of the table of equal words. A typo in them is mended too. */
+export const ALIKE_WORDS = ALIKE.flatMap((words) => words.split(' '));
+
+/** The number of letters that must be added, removed, changed or swapped to make one word of the other. */
+export function typosBetween(a: string, b: string): number {
+  const width = b.length + 1;
+  /** The typos between the first i letters of one word and the first j of the other. */
+  const table: number[] = [];
+  const at = (i: number, j: number): number => (i === 0 || j === 0 ? i + j : (table[i * width + j] ?? 0));
+  for (let i = 1; i <= a.length; i++) {
+    for (let j = 1; j <= b.length; j++) {
+      const isSwapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
+      table[i * width + j] = Math.min(
+        at(i - 1, j) + 1,
+        at(i, j - 1) + 1,
+        at(i - 1, j - 1) + Number(a[i - 1] !== b[j - 1]),
+        isSwapped ? at(i - 2, j - 2) + 1 : Infinity,
+      );
+    }
+  }
+  return at(a.length, b.length);
+}

@@ -1,0 +1,35 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'rest',
+    'http',
+    'pagination',
+    'cursor',
+    'offset',
+    'etag',
+    'status code',
+    'problem details',
+    'versioning',
+    'hateoas',
+    'merge patch',
+  ],
+  products: ['rest', 'openapi', 'swagger', 'json:api', 'postman', 'github api', 'stripe'],
+  symptoms: [
+    '200 ok with an error',
+    'errors are hidden from monitoring',
+    'which status code',
+    '500 internal server error',
+    '404',
+    '400',
+    '412',
+    '304',
+    'pages skip or repeat items',
+    'duplicates when paging',
+    'a change breaks old clients',
+    'breaking change',
+    'backward compatibility',
+    'two edits overwrite each other',
+    'restful',
+  ],
+};

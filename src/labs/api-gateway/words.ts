@@ -1,0 +1,42 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'reverse proxy',
+    'authentication',
+    'http status',
+    '401',
+    '403',
+    '429',
+    '503',
+    'nginx',
+    'kong',
+    'cache key',
+    'steam',
+  ],
+  products: [
+    'kong',
+    'apigee',
+    'aws api gateway',
+    'tyk',
+    'zuul',
+    'spring cloud gateway',
+    'nginx',
+    'traefik',
+    'envoy',
+    'krakend',
+  ],
+  symptoms: [
+    '401 unauthorized',
+    '403 forbidden',
+    'the auth service is overloaded',
+    'flood of forged tokens',
+    'why was my request refused',
+    'users see the data of another user',
+    'api keys',
+    'order of middleware',
+    'single entry point',
+    'backend for frontend',
+    'bff',
+  ],
+};

@@ -1,0 +1,42 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'replacement policy',
+    'LRU',
+    'LFU',
+    'FIFO',
+    'CLOCK',
+    'SIEVE',
+    'ARC',
+    'W-TinyLFU',
+    'Belady',
+    'hit ratio',
+    'Zipf',
+    'scan resistance',
+  ],
+  products: [
+    'redis',
+    'memcached',
+    'caffeine',
+    'guava',
+    'ehcache',
+    'valkey',
+    'elasticache',
+    'varnish',
+    'hazelcast',
+  ],
+  symptoms: [
+    'the cache is full',
+    'low hit rate',
+    'too many cache misses',
+    'popular keys are evicted',
+    'a batch job flushes the cache',
+    'cache pollution',
+    'cache thrashing',
+    'maxmemory',
+    'least recently used',
+    'least frequently used',
+    'how large should the cache be',
+  ],
+};

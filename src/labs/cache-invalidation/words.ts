@@ -1,0 +1,42 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'stale',
+    'TTL',
+    'sliding expiry',
+    'write-invalidate',
+    'write-update',
+    'pub/sub',
+    'tags',
+    'surrogate keys',
+    'versioned keys',
+    'cache busting',
+    'purge',
+    'lost message',
+  ],
+  products: [
+    'redis',
+    'fastly',
+    'varnish',
+    'cloudflare',
+    'cloudfront',
+    'memcached',
+    'cdn',
+    'akamai',
+    'next.js',
+  ],
+  symptoms: [
+    'stale',
+    'stale data',
+    'stale cache',
+    'users see old data',
+    'old price is still shown',
+    'changes do not show up',
+    'the cache is not updated',
+    'servers show different values',
+    'wrong price',
+    'have to clear the cache',
+    'old content after a deploy',
+  ],
+};

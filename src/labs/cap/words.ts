@@ -1,0 +1,41 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'cap theorem',
+    'consistency',
+    'availability',
+    'partition tolerance',
+    'network partition',
+    'split brain',
+    'majority',
+    'conflict',
+    'pacelc',
+    'brewer',
+  ],
+  products: [
+    'jepsen',
+    'cassandra',
+    'dynamodb',
+    'mongodb',
+    'couchdb',
+    'riak',
+    'spanner',
+    'cockroachdb',
+    'etcd',
+  ],
+  symptoms: [
+    'split brain',
+    'network split',
+    'netsplit',
+    'data centres cannot reach each other',
+    'both sides accept writes',
+    'replicas disagree',
+    'conflicting writes',
+    'data diverged',
+    'consistency or availability',
+    'cp or ap',
+    'stale data during a partition',
+    'crdt',
+  ],
+};

@@ -1,0 +1,41 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'messaging',
+    'websocket',
+    'reconnect',
+    'thundering herd',
+    'jitter',
+    'sequence numbers',
+    'fencing',
+    'schema evolution',
+    'slack',
+  ],
+  products: [
+    'slack',
+    'whatsapp',
+    'discord',
+    'telegram',
+    'messenger',
+    'socket.io',
+    'signalr',
+    'phoenix channels',
+    'pusher',
+    'xmpp',
+    'matrix',
+  ],
+  symptoms: [
+    'reconnect storm',
+    'all clients reconnect at once',
+    'connections drop',
+    'websockets disconnect',
+    'chat messages out of order',
+    'chat message shown twice',
+    'offline messages',
+    'push notifications',
+    'presence',
+    'real time',
+    'design a chat system',
+  ],
+};

@@ -1,0 +1,35 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'consistency',
+    'linearizable',
+    'sequential',
+    'causal',
+    'eventual',
+    'bounded staleness',
+    'read your writes',
+    'monotonic reads',
+    'monotonic writes',
+    'writes follow reads',
+    'session guarantees',
+    'session token',
+    'sticky session',
+    'stale read',
+    'geo-replication',
+  ],
+  products: ['cosmos db', 'jepsen', 'mongodb', 'dynamodb', 'spanner', 's3', 'firestore', 'cassandra'],
+  symptoms: [
+    'eventual consistency',
+    'strong consistency',
+    'my comment vanished after a reload',
+    'data appears and disappears',
+    'users do not see their own write',
+    'read after write',
+    'values go back in time',
+    'the reply comes before the question',
+    'different result on every refresh',
+    'stale reads',
+    'inconsistent reads',
+  ],
+};

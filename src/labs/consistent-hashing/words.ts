@@ -1,0 +1,41 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'hash ring',
+    'virtual nodes',
+    'rendezvous',
+    'jump hash',
+    'maglev',
+    'bounded loads',
+    'modulo',
+    'rehashing',
+    'hot key',
+    'ketama',
+    'murmur3',
+  ],
+  products: [
+    'ketama',
+    'memcached',
+    'cassandra',
+    'dynamo',
+    'riak',
+    'redis cluster',
+    'twemproxy',
+    'envoy',
+    'scylladb',
+    'akamai',
+  ],
+  symptoms: [
+    'adding a node empties the cache',
+    'all keys moved',
+    'hit rate drops after adding a server',
+    'keys are spread unevenly',
+    'vnodes',
+    'hash mod n',
+    'hash slots',
+    'token ring',
+    'distributed hash table',
+    'dht',
+  ],
+};

@@ -1,0 +1,41 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'graphql',
+    'n+1',
+    'dataloader',
+    'batching',
+    'connection pool',
+    'resolver',
+    'depth limit',
+    'query cost',
+    'orm',
+  ],
+  products: [
+    'apollo',
+    'dataloader',
+    'hibernate',
+    'jpa',
+    'prisma',
+    'rails activerecord',
+    'django',
+    'sqlalchemy',
+    'entity framework',
+    'hasura',
+    'sequelize',
+    'relay',
+  ],
+  symptoms: [
+    'n+1 queries',
+    'too many queries',
+    'one query for each row',
+    'hundreds of sql queries for one page',
+    'the list page is slow',
+    'slow queries',
+    'lazy loading',
+    'eager loading',
+    'chatty',
+    'deeply nested query',
+  ],
+};

@@ -1,0 +1,43 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'liveness',
+    'readiness',
+    'probe',
+    'kubernetes',
+    'restart loop',
+    'flapping',
+    'gray failure',
+    'outlier ejection',
+    'degraded',
+    'start-up',
+  ],
+  products: [
+    'kubernetes',
+    'kubelet',
+    'docker',
+    'ecs',
+    'spring boot actuator',
+    'consul',
+    'haproxy',
+    'elb',
+    'systemd',
+    'openshift',
+  ],
+  symptoms: [
+    'crashloopbackoff',
+    'pods keep restarting',
+    'container restarts in a loop',
+    'crash loop',
+    'server is up but does not answer',
+    'deadlock',
+    'the process hangs',
+    'zombie server',
+    'healthy but users see errors',
+    'marked unhealthy',
+    'healthz',
+    'killed while starting',
+    'watchdog',
+  ],
+};

@@ -1,0 +1,43 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'cron',
+    'distributed cron',
+    'cronjob',
+    'daylight saving time',
+    'time zone',
+    'misfire',
+    'catch up',
+    'concurrency policy',
+    'thundering herd',
+    'lease',
+    'fencing token',
+    'exactly once',
+    'system design',
+  ],
+  products: [
+    'quartz',
+    'airflow',
+    'kubernetes cronjob',
+    'celery beat',
+    'hangfire',
+    'eventbridge',
+    'sidekiq',
+    'temporal',
+    'crontab',
+    'jenkins',
+  ],
+  symptoms: [
+    'the job did not run',
+    'the cron job ran twice',
+    'the nightly job was missed',
+    'scheduled task was skipped',
+    'runs overlap',
+    'all jobs start at midnight',
+    'dst',
+    'summer time',
+    'backfill',
+    'design a job scheduler',
+  ],
+};

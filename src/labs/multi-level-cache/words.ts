@@ -1,0 +1,43 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'browser cache',
+    'CDN',
+    'edge',
+    'reverse proxy',
+    'L1',
+    'L2',
+    'buffer pool',
+    'inclusive',
+    'exclusive',
+    'victim cache',
+    'tiered cache',
+    'stale copy',
+  ],
+  products: [
+    'cdn',
+    'cloudflare',
+    'cloudfront',
+    'akamai',
+    'fastly',
+    'varnish',
+    'nginx',
+    'squid',
+    'redis',
+    'caffeine',
+  ],
+  symptoms: [
+    'the origin is overloaded',
+    'pages load slowly',
+    'the website is slow',
+    'which cache is useless',
+    'too many cache layers',
+    'content delivery network',
+    'cache-control',
+    'static files',
+    'cache hierarchy',
+    'went viral',
+    'origin shield',
+  ],
+};

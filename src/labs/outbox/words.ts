@@ -1,0 +1,40 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'transactional outbox',
+    'inbox',
+    'dual write',
+    'lost event',
+    'phantom event',
+    'polling publisher',
+    'log tailing',
+    'change data capture',
+    'cdc',
+    'debezium',
+    'message relay',
+    'idempotent consumer',
+    'exactly once',
+  ],
+  products: [
+    'debezium',
+    'kafka connect',
+    'masstransit',
+    'nservicebus',
+    'dynamodb streams',
+    'kafka',
+    'rabbitmq',
+    'postgres',
+  ],
+  symptoms: [
+    'saved but the event was never sent',
+    'events are missing',
+    'the event was never published',
+    'database and broker are out of sync',
+    'event sent but the transaction rolled back',
+    'the order was never shipped',
+    'the broker was down',
+    'duplicate events',
+    'write to the database and publish',
+  ],
+};

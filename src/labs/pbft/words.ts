@@ -1,0 +1,30 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'consensus',
+    'byzantine',
+    'practical byzantine fault tolerance',
+    'bft',
+    '3f+1',
+    'quorum certificate',
+    'equivocation',
+    'view change',
+    'checkpoint',
+    'blockchain',
+    'castro',
+    'liskov',
+  ],
+  products: ['tendermint', 'cometbft', 'hyperledger', 'hotstuff', 'cosmos sdk', 'ethereum', 'bitcoin'],
+  symptoms: [
+    'a node lies',
+    'malicious node',
+    'a replica is compromised',
+    'traitor',
+    'byzantine generals',
+    'nodes send conflicting messages',
+    'untrusted participants',
+    'double spend',
+    'crypto',
+  ],
+};

@@ -1,0 +1,31 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'sidecar',
+    'istio',
+    'envoy',
+    'linkerd',
+    'control plane',
+    'canary',
+    'mtls',
+    'certificate',
+    'retry budget',
+    'cloudflare outage',
+  ],
+  products: ['istio', 'envoy', 'linkerd', 'cilium', 'consul connect', 'kuma', 'app mesh', 'kubernetes'],
+  symptoms: [
+    'retries multiply',
+    'retry amplification',
+    'certificate expired',
+    'tls handshake fails',
+    'bad config pushed everywhere',
+    'canary release',
+    'blue green deploy',
+    'traffic splitting',
+    'no healthy upstream',
+    'mutual tls',
+    'proxy adds latency',
+    'microservices',
+  ],
+};

@@ -1,0 +1,43 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'hedged request',
+    'backup request',
+    'tied request',
+    'good enough',
+    'fan-out',
+    'scatter-gather',
+    'p99',
+    'percentile',
+    'straggler',
+    'speculative retry',
+    'the tail at scale',
+  ],
+  products: [
+    'elasticsearch',
+    'opensearch',
+    'solr',
+    'grpc hedging',
+    'bigtable',
+    'cassandra',
+    'hdfs',
+    'mapreduce',
+    'envoy',
+  ],
+  symptoms: [
+    'p99 is high',
+    'p95',
+    'p999',
+    'some requests are very slow',
+    'sometimes slow',
+    'random slow requests',
+    'latency spikes',
+    'the average is fine but users complain',
+    'long tail',
+    'slow outliers',
+    'search is slow',
+    'waits for the slowest server',
+    'high latency',
+  ],
+};

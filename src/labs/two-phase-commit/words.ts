@@ -1,0 +1,43 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'atomic commit',
+    '2pc',
+    'three-phase commit',
+    '3pc',
+    'distributed transaction',
+    'xa',
+    'coordinator',
+    'in doubt',
+    'blocking',
+    'presumed abort',
+    'cooperative termination',
+    'heuristic decision',
+    'write-ahead log',
+    'locks',
+  ],
+  products: [
+    'xa',
+    'jta',
+    'atomikos',
+    'narayana',
+    'msdtc',
+    'seata',
+    'spanner',
+    'postgres prepared transactions',
+    'mysql',
+  ],
+  symptoms: [
+    'transactions are stuck',
+    'locks are never released',
+    'rows stay locked',
+    'the coordinator crashed',
+    'commit in two databases',
+    'transaction across databases',
+    'all or nothing',
+    'lock wait timeout',
+    'atomicity',
+    'half committed',
+  ],
+};

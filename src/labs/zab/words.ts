@@ -1,0 +1,26 @@
+import type { LabWords } from '../../scenario/types';
+
+export const words: LabWords = {
+  keywords: [
+    'zookeeper',
+    'atomic broadcast',
+    'consensus',
+    'leader election',
+    'epoch',
+    'zxid',
+    'primary order',
+    'primary-backup',
+    'stale read',
+    'session',
+  ],
+  products: ['zookeeper', 'curator', 'clickhouse keeper', 'hbase', 'hadoop', 'kafka'],
+  symptoms: [
+    'the ensemble has no leader',
+    'session expired',
+    'writes in a different order',
+    'gaps in the log',
+    'total order broadcast',
+    'znode',
+    'coordination service',
+  ],
+};
