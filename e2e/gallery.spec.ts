@@ -6,7 +6,7 @@ import { barriers, command, expect, MAIN, isAlive, labs, node, openLab, press, t
 const index = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
 const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
 
-plain('words, a still picture and the index need at most 130 KiB and 8 requests', async ({ page }) => {
+plain('words, a still picture and the map need at most 130 KiB and 8 requests', async ({ page }) => {
   const sizes: number[] = [];
   await page.route('**/*', async (route) => {
     // The page must not wait for its font, nor for the code that it fetches later.
@@ -18,7 +18,8 @@ plain('words, a still picture and the index need at most 130 KiB and 8 requests'
   await page.goto('/', { waitUntil: 'commit' });
   await expect(page.getByText('Take a server away')).toBeVisible();
   await expect(page.getByRole('img', { name: /four servers/ })).toBeVisible();
-  await expect(index(page).getByRole('link')).toHaveCount(labs.length);
+  for (const more of await index(page).getByRole('button').all()) await more.click();
+  await expect(index(page).getByRole('listitem').getByRole('link')).toHaveCount(labs.length);
   await expect(page.getByRole('link', { name: 'React Flow', exact: true })).toBeVisible();
   expect(sizes.length).toBeLessThanOrEqual(8);
   expect(sizes.reduce((sum, size) => sum + size) / 1024).toBeLessThanOrEqual(130);
@@ -40,8 +41,10 @@ test(
     await page.goto('/#/');
     await expect(line(page).getByRole('button', { name: 'Crash s2' })).toBeVisible();
     expect(await barriers(page)).toEqual([]);
-    await index(page).getByRole('link', { name: 'Saga' }).focus();
-    await expect(line(page).getByRole('button', { name: 'Crash orchestrator' })).toBeVisible();
+    await index(page).getByRole('link', { name: 'Raft' }).focus();
+    await expect(line(page).getByRole('button', { name: 'Crash the leader' })).toBeVisible();
+    // A lab plays only while the picture is in sight.
+    await page.setViewportSize({ width: 1280, height: 1000 });
     await index(page).getByRole('link', { name: 'Circuit breaker' }).hover();
     await line(page).getByRole('button', { name: 'Crash dependency' }).click();
     await expect(line(page)).toContainText('dependency crashed');

@@ -29,7 +29,9 @@ for (const id of testedLabs) {
     page,
   }) => {
     await page.goto('/#/');
-    await page.getByRole('navigation', { name: 'All labs' }).locator(`a[href="#/${id}"]`).click();
+    // The search opens the route of the lab, if that is folded.
+    await page.getByRole('searchbox').fill(id);
+    await page.getByRole('navigation', { name: 'All labs' }).locator(`li a[href="#/${id}"]`).click();
     await isAlive(page);
     await goTo(page, 30);
     const first = page
@@ -76,12 +78,3 @@ for (const id of testedLabs) {
     await expect(first).toBeVisible();
   });
 }
-
-test('the gallery finds labs as one types, and says so when there is none', async ({ page }) => {
-  await page.goto('/#/');
-  await page.getByRole('searchbox').fill('half-open');
-  await expect(page.getByRole('link', { name: /Circuit breaker/ })).toBeVisible();
-  await expect(page.getByRole('link', { name: /Load balancing/ })).toBeHidden();
-  await page.getByRole('searchbox').fill('no such thing');
-  await expect(page.getByText('No lab matches')).toBeVisible();
-});

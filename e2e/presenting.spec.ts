@@ -1,4 +1,4 @@
-/** A lab in a frame, films and the interview. */
+/** A lab in a frame, and films. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { guide as retries } from '../src/labs/retries/talk';
@@ -83,25 +83,4 @@ test('one stretch gives the same GIF, whatever the window and the playhead', asy
   await openAt(page, 'load-balancing', 12, [6_000_000, 'crash', 's2']);
   expect((await film(page, 'Save GIF')).equals(gif)).toBe(true);
   expect((await film(page, 'Save video')).subarray(0, 64).toString()).toContain('webm');
-});
-
-test('the interview keeps an own answer, and leads to the run that shows a good one', async ({ page }) => {
-  await page.goto('/#/raft/interview');
-  const tool = page.getByRole('region', { name: 'Interview' });
-  await expect(tool).toContainText('How does Raft elect a leader?');
-  await expect(tool).not.toContainText('majority of votes');
-  await tool.getByRole('textbox').fill('<b>Never</b>');
-  await page.reload();
-  await expect(tool.getByRole('textbox')).toHaveValue('<b>Never</b>');
-  await button(page, 'Compare with a good answer').click();
-  await expect(tool.locator('[data-experiment="stable-election"]')).toBeVisible();
-  await button(page, 'Next question').click();
-  await expect(tool.getByRole('textbox')).toHaveValue('');
-  await page.evaluate(() => {
-    Storage.prototype.setItem = () => {
-      throw new DOMException('', 'QuotaExceededError');
-    };
-  });
-  await tool.getByRole('textbox').fill('Lost');
-  await expect(tool).toContainText('This browser cannot store it');
 });

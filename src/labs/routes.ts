@@ -1,6 +1,6 @@
 /** The order in which a visitor goes through the labs. Every lab is on exactly one route. */
 
-interface Route {
+export interface Route {
   id: string;
   title: string;
   labs: readonly string[];

@@ -3,7 +3,7 @@ import { withCode } from '../loading/on-demand';
 import styles from './file-drop.module.css';
 import { FILE_FIELD } from './pick-file';
 
-function open(file: File): void {
+function openInLab(file: File): void {
   void withCode(
     'The code that opens files',
     () => import('./scenario-file'),
@@ -17,8 +17,17 @@ function hasOtherTaker({ target }: DragEvent): boolean {
   return target instanceof Element && target.closest('[data-takes-files]') !== null;
 }
 
-/** Opens scenario files and recordings that the user selects or drops anywhere on the page. */
-export function FileDrop() {
+interface FileDropProps {
+  open?: (file: File) => void;
+  /** The words while a file is dragged over the page. */
+  says?: string;
+}
+
+/** Opens the files that the user selects or drops anywhere on the page: by default in the lab. */
+export function FileDrop({
+  open = openInLab,
+  says = 'Drop a scenario or a recording to open it',
+}: FileDropProps) {
   const [over, setOver] = useState(false);
   useEffect(() => {
     const onDragOver = (event: DragEvent): void => {
@@ -49,7 +58,7 @@ export function FileDrop() {
       window.removeEventListener('dragleave', onDragLeave);
       window.removeEventListener('drop', onDrop);
     };
-  }, []);
+  }, [open]);
   return (
     <>
       <input
@@ -64,7 +73,7 @@ export function FileDrop() {
           currentTarget.value = '';
         }}
       />
-      {over && <p className={styles.drop}>Drop a scenario or a recording to open it</p>}
+      {over && <p className={styles.drop}>{says}</p>}
     </>
   );
 }

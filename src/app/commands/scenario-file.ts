@@ -5,6 +5,7 @@ import { labWith } from '../../scenario/fitted';
 import type { Checked } from '../../scenario/schema';
 import type { Scenario } from '../../scenario/types';
 import { withGuides } from '../guide/with-guides';
+import { isProgress, loadProgress } from '../progress/file';
 import { controller } from '../run/controller';
 import type { Placed } from '../run/place';
 import { notify, useLab } from '../run/store';
@@ -15,6 +16,7 @@ import { useShare } from '../share/state';
 export async function openFile(file: File): Promise<void> {
   const { name } = file;
   const bytes = await bytesOf(file);
+  if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);
   const checked = bytes.ok ? readFile(name, bytes.value) : bytes;
   if (!bytes.ok || !checked.ok) {
     if (!checked.ok) notify(checked.problem, 'bad');

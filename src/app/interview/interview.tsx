@@ -6,7 +6,6 @@ import { Button } from '../../ui/button';
 import { Missing } from '../loading/missing';
 import story from '../panels/story.module.css';
 import { useLoaded } from '../panels/use-loaded';
-import { closeTool } from '../prefs';
 import { roundOf, ROUTE_ROUND, type Round } from '../progress/answers';
 import { useProgress } from '../progress/store';
 import { startExperiment } from '../run/experiments';
@@ -45,9 +44,7 @@ function runNamedExperiment(): void {
   else notify(`This lab has no experiment “${id.slice(0, 60)}”.`, 'bad');
 }
 
-/** The way back to the page of the route. The tool would else be open in every lab from now on. */
 function leave(): void {
-  closeTool('interview');
   navigate('/interview');
 }
 
@@ -69,8 +66,8 @@ function Visit({ round }: { round: Round | null }) {
   return (
     round && (
       <>
-        <Asking key={round.at} id={ROUTE_ROUND} round={round} isInLab />
         <Button onClick={leave}>Back to the interview</Button>
+        <Asking key={round.at} id={ROUTE_ROUND} round={round} isInLab />
       </>
     )
   );

@@ -5,6 +5,7 @@ import { classes } from '../../ui/classes';
 import gallery from '../gallery/gallery.module.css';
 import { Head } from '../gallery/head';
 import story from '../panels/story.module.css';
+import { closeTool, usePrefs } from '../prefs';
 import { roundOf, ROUTE_ROUND } from '../progress/answers';
 import { ProgressBar } from '../progress/progress-bar';
 import { useProgress } from '../progress/store';
@@ -19,6 +20,8 @@ export function InterviewPage() {
   useProgress();
   useEffect(() => {
     document.title = 'Interview · Faultline';
+    // After a visit to a lab, its tool would else be open in every lab.
+    if (usePrefs.getState().tools.includes('interview')) closeTool('interview');
   }, []);
   const last = roundOf(ROUTE_ROUND);
   const round = last?.isClosed === true ? null : last;

@@ -117,7 +117,9 @@ function readProgress(bytes: Uint8Array): Checked<Progress> {
   const { value, placeOf } = json.value;
   const { faultline, version } = fieldsOf(value);
   if (faultline !== 'progress')
-    return refused('it holds no progress. Choose a file that “Save progress” has made.');
+    return refused(
+      'it holds no progress. Choose a file that “Save progress” has made. Other files open inside a lab.',
+    );
   const whereabouts = (path: readonly PropertyKey[]): string => ` (${placeOf(path)})`;
   const problem = outlawProblem(value, 'progress', whereabouts);
   if (problem !== null) return refused(problem);

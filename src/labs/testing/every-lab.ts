@@ -70,7 +70,7 @@ function expectUnique(names: readonly string[]): void {
   expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
 }
 
-function testData({ id, card, lab }: OpenedLab): void {
+function testCard({ id, card }: OpenedLab): void {
   it('has a whole card', () => {
     expect(id).toMatch(/^[a-z0-9]+(-[a-z0-9]+)*$/);
     expect(card.title).not.toBe('');
@@ -84,7 +84,9 @@ function testData({ id, card, lab }: OpenedLab): void {
       expectUnique(list);
     }
   });
+}
 
+function testData({ id, lab }: OpenedLab): void {
   it('has a scenario that can be run', () => {
     expect(checkScenario(structuredClone(lab.scenario))).toMatchObject({ ok: true });
     expect(() => buildModel(lab.scenario, {}, lab.scenario.seed, lab.invariants)).not.toThrow();
@@ -399,6 +401,7 @@ function testRepeats({ lab }: OpenedLab): void {
 }
 
 const PARTS: readonly (readonly [string, (lab: OpenedLab) => void])[] = [
+  ['its card', testCard],
   ['its data', testData],
   ['its charts', testCharts],
   ['its outcomes', testOutcomes],
