@@ -1,4 +1,6 @@
 /** All of the page that needs a run. It is one file of the build, which the gallery loads after its first words. */
+export { Drop } from './gallery/drop';
 export { Playing } from './gallery/playing';
+export { ProgressBar } from './progress/progress-bar';
 export { reportRun } from './run/report';
 export { LabPage } from './shell/lab-page';

@@ -9,20 +9,20 @@ import { useMedia } from '../shell/use-media';
 import { Doors } from './doors';
 import styles from './gallery.module.css';
 import { Head } from './head';
+import { Drop, ProgressBar } from './later';
 import { LabMap } from './map';
 import { FIRST_LAB, Still } from './still';
 
-const Playing = part('The running system', async () => (await import('../running')).Playing, {
+async function loadPlaying() {
+  const { Playing } = await import('../running');
+  for (const other of [Drop, ProgressBar]) void other.preload();
+  return Playing;
+}
+
+const Playing = part('The running system', loadPlaying, {
   waiting: <Still />,
   frame: (trouble) => <Still>{trouble}</Still>,
 });
-const ProgressBar = part(
-  'Your progress',
-  async () => (await import('../progress/progress-bar')).ProgressBar,
-  {
-    waiting: null,
-  },
-);
 
 /** In narrower windows the picture has the height of its lab, and another one would move the map under the pointer. */
 const BESIDE = '(min-width: 1000px)';

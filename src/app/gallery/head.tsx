@@ -1,14 +1,9 @@
 import type { ReactNode } from 'react';
-import { part } from '../loading/part';
 import { BrandMark } from '../shell/brand-mark';
 import { Notices } from '../shell/notices';
 import { ThemeButton } from '../shell/theme-button';
 import styles from './gallery.module.css';
-
-const Drop = part('The place for files', async () => (await import('./drop')).Drop, {
-  waiting: null,
-  frame: () => null,
-});
+import { Drop } from './later';
 
 /** The bar at the top of a page without a lab. It stays in sight, and so do its notices. */
 export function Head({ children }: { children: ReactNode }) {
