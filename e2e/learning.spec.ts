@@ -42,11 +42,8 @@ test('a search dims the map, opens a folded route, and Enter opens the best lab'
   await expect(page).toHaveTitle(/^Rate limiting/);
 });
 
-test('the third step ticks a lab in every tab, and a file brings it back after a reset', async ({
-  page,
-  context,
-}) => {
-  const other = await context.newPage();
+test('the third step ticks a lab in every tab, and a file brings it back after a reset', async ({ page }) => {
+  const other = await page.context().newPage();
   await other.goto('/#/');
   await other.getByRole('searchbox').fill('retries');
   await expect(other.getByRole('link', { name: 'Start: Load balancing' })).toBeVisible();

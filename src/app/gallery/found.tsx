@@ -2,8 +2,6 @@ import type { Hit } from '../search/search';
 import { LabLink } from './lab-link';
 import styles from './map.module.css';
 
-export { searchLabs } from '../search/search';
-
 const SHOWN = 4;
 const QUOTED = 60;
 

@@ -29,7 +29,7 @@ const BESIDE = '(min-width: 1000px)';
 /** With less of the picture in sight, nobody would see another lab play. */
 const IN_SIGHT_PX = 200;
 
-const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./found'));
+const loadSearch = async (wanted: string) => (wanted === '' ? null : import('./searching'));
 
 /** The front page: one running system to break, and the map of all labs. A search takes the place of the system. */
 export function Gallery({ notice }: { notice?: string }) {

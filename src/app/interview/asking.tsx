@@ -20,7 +20,8 @@ import {
   type Step,
 } from '../progress/answers';
 import { isUnstored } from '../storage';
-import { Heading, turnTo } from './heading';
+import { Heading } from './heading';
+import { turnTo } from './turn';
 import styles from './interview.module.css';
 import { loadAsked, proofsOf, runPath, titleOf, withoutLab, type Question } from './questions';
 import { isRepeat, isSame, outcomesOf, withMark, withShown } from './round';

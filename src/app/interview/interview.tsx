@@ -13,7 +13,7 @@ import { notify, useLab } from '../run/store';
 import { pathOf } from '../share/address';
 import { useShare } from '../share/state';
 import { Asking } from './asking';
-import { turnTo } from './heading';
+import { turnTo } from './turn';
 import { loadQuestions, titleOf } from './questions';
 import { roundWith } from './round';
 import { Summary } from './summary';

@@ -10,7 +10,7 @@ import { roundOf, ROUTE_ROUND } from '../progress/answers';
 import { ProgressBar } from '../progress/progress-bar';
 import { useProgress } from '../progress/store';
 import { Asking } from './asking';
-import { turnTo } from './heading';
+import { turnTo } from './turn';
 import styles from './interview.module.css';
 import { Setup } from './setup';
 import { Summary } from './summary';

@@ -101,7 +101,7 @@ describe('an answer to a question that was reworded', () => {
   });
 
   it('is joined with an answer under the new words, and can be deleted', () => {
-    const [old = '', today = ''] = Object.entries(FORMER_QUESTIONS.raft ?? {}).flat();
+    const [old = '', today = ''] = Object.entries(FORMER_QUESTIONS.raft).flat();
     store('answers.raft', { [old]: 'First', [today]: 'Second' });
     expect(answersOf('raft').get(today)).toBe('First\n\n---\n\nSecond');
     keepAnswers('raft', answersOf('raft').set(today, ''));

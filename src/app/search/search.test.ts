@@ -116,9 +116,7 @@ describe('the first lab', () => {
   it.each(labEntries)('is $id for its products and symptoms', ({ id }) => {
     const texts = FIRST[id] ?? [];
     expect(texts.length).toBeGreaterThan(0);
-    expect(texts.map((text) => `${text}: ${String(found(text)[0])}`)).toEqual(
-      texts.map((text) => `${text}: ${id}`),
-    );
+    expect(texts.map((text) => `${text}: ${found(text)[0]}`)).toEqual(texts.map((text) => `${text}: ${id}`));
   });
 
   it('is each lab for its own name, id and question', () => {
