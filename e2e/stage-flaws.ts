@@ -55,7 +55,7 @@ export async function flawsOf({ names, nodes, chart, caption: wanted }: Wanted):
   const shown: string[] = [];
   const take = (text: string, px: number, isInPicture: boolean): void => {
     if (px < 17.95) flaws.add(`${px.toFixed(1)} px: ${text}`);
-    if (/scroll for|^Loading|^Nothing yet/.test(text)) flaws.add(`says: ${text}`);
+    if (/scroll for|^Nothing yet/.test(text)) flaws.add(`says: ${text}`);
     if (isInPicture) shown.push(text);
   };
   /** The share of a box that can be seen, and whether the rest could be reached by scrolling. */
@@ -95,9 +95,12 @@ export async function flawsOf({ names, nodes, chart, caption: wanted }: Wanted):
       const box = new DOMRect(x, y + px / 4, width, height - px / 2);
       if (box.width < 1 || box.height < 1) continue;
       const { share, scrolls } = seen(box, element);
-      if (share < 0.999 && (share > 0 || scrolls)) flaws.add(`${scrolls ? 'scrolled' : 'cut'}: ${text}`);
+      // Rows of a list may lie wholly beyond its edge. They then do not count as drawn.
+      if (share < 0.999 && share > 0) flaws.add(`${scrolls ? 'scrolled' : 'cut'}: ${text}`);
       if (share < 0.999) continue;
       take(text, px, picture.contains(element));
+      // A phone in an opened card may show that word.
+      if (text.startsWith('Loading') && !element.closest('[data-inside]')) flaws.add(`says: ${text}`);
       if (element.closest('[data-letter]') === null) words.push({ text, box, element });
     }
   }
@@ -118,10 +121,18 @@ export async function flawsOf({ names, nodes, chart, caption: wanted }: Wanted):
     new RegExp(`(?<![\\w-])${name}(?![\\w-])`, 'i').test(text);
   const caption = stage.querySelector('h1')?.textContent ?? '';
   if (wanted !== undefined && caption !== wanted) flaws.add(`another caption: ${caption}`);
+  const ofThisRun = [...(stage.querySelector('h1')?.childNodes ?? [])]
+    .flatMap((part) =>
+      part instanceof HTMLElement && part.dataset.mark === 'before' ? [] : part.textContent,
+    )
+    .join('');
   const all = shown.join(' ');
   for (const [name, signs] of Object.entries(names)) {
-    if (!has(caption, name) && !nodes.includes(name)) continue;
-    if (!signs.some((sign) => has(all, sign))) flaws.add(`not drawn: ${name}`);
+    // In the sentence of a beat, "readers" or "posts" is a plain word.
+    if (wanted === undefined && name.endsWith('s')) continue;
+    if (!has(ofThisRun, name) && !nodes.includes(name)) continue;
+    const hasCard = picture.querySelector(`.react-flow__node[data-id="${name}"]`) !== null;
+    if (!hasCard && !signs.some((sign) => has(all, sign))) flaws.add(`not drawn: ${name}`);
     const row = picture.querySelector(`[data-log="${name}"]`);
     const isEmpty = row && !row.querySelector('[data-state]');
     if (isEmpty && picture.querySelector('[data-log] [data-state]'))

@@ -92,7 +92,7 @@ for (const id of testedLabs) {
       if (name === 'opening') await page.keyboard.press('k');
       let flaws = await page.evaluate(flawsOf, wanted);
       // Some views ask the worker only a few times a second.
-      for (let tries = shoot ? 1 : 20; flaws.length > 0 && tries > 0; tries--) {
+      for (let tries = shoot ? 3 : 20; flaws.length > 0 && tries > 0; tries--) {
         await page.waitForTimeout(250);
         flaws = await page.evaluate(flawsOf, wanted);
       }

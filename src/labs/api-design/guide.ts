@@ -10,7 +10,7 @@ export const guide: Guide = {
       run: {},
       atSec: 10,
       caption: 'Four clients use api, the HTTP API of a shop.',
-      look: { views: ['matrix'] },
+      look: { views: ['matrix'], cards: ['api'] },
       text: 'The table says what each one does, and counts its responses by status.',
       task: { says: 'Crash db, which api needs for every product.', does: 'crash db' },
       pace: 0.05,

@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'Readers ask for 50 keys. The cache has room for eight.',
+      caption: 'Reads go to 50 keys. The cache has room for eight.',
       text: 'A read that finds its key is a hit. A full cache evicts the least recently used key: LRU.',
       look: { nodes: ['cache'] },
       shows: [
@@ -24,7 +24,7 @@ export const guide: Guide = {
         },
       },
       atSec: 10,
-      caption: 'Now readers go through eight keys in a loop. Every read is a hit.',
+      caption: 'Now the reads go through eight keys in a loop. Every read is a hit.',
       look: { nodes: ['cache'] },
       pace: 0.05,
       task: { says: 'Add a ninth key to the loop.', does: 'set readers.keys 9' },

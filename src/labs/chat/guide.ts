@@ -6,9 +6,9 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10,
-      caption: 'Each room has one server, which numbers its messages. Gateways push them to writers.',
+      caption: 'Each room has one server, which numbers its messages. Gateways push them to phones.',
       text: 'history stores them. The board shows which messages the four writers of room 1 have.',
-      look: { views: ['board'], nodes: ['server1', 'history'] },
+      look: { views: ['board'], nodes: ['server1'] },
       task: { says: 'Crash server1, which has room 1.', does: 'crash server1' },
       shows: [{ metric: 'server1.numbered', stat: 'count', atLeast: 10 }],
     },
@@ -25,7 +25,7 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 10,
-      caption: 'We start again. Each gateway also holds idle clients, from the crowds.',
+      caption: 'We start again. Each gateway also holds many idle clients.',
       text: 'It holds 10,000. It can open 500 connections a second, and lets 1,000 clients wait.',
       look: { nodes: ['gateway1', 'gateway2'] },
       task: { says: 'Let gateway1 disconnect its clients and stop.', does: 'do gateway1 endProcess' },

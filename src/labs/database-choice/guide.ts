@@ -27,7 +27,7 @@ export const guide: Guide = {
     },
     {
       atSec: 18.02,
-      caption: 'shard2 is down. Coins are still being moved between accounts.',
+      caption: 'One shard is down. Coins are still being moved between accounts.',
       text: 'Relational and document move them in one transaction. The others take one write for each account.',
       pace: 1.5,
       question: {

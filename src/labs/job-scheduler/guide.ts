@@ -6,7 +6,7 @@ export const guide: Guide = {
   stops: [
     {
       atSec: 10.9,
-      caption: 's1 leads. It launches each job at its due time, and workers run it.',
+      caption: 's1 leads. It launches each job at its due time.',
       text: 'It keeps renewing its lease: the right to lead for 4 s more. A minute of the timetable passes in a second.',
       look: { nodes: ['s1'] },
       task: { says: 'Crash the leader.', does: 'crash s1' },
@@ -17,7 +17,7 @@ export const guide: Guide = {
     },
     {
       atSec: 17.9,
-      caption: 'Nobody led until the lease ended. The new leader counted the missed runs.',
+      caption: 'For some time nobody led. The new leader counted the missed runs.',
       text: 'Stored notes told it where to go on. It ran only the latest due time of each job. The earlier ones are missed.',
       shows: [
         { node: 's1', up: false },

@@ -37,7 +37,7 @@ export const guide: Guide = {
     },
     {
       atSec: 16,
-      caption: 'Voters were answered as usual. More than 3000 votes wait in the log.',
+      caption: 'Each vote was accepted as usual. More than 3000 votes wait in the log.',
       text: 'A vote is accepted as soon as the log has it. Only the display is behind.',
       pace: 3,
       shows: [

@@ -19,7 +19,7 @@ export const guide: Guide = {
     },
     {
       atSec: 5.2,
-      caption: 'The network is split. c1 reaches the copy on s1, and c2 reaches the others.',
+      caption: 'The network is split. The phone c1 reaches the copy on s1, and c2 the others.',
       pace: 1.5,
       question: {
         asks: 'Which client still gets answers?',
@@ -57,7 +57,7 @@ export const guide: Guide = {
     },
     {
       atSec: 17,
-      caption: 'Only c2 has a quorum. c1 gets errors, but never an old value.',
+      caption: 'Only c2 has a quorum. The phone c1 gets errors, but never an old value.',
       text: 'c2 fails only when it asks a server on the other side.',
       look: { nodes: ['c1', 'c2'] },
       shows: [

@@ -30,7 +30,7 @@ export const guide: Guide = {
     },
     {
       atSec: 17,
-      caption: 'They wait behind her photo. No request has failed, but readers get old feeds.',
+      caption: 'They wait behind her photo. No request has failed, but people get old feeds.',
       text: 'A writer takes its posts in their order. The other writers are on time. Readers could also ask posts for her photo: this is called pull.',
       look: { nodes: ['w4'] },
       pace: 0.7,
@@ -44,7 +44,7 @@ export const guide: Guide = {
     },
     {
       atSec: 20,
-      caption: 'Her writer has dropped the photo, and no post is late. Readers still see it.',
+      caption: 'Her writer has dropped the photo, and no post is late. Her followers still see it.',
       text: 'The price: each read asks one more author. The setting hybrid does this for each author with very many followers.',
       look: { nodes: ['w4'] },
       shows: [
@@ -55,7 +55,7 @@ export const guide: Guide = {
     },
     {
       atSec: 24,
-      caption: 'Why not pull everything? It costs the most, because users read more than they post.',
+      caption: 'Why not pull everything? It costs the most, because people read more than they post.',
       text: 'The table counts four ways on the same traffic. The way “by follow” costs least.',
       look: { views: ['matrix'] },
       shows: [

@@ -66,7 +66,7 @@ export const guide: Guide = {
     },
     {
       atSec: 13,
-      caption: 'hotel waits and keeps its lock. Its own guests give up.',
+      caption: 'hotel waits and keeps its lock. Others who need that row give up.',
       text: 'It cannot decide alone, because the coordinator may have decided either way.',
       look: { nodes: ['hotel'] },
       task: { says: 'Restart the coordinator.', does: 'restart coordinator' },

@@ -56,7 +56,7 @@ export function Bar({
         onChoose(one, true);
       }}
     >
-      {text.length * LETTER_PX + 8 <= wide && <span>{text}</span>}
+      {left >= 0 && text.length * LETTER_PX + 8 <= wide && <span>{text}</span>}
       {effectUs !== null && <i style={{ left: Math.min(wide - 2, Math.max(0, pixels(effectUs) - left)) }} />}
     </button>
   );
