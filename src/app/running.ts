@@ -1,6 +1,10 @@
 /** All of the page that needs a run. It is one file of the build, which the gallery loads after its first words. */
+import { keepFocus } from './shell/keep-focus';
+
 export { Drop } from './gallery/drop';
 export { Playing } from './gallery/playing';
 export { ProgressBar } from './progress/progress-bar';
 export { reportRun } from './run/report';
 export { LabPage } from './shell/lab-page';
+
+keepFocus(document.getElementById('root') ?? document.body);

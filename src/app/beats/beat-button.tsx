@@ -33,6 +33,7 @@ export function BeatButton({ staysInLab = false }: { staysInLab?: boolean }) {
       <Button
         look="primary"
         className={line.stays}
+        data-main-button
         onClick={once(() => {
           navigate(`/${following?.id ?? ''}`);
         })}
@@ -48,6 +49,7 @@ export function BeatButton({ staysInLab = false }: { staysInLab?: boolean }) {
   return (
     <Button
       className={line.break}
+      data-main-button
       aria-busy={isBusy}
       onClick={once(() => void playBeat(index))}
       onPointerEnter={() => {

@@ -24,7 +24,7 @@ import { OpenedWires } from '../inside/opened-wires';
 import { useWish } from '../inside/use-wish';
 import { openClips } from '../run/open-clips';
 import { select, useLab } from '../run/store';
-import { WIDE } from '../shell/sheet';
+import { ROOMY, WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
 import styles from './canvas.module.css';
 import { useFitRequests } from './fit';
@@ -96,8 +96,9 @@ function Topology({ caption, corner = null, cards = null, opens, onHeight }: Omi
   }, [onHeight, picture.height]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
-  // On a narrow screen, fingers and the wheel scroll the page.
+  // In a small window, fingers and the wheel scroll the page.
   const wide = useMedia(WIDE);
+  const isRoomy = useMedia(ROOMY);
   const whole = useRef<HTMLElement>(null);
   useWholePicture(room, size, useSize(whole));
   useBlaming(own);
@@ -158,7 +159,7 @@ function Topology({ caption, corner = null, cards = null, opens, onHeight }: Omi
           nodesConnectable={false}
           nodesDraggable={own && wide && !picture.headings && !wish.opening?.columns}
           panOnDrag={wide || picture.width > (size?.width ?? 0) + 1}
-          preventScrolling={wide}
+          preventScrolling={isRoomy}
           nodesFocusable={own}
           edgesFocusable={own}
           nodeDragThreshold={4}

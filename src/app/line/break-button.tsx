@@ -41,6 +41,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   return (
     <Button
       className={styles.break}
+      data-main-button
       refusal={target === undefined ? `There is no ${role ?? 'target'} yet.` : null}
       onClick={() => {
         if (target !== undefined)

@@ -11,6 +11,9 @@ export const useSheet = create<{ open: SheetId | null }>(() => ({ open: null }))
 /** From this width on, everything has its own place beside the canvas. */
 export const WIDE = '(min-width: 900px)';
 
+/** In a window of this size the whole page fits, and nothing scrolls. */
+export const ROOMY = `${WIDE} and (min-height: 700px)`;
+
 /** On these screens the action bar lies under the thumb, and not at the thing. */
 export const THUMB = '(max-width: 599px), (pointer: coarse)';
 

@@ -1,3 +1,5 @@
+import { useRef } from 'react';
+import { useSize } from '../charts/use-size';
 import { GuideCard } from '../guide/lazy-card';
 import { isLed, useGuide } from '../guide/store';
 import { Guard } from '../loading/guard';
@@ -10,11 +12,15 @@ import styles from './shell.module.css';
 export function TimeSheet() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isLed);
+  const time = useRef<HTMLDivElement>(null);
+  const timePx = useSize(time)?.height ?? 0;
   return (
-    <div className={styles.timeSheet}>
+    <div className={styles.timeSheet} style={{ bottom: -timePx }}>
       {hasGuide && <GuideCard />}
       <Guard what="The line below the picture">{!isGuided && <SpeakingLine />}</Guard>
-      <Guard what="The timeline">{!isGuided && <Transport />}</Guard>
+      <div ref={time}>
+        <Guard what="The timeline">{!isGuided && <Transport />}</Guard>
+      </div>
       {!isGuided && <ReplayPlace />}
     </div>
   );

@@ -9,6 +9,7 @@ import type { ToolId } from '../tools';
 import { ArrivalLine } from '../share/moment-bar';
 import { PromiseBadge } from '../views/promise-badge';
 import { BrandMark } from './brand-mark';
+import { focusMainButton } from './keep-focus';
 import { LabsMenu } from './labs-menu';
 import { Lacks } from './lacks';
 import { Notices } from './notices';
@@ -24,6 +25,9 @@ export function TopBar({ labId }: { labId: string }) {
   return (
     <header className={styles.bar}>
       <SkipLink />
+      <button type="button" className={styles.skip} onClick={focusMainButton}>
+        Skip to the main button
+      </button>
       <Link href="/" className={styles.brand} aria-label="Faultline: all labs">
         <BrandMark />
       </Link>

@@ -1,0 +1,83 @@
+/** When a key removes the element that has the focus, the focus goes to what takes its place, and never to the body. */
+
+const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
+/** The button that leads on, whatever it says now. */
+const MAIN_BUTTON = '[data-main-button]';
+
+interface Held {
+  element: Element;
+  /** From the nearest to the farthest. */
+  ancestors: readonly Element[];
+  /** What came before it in the order of Tab. */
+  earlier: ReadonlySet<Element>;
+}
+
+export function focusMainButton(): boolean {
+  const button = document.querySelector<HTMLElement>(MAIN_BUTTON);
+  button?.focus();
+  return button !== null;
+}
+
+function isUsable(element: Element): boolean {
+  return element.getClientRects().length > 0 && !element.matches(':disabled, [inert] *');
+}
+
+function hold(element: Element, root: Element): Held {
+  const ancestors: Element[] = [];
+  for (let one = element.parentElement; one; one = one.parentElement) ancestors.push(one);
+  const all = [...root.querySelectorAll(FOCUSABLE)];
+  const isEarlier = (one: Element) => one.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING;
+  return { element, ancestors, earlier: new Set(all.filter(isEarlier)) };
+}
+
+/** The nearest control that is left: the one in its place or after it, or else the one before it. */
+function heirOf({ ancestors, earlier }: Held): HTMLElement | undefined {
+  for (const ancestor of ancestors) {
+    const all = [...ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(isUsable);
+    if (all.length > 0) return all.find((one) => !earlier.has(one)) ?? all.at(-1);
+  }
+  return undefined;
+}
+
+/** Watches the focus from now on. Dialogs and menus lie outside of `root`, and give the focus back themselves. */
+export function keepFocus(root: Element): void {
+  let held: Held | null = null;
+  /** The main button is gone for a moment, such as while the next lab loads. */
+  let awaitsMain = false;
+  const rescue = (): void => {
+    if (!held || !document.hasFocus()) return;
+    if (awaitsMain && focusMainButton()) return;
+    if (document.activeElement !== document.body || isUsable(held.element)) return;
+    const isMain = awaitsMain || held.element.matches(MAIN_BUTTON);
+    if (isMain && focusMainButton()) return;
+    heirOf(held)?.focus({ preventScroll: true });
+    awaitsMain = isMain;
+    if (isMain || document.activeElement === document.body)
+      changes.observe(root, { childList: true, subtree: true });
+  };
+  // Parts that move the focus themselves go first.
+  const soon = (): void => void requestAnimationFrame(() => setTimeout(rescue));
+  const changes = new MutationObserver(soon);
+  const follow = (element: Element | null): void => {
+    changes.disconnect();
+    awaitsMain = false;
+    held = element && element !== root && root.contains(element) ? hold(element, root) : null;
+    for (const ancestor of held?.ancestors ?? []) changes.observe(ancestor, { childList: true });
+  };
+  let isByKeys = false;
+  const onKey = ({ target }: KeyboardEvent): void => {
+    isByKeys = true;
+    if (target instanceof Element && root.contains(target) && (awaitsMain || target !== held?.element))
+      follow(target);
+  };
+  const onPointer = (): void => {
+    isByKeys = false;
+    follow(null);
+  };
+  window.addEventListener('keydown', onKey, true);
+  window.addEventListener('pointerdown', onPointer, true);
+  root.addEventListener('focusin', ({ target }) => {
+    if (isByKeys && target instanceof Element) follow(target);
+  });
+  root.addEventListener('focusout', soon);
+}
