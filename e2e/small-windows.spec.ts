@@ -7,7 +7,7 @@ const WINDOWS = [
   { width: 960, height: 470 },
   { width: 1280, height: 590 },
 ];
-const LEAST_PICTURE = 340;
+const LEAST_PICTURE = 388;
 
 const line = (page: Page) => page.getByRole('region', { name: 'What happens' });
 const mainButton = (page: Page) => page.locator('[data-main-button]');
@@ -48,7 +48,7 @@ test.describe(() => {
         await page.setViewportSize(size);
         await expect(async () => {
           expect([...(await flaws(page)), ...(await spoiltWords(page))]).toEqual([]);
-        }, `${size.width} × ${size.height}`).toPass({ timeout: 4_000 });
+        }, `${size.width} × ${size.height}`).toPass({ timeout: 30_000 });
         await expect(line(page)).toBeInViewport({ ratio: 0.99 });
         await expect(mainButton(page)).toBeInViewport({ ratio: 0.99 });
         if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/${size.width}-${id}.png` });

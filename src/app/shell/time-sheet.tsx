@@ -15,7 +15,7 @@ export function TimeSheet() {
   const time = useRef<HTMLDivElement>(null);
   const timePx = useSize(time)?.height ?? 0;
   return (
-    <div className={styles.timeSheet} style={{ bottom: -timePx }}>
+    <div className={styles.timeSheet} style={{ ['--timeline' as string]: `${timePx}px` }}>
       {hasGuide && <GuideCard />}
       <Guard what="The line below the picture">{!isGuided && <SpeakingLine />}</Guard>
       <div ref={time}>
