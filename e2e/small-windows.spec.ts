@@ -26,7 +26,8 @@ function flaws(page: Page): Promise<string[]> {
       const edge = card.closest('[data-panel]')?.getBoundingClientRect() ?? room;
       if (Math.max(edge.left - left, edge.top - top, right - edge.right, bottom - edge.bottom) > 1)
         found.push(`${card.dataset.id ?? ''} is cut off`);
-      if (bar && bottom > bar.top + 1 && left < bar.right) found.push(`${card.dataset.id ?? ''} is under buttons`);
+      if (bar && bottom > bar.top + 1 && left < bar.right)
+        found.push(`${card.dataset.id ?? ''} is under buttons`);
     }
     for (const one of main.querySelectorAll(':not(.visually-hidden, .visually-hidden *)')) {
       const hasWords = [...one.childNodes].some((child) => child instanceof Text && child.data.trim() !== '');
@@ -51,7 +52,8 @@ test.describe(() => {
         }, `${size.width} × ${size.height}`).toPass({ timeout: 30_000 });
         await expect(line(page)).toBeInViewport({ ratio: 0.99 });
         await expect(mainButton(page)).toBeInViewport({ ratio: 0.99 });
-        if (process.env.SHOTS) await page.screenshot({ path: `${process.env.SHOTS}/${size.width}-${id}.png` });
+        if (process.env.SHOTS)
+          await page.screenshot({ path: `${process.env.SHOTS}/${size.width}-${id}.png` });
       }
     });
   }
@@ -68,7 +70,9 @@ test.describe(() => {
     await expect(page.getByRole('contentinfo', { name: 'Time' })).toBeInViewport({ ratio: 0.99 });
   });
 
-  test('the first screen of a very small window has the line, or the question of a tour', async ({ page }) => {
+  test('the first screen of a very small window has the line, or the question of a tour', async ({
+    page,
+  }) => {
     for (const size of [
       { width: 683, height: 330 },
       { width: 360, height: 260 },

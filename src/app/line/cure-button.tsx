@@ -9,7 +9,11 @@ import styles from './speaking-line.module.css';
 export function CureButton({ isMain = true }: { isMain?: boolean }) {
   const title = useLab(cureOf);
   return (
-    <Button className={isMain ? styles.break : styles.stays} data-main-button={isMain || undefined} onClick={cure}>
+    <Button
+      className={isMain ? styles.break : styles.stays}
+      data-main-button={isMain || undefined}
+      onClick={cure}
+    >
       <HeartPulse size={18} aria-hidden="true" /> {title}
     </Button>
   );

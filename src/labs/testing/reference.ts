@@ -1,0 +1,111 @@
+/** The pages of `docs/reference/`, made from the node kinds themselves. */
+import type { AnyNodeKind } from '../../kernel/contract';
+import type { Condition, ParamSpec } from '../../kernel/params';
+
+export interface Described {
+  kind: AnyNodeKind;
+  /** The folder of its system. */
+  room: string;
+  /** The comment at the head of its file. */
+  summary: string;
+  /** Ids of the labs that have such a node. */
+  labs: readonly string[];
+}
+
+const code = (text: string | number | boolean): string => `\`${text}\``;
+/** Text in a cell of a table. */
+const cell = (text: string): string => text.replaceAll('|', '\\|').replaceAll('<', '&lt;');
+
+function table(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
+  if (rows.length === 0) return [];
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return [
+    [line(head), `|${'---|'.repeat(head.length)}`, ...rows.map((row) => line(row.map(cell)))].join('\n'),
+  ];
+}
+
+function valuesOf(spec: ParamSpec): string {
+  switch (spec.type) {
+    case 'number':
+      return `${spec.min} to ${spec.max} ${spec.unit}`.trim() + (spec.integer ? ', whole' : '');
+    case 'choice':
+      return spec.options.map(({ value }) => code(value)).join(', ');
+    case 'switch':
+      return '`true`, `false`';
+    case 'ref':
+      return spec.many ? 'nodes or groups' : 'a node or group';
+  }
+}
+
+function defaultOf(spec: ParamSpec): string {
+  if (spec.default !== '') return code(spec.default);
+  return spec.type === 'ref' && spec.isOwnGroup ? 'its own group' : 'none';
+}
+
+function meaningOf(spec: ParamSpec): string {
+  const conditions: readonly Condition[] = [spec.when ?? []].flat();
+  const when = conditions.map(({ param, is }) => `${code(param)} is ${is.map(code).join(' or ')}`);
+  return [
+    spec.help,
+    ...(spec.type === 'choice'
+      ? spec.options.map(({ value, help }) => `${code(value)}: ${help.replace(/\.$/, '')}.`)
+      : []),
+    spec.type === 'number' && spec.atLeast && `At least ${code(spec.atLeast.param)}.`,
+    spec.type === 'number' && spec.atMost && `At most ${code(spec.atMost.param)}.`,
+    when.length > 0 && `Used when ${when.join(' and ')}.`,
+    spec.restarts && 'Set at the start only.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function section({ kind, summary, labs }: Described): string[] {
+  const metrics = Object.entries({ ...kind.metrics, ...kind.runMetrics });
+  return [
+    `## ${kind.kind}`,
+    summary,
+    ...(labs.length > 0 ? [`Labs: ${labs.join(', ')}.`] : []),
+    ...table(
+      ['Parameter', 'Values', 'Default', 'Meaning'],
+      Object.entries(kind.params).map(([id, spec]) => [
+        code(id),
+        valuesOf(spec),
+        defaultOf(spec),
+        meaningOf(spec),
+      ]),
+    ),
+    ...table(
+      ['Action', 'Does'],
+      Object.entries(kind.actions ?? {}).map(([id, { help }]) => [code(id), help]),
+    ),
+    ...table(
+      ['Metric', 'Type', 'Meaning'],
+      metrics.map(([id, { type, unit, help }]) => [code(id), unit === '' ? type : `${type}, ${unit}`, help]),
+    ),
+  ];
+}
+
+const INTRO = [
+  '# Kinds and parameters',
+  'Each node of a [scenario](../formats.md) has a `kind`, and may set the parameters of that kind in `params`. The page shows parameters as knobs. An action is given as an input: `5s do <node> <action>`. [Your own systems](../systems.md) says which kinds fit together.',
+  'These pages are made from the code. After a change to a kind, `npx vitest run src/labs/reference -u` writes them again.',
+];
+
+/** The text of each page, by the name of its file. */
+export function referencePages(all: readonly Described[]): Map<string, string> {
+  const rooms = [...new Set(all.map(({ room }) => room))];
+  const index = table(
+    ['Kind', 'Title', 'System'],
+    all.map(({ kind, room }) => [`[${code(kind.kind)}](${room}.md#${kind.kind})`, kind.title, room]),
+  );
+  const pages = rooms.map((room): [string, string[]] => [
+    `${room}.md`,
+    [
+      `# Kinds: ${room}`,
+      'This page is made from the code. [All kinds](README.md).',
+      ...all.filter((one) => one.room === room).flatMap(section),
+    ],
+  ]);
+  pages.push(['README.md', [...INTRO, ...index]]);
+  return new Map(pages.map(([name, blocks]) => [name, `${blocks.join('\n\n')}\n`]));
+}
