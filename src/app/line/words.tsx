@@ -2,6 +2,7 @@ import type { ToldPart } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
 import { select, useLab } from '../run/store';
 import { askWhy } from '../why/why-store';
+import { withKeyNames } from './key-names';
 import { lossesIn, pointing } from './pointed';
 import styles from './speaking-line.module.css';
 
@@ -12,14 +13,6 @@ export function Words({ parts, isBad = false }: { parts: readonly ToldPart[]; is
 
 /** A punctuation mark stays in the line of the name before it. */
 const MARK = /^[.,:;]/;
-
-/** The picture shows keys by their names. */
-export function withKeyNames(text: string, keys: readonly string[] | undefined): string {
-  return text.replace(/\b[Kk]ey (\d+)\b/g, (all, key: string) => {
-    const name = keys?.[Number(key)];
-    return name === undefined ? all : `“${name}”`;
-  });
-}
 
 function Part({ part, next, isBad }: { part: ToldPart; next?: ToldPart; isBad: boolean }) {
   const { link, mark } = part;

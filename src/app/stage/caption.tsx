@@ -8,7 +8,7 @@ import { useInvitation } from '../beats/store';
 import { awaitsGuess, useGuide } from '../guide/store';
 import { useHeldLine } from '../line/held-line';
 import { textOf } from '../line/hold';
-import { withKeyNames } from '../line/words';
+import { withKeyNames } from '../line/key-names';
 import { useLab } from '../run/store';
 import styles from './stage.module.css';
 import { useTalk } from './talk-store';
