@@ -1,35 +1,17 @@
 /** The values of knobs in a command: after `--set` and `--vary`, and in the input `set`. */
-import { parseParamTarget } from '../kernel/input';
-import { heldValue, paramProblem, real, type ParamSpec } from '../kernel/params';
+import type { Model } from '../kernel/model';
 import type { ValueOf } from '../scenario/axis';
-import { buildModel, LATENCY_KNOB, LOSS_KNOB, type KnobValues } from '../scenario/build';
-import { readingOf, typedValue } from '../scenario/typed';
+import { buildModel, type KnobValues } from '../scenario/build';
+import { readingOf } from '../scenario/typed';
+import { readValue } from '../scenario/typed-input';
 import type { Scenario } from '../scenario/types';
-import { parseValue } from '../scenario/words';
 import { note, UsageError } from './usage-error';
 
-/** Of the latency of all links only the unit is needed here: the scenario checks its range. */
-const LATENCY = real({ title: '', help: '', unit: 'ms', min: 0, max: Infinity, default: 0 });
-const LOSS = real({ title: '', help: '', unit: '', min: 0, max: 1, default: 0 });
-
-function specOf(scenario: Scenario, target: string): ParamSpec | undefined {
-  if (target === LATENCY_KNOB) return LATENCY;
-  if (target === LOSS_KNOB) return LOSS;
-  const { node, param = '' } = parseParamTarget(target) ?? {};
-  const specs = buildModel(scenario).nodes.find(({ id, group }) => node === id || node === group)?.kind
-    .params;
-  return specs && Object.hasOwn(specs, param) ? specs[param] : undefined;
-}
-
-/** Reads values as people type them. What a program would write means what it says. */
+/** Reads values as people type them, and says how a number with two readings was read. */
 export function valueIn(scenario: Scenario): ValueOf {
-  const specs = new Map<string, ParamSpec | undefined>();
+  let model: Model | undefined;
   return (target, word) => {
-    if (!specs.has(target)) specs.set(target, specOf(scenario, target));
-    const spec = specs.get(target);
-    const plain = parseValue(word);
-    const fits = spec === undefined || paramProblem(target, spec, heldValue(spec, plain)) === null;
-    const value = fits ? plain : typedValue(spec, word);
+    const value = readValue((model ??= buildModel(scenario)), target, word);
     note(readingOf(word, value));
     return value;
   };

@@ -1,12 +1,12 @@
 /** Combines the words of a command with the content of a recording into the run to start. */
 import type { Input } from '../kernel/input';
-import { typedProblem } from '../kernel/input-check';
 import { releasedRevision } from '../labs/index';
 import { currentBranch } from '../run/log';
 import type { SweepPlan } from '../run/sweep-plan';
 import type { Axis } from '../scenario/axis';
 import { buildModel } from '../scenario/build';
-import { formatInput, parseInput } from '../scenario/words';
+import { readInput } from '../scenario/typed-input';
+import { formatInput } from '../scenario/words';
 import { readKnobs, valueIn } from './knobs';
 import { lacksIn, notesOn } from './notes';
 import { note, UsageError } from './usage-error';
@@ -61,7 +61,6 @@ export function knobsOf({ recorded }: Subject, axes: readonly Axis[] = []): Swee
   return Object.fromEntries(turned.filter(([knob]) => !axes.some(({ target }) => target === knob)));
 }
 
-/** Reads inputs and checks that their names exist. Otherwise a typing error would have no effect. */
 function readInputs({ scenario, recorded }: Subject, texts: readonly string[]): Input[] {
   if (texts.length === 0) return [];
   const model = buildModel(scenario);
@@ -69,13 +68,8 @@ function readInputs({ scenario, recorded }: Subject, texts: readonly string[]): 
   // No input of a recording has such an id.
   const prefix = recorded ? 'typed' : 'i';
   return texts.map((text, index) => {
-    const parsed = parseInput(text, `${prefix}${String(index + 1)}`);
-    if (!parsed.ok) throw new UsageError(parsed.problem);
-    const { action, target, args } = parsed.value;
-    const input =
-      action === 'set' ? { ...parsed.value, args: [valueOf(target, String(args[0]))] } : parsed.value;
-    const problem = typedProblem(model, input);
-    if (problem !== null) throw new UsageError(`The input "${text}" is not valid: ${problem}`);
-    return input;
+    const read = readInput(model, text, `${prefix}${String(index + 1)}`, valueOf);
+    if (!read.ok) throw new UsageError(read.problem);
+    return read.value;
   });
 }

@@ -77,5 +77,8 @@ export const DIAL_STRIDE = 3;
 /** The part of a frame from which links and messages are drawn. */
 export type Traffic = Pick<Frame, 'position' | 'detail' | 'messages' | 'links'>;
 
-/** A run at one moment. Unlike a frame, it depends on nothing that was sent before. */
-export type Still = Traffic & Pick<Frame, 'faces' | 'told'> & { insides?: ShownInsides };
+/** What a picture of a film needs besides its frame: the line, and the insides whose instruments must be loaded. */
+export interface Still {
+  told: Told | null;
+  insides?: ShownInsides;
+}

@@ -17,6 +17,7 @@ import type { Act, RunSpec } from '../run/session';
 import type { ShivizLog } from '../run/shiviz';
 import type { ShownLetter, StepSize, ToldStep } from '../run/stepping/told-step';
 import type { SweepPlan } from '../run/sweep-plan';
+import type { TypedAct } from '../run/typed-act';
 import type { RunSummary } from '../run/view';
 import type { Until } from '../run/until';
 import type { Replay, ReplayAsk } from '../run/replay/story';
@@ -83,6 +84,8 @@ export interface Requests extends StoryRequests {
   /** Runs until a time without pacing, in slices. */
   runUntil: { ask: { us: number }; answer: Moved };
   act: { ask: Act; answer: Acted };
+  /** Reads an input in words, as it would happen at the playhead. It does not do it. */
+  typedAct: { ask: { text: string }; answer: TypedAct };
   /** Acts on a message in flight, and runs until that is done. `told` is the step for somebody who steps. */
   meddle: {
     ask: { act: Act; step: Pick<ToldStep, 'size' | 'follows'> | null };
@@ -95,7 +98,7 @@ export interface Requests extends StoryRequests {
   stop: { ask: Nothing; answer: null };
   /** Loads all code of the simulator now, for a time without a network. */
   prepare: { ask: Nothing; answer: null };
-  /** Advances a run that is not shown to a time, and gives one picture of a film. */
+  /** Advances the run of a film to a time, and sends its frame. */
   still: { ask: { us: number; speed: number; opened?: InsidesAsk }; answer: Still };
   /** Changes the log, except for new actions, which have their own request. The playhead stays where it is. */
   editLog: { ask: { edit: LogEdit }; answer: LogChanged };

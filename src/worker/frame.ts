@@ -6,7 +6,14 @@ import type { Model } from '../kernel/model';
 import type { Simulation } from '../kernel/simulation';
 import { ENTRY } from '../kernel/trace';
 import { US_PER_S } from '../kernel/time';
-import { LINK_FRAME_STRIDE, LOOK, MESSAGE_STRIDE, type Detail, type Flash } from '../protocol/messages';
+import {
+  LINK_FRAME_STRIDE,
+  LOOK,
+  MESSAGE_STRIDE,
+  type Answer,
+  type Detail,
+  type Flash,
+} from '../protocol/messages';
 import { dialOf } from '../run/faces';
 import type { Session } from '../run/session';
 
@@ -166,4 +173,11 @@ export function collectFlashes(session: Session, from: number): Flash[] {
     }
   }
   return flashes;
+}
+
+/** The buffers of an answer that are transferred instead of copied. */
+export function buffersOf(value: unknown): ArrayBufferLike[] {
+  if (typeof value !== 'object' || value === null || !('flights' in value)) return [];
+  const { flights, points } = value as Answer<'spaceTime'>;
+  return [flights.buffer, points.buffer];
 }

@@ -18,6 +18,7 @@ import { EditProblem } from '../run/log';
 import { ScenarioProblem } from '../scenario/build';
 import type { Claims } from '../scenario/types';
 import { formatInput } from '../scenario/words';
+import { buffersOf } from './frame';
 import { glance } from './glances';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
@@ -200,7 +201,7 @@ export class Host {
       case 'runTo':
         return this.openLongTasks().runTo(run, message.until, message.withinUs);
       case 'still':
-        return PARTS.stills.code.stillFor(session, message, this.sayLoading);
+        return PARTS.stills.code.stillFor(run, message, this.sayLoading);
       case 'insides':
         return PARTS.insides.code.insidesOf(session, message, this.sayLoading);
       case 'editLog':
@@ -230,6 +231,8 @@ export class Host {
       case 'spaceTime':
       case 'shiviz':
         return PARTS.lookingBack.code.lookBack(session, message);
+      case 'typedAct':
+        return PARTS.typedAct.code.typedAct(session, message.text);
       case 'lacks':
         return PARTS.lacks.code.lacksOf(session.model, session.branch.inputs);
       case 'summary':
@@ -389,11 +392,4 @@ export class Host {
 
 function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
-}
-
-/** The buffers of an answer that are transferred instead of copied. */
-function buffersOf(value: unknown): ArrayBufferLike[] {
-  if (typeof value !== 'object' || value === null || !('flights' in value)) return [];
-  const { flights, points } = value as Answer<'spaceTime'>;
-  return [flights.buffer, points.buffer];
 }

@@ -51,6 +51,7 @@ export const PARTS = {
   view: new Part(() => import('../run/view')),
   facts: new Part(() => import('../run/facts')),
   lacks: new Part(() => import('../scenario/lacks')),
+  typedAct: new Part(() => import('../run/typed-act')),
   stills: new Part(() => import('./stills')),
   steps: new Part(() => import('./steps')),
   beats: new Part(() => import('./beats')),
@@ -122,6 +123,8 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       return together(PARTS.beats.load(), PARTS.longTasks.load(), PARTS.telling.load());
     case 'lacks':
       return PARTS.lacks.load();
+    case 'typedAct':
+      return PARTS.typedAct.load();
     case 'still':
       return PARTS.stills.load();
     case 'insides':

@@ -122,6 +122,14 @@ export class ShownRun {
     this.targetUs = us;
   }
 
+  /** Shows all of this moment, with its messages as they are drawn at a speed. */
+  showAtSpeed(speed: number): void {
+    this.standing = false;
+    this.speed = speed;
+    this.jumped();
+    this.show();
+  }
+
   /** The current speed, in relation to the chosen pace. */
   private adapt(elapsedMs: number): number {
     const { sim, playheadUs } = this.session;

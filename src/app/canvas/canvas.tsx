@@ -68,6 +68,8 @@ interface CanvasProps {
   opens?: { opening: Opening | null };
   /** Is told how high the picture is. */
   onHeight?: (height: number) => void;
+  /** Is told the picture, with the room that it was placed in. */
+  onPlaced?: (picture: Picture, room: Size) => void;
 }
 
 /** The topology: nodes, links and messages, and all actions on them by pointer and keyboard. */
@@ -83,7 +85,8 @@ export function Canvas({ side = 'own', ...props }: CanvasProps) {
   );
 }
 
-function Topology({ caption, corner = null, cards = null, opens, onHeight }: Omit<CanvasProps, 'side'>) {
+function Topology(props: Omit<CanvasProps, 'side'>) {
+  const { caption, corner = null, cards = null, opens, onHeight, onPlaced } = props;
   const own = useSide() === 'own';
   const labId = useLab((state) => state.labId);
   const room = useRef<HTMLDivElement>(null);
@@ -94,6 +97,9 @@ function Topology({ caption, corner = null, cards = null, opens, onHeight }: Omi
   useEffect(() => {
     onHeight?.(picture.height);
   }, [onHeight, picture.height]);
+  useEffect(() => {
+    if (size) onPlaced?.(picture, size);
+  }, [onPlaced, picture, size]);
   const paused = useLab((state) => state.life === 'paused' || state.life === 'seeking');
   const flow = useReactFlow();
   // In a small window, fingers and the wheel scroll the page.

@@ -2,16 +2,14 @@ import { ExternalLink, Pause, Play } from 'lucide-react';
 import { useEffect, useLayoutEffect } from 'react';
 import { Button, IconButton } from '../../ui/button';
 import { BeatButton } from '../beats/beat-button';
-import { useBeatPlace, useInvitation } from '../beats/store';
+import { useBeatPlace } from '../beats/store';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
 import { formatSince } from '../format';
 import { goToStop, nextStop, previousStop } from '../guide/player';
-import { useGuide } from '../guide/store';
+import { isLed, useGuide } from '../guide/store';
 import { BreakButton } from '../line/break-button';
 import { CureButton } from '../line/cure-button';
-import { followLine, useHeldLine } from '../line/held-line';
-import { textOf } from '../line/hold';
 import { imposeTheme } from '../prefs';
 import { controller } from '../run/controller';
 import { healRefusal } from '../run/open-clips';
@@ -20,45 +18,41 @@ import { withForm } from '../share/address';
 import { useShare } from '../share/state';
 import { LiveRegion } from '../shell/live-region';
 import { Notices } from '../shell/notices';
-import { BarePicture } from '../views/bare-picture';
 import { ReplayPlace } from '../why/replay-places';
 import { WhySection } from '../why/why-section';
 import styles from './embed.module.css';
 import { talkToParent } from './messages';
+import { Room } from './room';
+import { Words } from './words';
 
 /** A lab in a frame of another page: the picture, the line, and one row of buttons. */
 export function Embed({ options }: { options: readonly string[] }) {
   useOptions(options);
-  useEffect(followLine, []);
   const isLocked = options.includes('locked');
-  const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
-  const told = useHeldLine(({ held }) => held?.told && textOf(held.told));
-  const title = useLab(({ lab }) => lab?.scenario.title);
-  const invitation = useInvitation()?.is;
+  const isGuided = useGuide(isLed);
   return (
     <main className={styles.embed}>
-      <div inert={isLocked} className={styles.picture}>
-        <BarePicture />
-      </div>
+      <Room isLocked={isLocked} />
       <div className={styles.below}>
-        <h1 className={styles.line}>{stop?.caption ?? told ?? invitation ?? title ?? 'Loading…'}</h1>
+        <Words isLocked={isLocked} />
         <div className={styles.buttons}>
           <Time />
           {!isLocked && <Breaking />}
-          <Button
-            look="ghost"
-            className={styles.reset}
-            onClick={() => {
-              location.reload();
-            }}
-          >
-            Reset
-          </Button>
-          <a href={withForm(location.href, [])} target="_blank" rel="noopener">
-            Open in Faultline <ExternalLink size={14} aria-hidden="true" />
-          </a>
+          <span className={styles.ways}>
+            <Button
+              look="ghost"
+              onClick={() => {
+                location.reload();
+              }}
+            >
+              Reset
+            </Button>
+            <a href={withForm(location.href, [])} target="_blank" rel="noopener">
+              Open in Faultline <ExternalLink size={14} aria-hidden="true" />
+            </a>
+          </span>
         </div>
-        {!stop && <ReplayPlace />}
+        {!isGuided && <ReplayPlace />}
       </div>
       <div className={styles.over}>
         <Notices />
@@ -106,13 +100,14 @@ function Time() {
   }
   if (phase === 'astray') return <Button onClick={() => void goToStop(index)}>Back to the guide</Button>;
   const { length } = guide.stops;
+  const asks = (guide.stops[index]?.question ?? guide.stops[index]?.task) !== undefined;
   return (
     <>
       <Button refusal={index === 0 ? 'This is the first stop.' : null} onClick={() => void previousStop()}>
         Back
       </Button>
       <Button
-        look="primary"
+        look={asks ? 'plain' : 'primary'}
         refusal={index === length - 1 ? 'This is the last stop.' : null}
         onClick={() => void nextStop()}
       >

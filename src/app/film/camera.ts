@@ -1,92 +1,91 @@
-/** Draws the pictures of a film. Nothing here depends on the window, the selection or the real time. */
-import type { Opened, Still } from '../../protocol/messages';
-import type { Lab } from '../../scenario/types';
-import { drawLinks, drawMessages } from '../canvas/draw';
-import { measureLinks, sentOn, type LinkRates } from '../canvas/link-rates';
-import { readPalette, readTokens } from '../canvas/palette';
-import { sceneOf, type Scene } from '../canvas/scene';
-import { drawCards } from '../export/cards';
-import { widthOf, write, type Word } from '../export/words';
-import { formatSince } from '../format';
-import { pictureNodes, placeWished, type Wish } from '../picture/first';
-import type { Picture } from '../picture/types';
+/**
+ * Draws a part of the page on a canvas, whatever it is made of: a copy of it becomes an SVG picture. The copy takes
+ * the page's style sheets whole. To copy the style of each element is too slow for the many pictures of a film.
+ */
+import { FILM } from './stretch';
 
-export const FILM = { width: 960, height: 540 };
-const MARGIN = 32;
-const ROOM = { width: FILM.width - 2 * MARGIN, height: 424, isPhone: false };
-const LINE = { top: 448, height: 25, size: 18, width: ROOM.width - 80 };
+function dataOf(blob: Blob): Promise<string> {
+  return new Promise((done, fail) => {
+    const reader = new FileReader();
+    reader.onload = () => {
+      done(reader.result as string);
+    };
+    reader.onerror = fail;
+    reader.readAsDataURL(blob);
+  });
+}
 
-export class Camera {
-  readonly pen: CanvasRenderingContext2D;
-  readonly palette = readPalette();
-  private readonly lab: Lab;
-  private readonly opened: Opened;
-  private readonly wish: Omit<Wish, 'absent'>;
-  private traffic: LinkRates | null = null;
-  private placed: { absent: string; picture: Picture; scene: Scene } | null = null;
+/** A picture may load nothing, so its fonts are in it. */
+const fonts = new Map<string, Promise<string>>();
 
-  /** @throws Error when the browser gives no canvas */
-  constructor(lab: Lab, opened: Opened, wish: Omit<Wish, 'absent'>) {
-    const pen = Object.assign(document.createElement('canvas'), FILM).getContext('2d', {
-      willReadFrequently: true,
-    });
-    if (!pen) throw new Error('The browser gives no canvas.');
-    this.pen = pen;
-    this.lab = lab;
-    this.opened = opened;
-    this.wish = wish;
+async function textOf(rule: CSSRule): Promise<string> {
+  if (!(rule instanceof CSSFontFaceRule)) return rule.cssText;
+  const [family, range] = ['font-family', 'unicode-range'].map((name) => rule.style.getPropertyValue(name));
+  const isUsed = [...document.fonts].some(
+    (font) => font.status === 'loaded' && family?.includes(font.family) && font.unicodeRange === range,
+  );
+  const path = /url\("(.+?)"\)/.exec(rule.cssText)?.[1];
+  if (!isUsed || path === undefined) return '';
+  const { href } = new URL(path, rule.parentStyleSheet?.href ?? location.href);
+  const font = fonts.get(href) ?? fetch(href).then(async (answer) => dataOf(await answer.blob()));
+  fonts.set(href, font);
+  return rule.cssText.replace(path, await font);
+}
+
+let styles = { about: '', text: '' };
+
+async function styleText(): Promise<string> {
+  const loaded = [...document.fonts].filter(({ status }) => status === 'loaded');
+  const about = [document.styleSheets.length, loaded.length].join();
+  if (about !== styles.about) {
+    const rules = [...document.styleSheets].flatMap((sheet) => [...sheet.cssRules]);
+    styles = { about, text: (await Promise.all(rules.map(textOf))).join('\n') };
   }
+  return styles.text;
+}
 
-  draw(still: Still): void {
-    const { pen, palette } = this;
-    const { picture, scene } = this.place(still);
-    this.traffic = measureLinks(this.traffic, still.position.us, sentOn(still.links));
-    pen.fillStyle = palette.ground;
-    pen.fillRect(0, 0, FILM.width, FILM.height);
-    pen.save();
-    const zoom = Math.min(1, ROOM.width / picture.width, ROOM.height / picture.height);
-    pen.setTransform(zoom, 0, 0, zoom, MARGIN, 12);
-    const down = new Set(still.faces.filter(({ life }) => life === 'down').map(({ id }) => id));
-    const view = { palette, rates: this.traffic.rates, paused: false, chosen: null, down, zoom, lit: null };
-    drawLinks(pen, scene, still, view);
-    drawMessages(pen, scene, still, view);
-    drawCards(pen, { picture, scene, links: this.opened.links }, still, readTokens());
-    pen.restore();
-    this.drawLine(still);
-  }
-
-  /** The cards are placed anew only when a node joins or leaves. */
-  private place({ faces }: Still): { picture: Picture; scene: Scene } {
-    const { lab, opened, wish } = this;
-    const gone = faces.filter(({ life }) => life === 'absent').map(({ id }) => id);
-    const absent = gone.join(' ');
-    if (this.placed?.absent === absent) return this.placed;
-    const nodes = pictureNodes(lab, opened.nodes, { ...wish, absent: gone });
-    const picture = placeWished(lab, nodes, opened.links, ROOM, wish.opening);
-    this.placed = { absent, picture, scene: sceneOf(opened.links, picture) };
-    return this.placed;
-  }
-
-  private drawLine({ told, position }: Still): void {
-    const { pen, palette, lab } = this;
-    pen.fillStyle = palette.raised;
-    pen.fillRect(0, LINE.top, FILM.width, FILM.height - LINE.top);
-    const parts = told?.parts ?? [{ text: lab.invitation?.is ?? lab.scenario.title }];
-    const rows: Word[][] = [];
-    for (const { text: all, link } of parts) {
-      const colour = link && 'asked' in link ? palette.bad : palette.ink;
-      for (const text of all.split(/(?<= )/)) {
-        const word = { text, size: LINE.size, colour, isBold: link !== undefined };
-        const row = rows.at(-1);
-        if (row && (/^[ .,:]/.test(text) || widthOf(pen, [...row, word], palette) < LINE.width))
-          row.push(word);
-        else rows.push([word]);
+/** A copy with what `cloneNode` leaves out: what is painted, and how far things are scrolled. */
+function copyOf(part: HTMLElement): Node {
+  const copy = part.cloneNode(true) as HTMLElement;
+  const copies = copy.querySelectorAll<HTMLElement>('*');
+  for (const [i, one] of part.querySelectorAll('*').entries()) {
+    const twin = copies.item(i);
+    if (one instanceof HTMLCanvasElement && one.width * one.height > 0) {
+      const { width, height, display } = getComputedStyle(one);
+      const background = `url(${one.toDataURL()}) 0 0 / 100% 100%`;
+      Object.assign(twin.style, {
+        width,
+        height,
+        background,
+        display: display.replace(/^inline$/, 'inline-block'),
+      });
+    } else if (one instanceof HTMLElement && one.scrollTop + one.scrollLeft !== 0) {
+      for (const [at, child] of [...one.children].entries()) {
+        if (getComputedStyle(child).position === 'sticky') continue;
+        (twin.children.item(at) as HTMLElement).style.translate =
+          `${String(-one.scrollLeft)}px ${String(-one.scrollTop)}px`;
       }
     }
-    const middle = (LINE.top + FILM.height) / 2;
-    for (const [i, row] of rows.entries())
-      write(pen, row, { x: MARGIN, y: middle + (i - (rows.length - 1) / 2) * LINE.height }, palette);
-    const clock = [{ text: formatSince(position.us), size: LINE.size, colour: palette.ink2 }];
-    write(pen, clock, { x: FILM.width - MARGIN - widthOf(pen, clock, palette), y: middle }, palette);
   }
+  return copy;
+}
+
+export async function drawPart(part: HTMLElement, pen: CanvasRenderingContext2D): Promise<void> {
+  const body = document.createElement('body');
+  body.append(
+    Object.assign(document.createElement('style'), { textContent: await styleText() }),
+    copyOf(part),
+  );
+  const size = `width="${String(FILM.width)}" height="${String(FILM.height)}"`;
+  const theme = `data-theme="${document.documentElement.dataset.theme ?? ''}"`;
+  const inner = `<foreignObject ${size}>${new XMLSerializer().serializeToString(body)}</foreignObject>`;
+  const image = new Image();
+  // With the address of a blob, the canvas could not be read.
+  image.src = await dataOf(
+    new Blob([`<svg xmlns="http://www.w3.org/2000/svg" ${size} ${theme}>${inner}</svg>`], {
+      type: 'image/svg+xml',
+    }),
+  );
+  await image.decode();
+  pen.drawImage(image, 0, 0);
 }

@@ -1,44 +1,56 @@
-/** The file formats of a film. An encoder takes each picture from the canvas of the camera. */
+/** The file formats of a film. An encoder takes each picture from a canvas. */
 import { applyPalette, GIFEncoder } from 'gifenc';
-import { FILM, type Camera } from './camera';
-import { FRAME_MS } from './stretch';
+import { readTokens } from '../canvas/palette';
+import { FILM, FRAME_MS } from './stretch';
 
 export interface Encoder {
   ending: string;
   take: () => Promise<void> | undefined;
-  finish: () => Promise<Blob>;
+  /** @param goesOn ends a long work by returning false */
+  finish: (goesOn: () => boolean) => Promise<Blob>;
 }
 
-/** Shades between each ground and each ink, for smooth edges. */
-const SHADES = 14;
 /** The place after all colours: the pixel is that of the picture before. */
 const UNCHANGED = 255;
 const KEEPS_PICTURE = 1;
 
-function coloursOf({ pen, palette }: Camera): number[][] {
-  const rgb = (colour: string): number[] => {
-    pen.fillStyle = colour;
+const GROUNDS = ['ground', 'panel', 'raised', 'hover', 'line', 'line2', 'acc2', 'on-acc'];
+const INKS = ['ink', 'ink2', 'link', 'acc', 'ok', 'warn', 'bad', 'you'];
+const SERIES = ['r1', 'r2', 'r3', 'r4', 'r5', 'r6', 'r7', 'r8'];
+
+/** The colours of the theme, with shades between grounds and inks for smooth edges and tints. */
+function coloursOf(pen: CanvasRenderingContext2D): number[][] {
+  const token = readTokens();
+  const rgb = (name: string): number[] => {
+    pen.fillStyle = token(name);
     pen.fillRect(0, 0, 1, 1);
     return [...pen.getImageData(0, 0, 1, 1).data.slice(0, 3)];
   };
-  const { ground, raised, line, link, ink, ink2, acc, warn, bad, you } = palette;
-  const inks = [line, link, ink, ink2, acc, warn, bad, you].map(rgb);
-  const shades = (from: number[], to: number[]): number[][] =>
-    Array.from({ length: SHADES + 1 }, (_, step) =>
-      from.map((part, i) => Math.round(part + (((to[i] ?? 0) - part) * step) / SHADES)),
-    );
-  return [ground, raised].map(rgb).flatMap((from) => inks.flatMap((to) => shades(from, to)));
+  const shades = (ground: string, inks: string[], count: number): number[][] =>
+    inks
+      .map(rgb)
+      .flatMap((to) =>
+        Array.from({ length: count }, (_, step) =>
+          rgb(ground).map((part, i) => Math.round(part + (((to[i] ?? 0) - part) * (step + 1)) / count)),
+        ),
+      );
+  return [
+    ...GROUNDS.map(rgb),
+    ...shades('ground', INKS, 13),
+    ...shades('raised', INKS, 8),
+    ...shades('ground', SERIES, 9),
+  ];
 }
 
-export function gifEncoder(camera: Camera): Encoder {
+export function gifEncoder(pen: CanvasRenderingContext2D): Encoder {
   const { width, height } = FILM;
   const gif = GIFEncoder();
-  const colours = coloursOf(camera);
+  const colours = coloursOf(pen);
   let before: Uint32Array | null = null;
   return {
     ending: 'gif',
     take: () => {
-      const { data } = camera.pen.getImageData(0, 0, width, height);
+      const { data } = pen.getImageData(0, 0, width, height);
       const [now, pixels] = [new Uint32Array(data.buffer), applyPalette(data, colours)];
       if (before) for (let i = 0; i < now.length; i++) if (now[i] === before[i]) pixels[i] = UNCHANGED;
       gif.writeFrame(pixels, width, height, {
@@ -64,25 +76,38 @@ export function videoType(): string | undefined {
   return ['video/webm', 'video/mp4'].find((type) => MediaRecorder.isTypeSupported(type));
 }
 
-/** Browsers record in real time, so each picture waits for its turn. */
-export function videoEncoder({ pen }: Camera): Encoder {
+/** Browsers record in real time, and a picture may take longer to draw. So all are drawn first, and then played. */
+export function videoEncoder(pen: CanvasRenderingContext2D): Encoder {
   const type = videoType() ?? '';
-  const recorder = new MediaRecorder(pen.canvas.captureStream(), { mimeType: type });
-  let dueMs = 0;
+  const pictures: Blob[] = [];
   return {
     ending: type.slice('video/'.length),
     take: async () => {
-      if (recorder.state === 'inactive') recorder.start();
-      dueMs = Math.max(dueMs + FRAME_MS, performance.now());
-      await new Promise((done) => setTimeout(done, dueMs - performance.now()));
+      const picture = await new Promise<Blob | null>((done) => {
+        pen.canvas.toBlob(done);
+      });
+      if (!picture) throw new Error('The browser gives no picture.');
+      pictures.push(picture);
     },
-    finish: () =>
-      new Promise((done) => {
-        if (recorder.state === 'inactive') done(new Blob());
+    finish: async (goesOn) => {
+      const recorder = new MediaRecorder(pen.canvas.captureStream(), { mimeType: type });
+      let dueMs = 0;
+      for (const picture of pictures) {
+        const image = await createImageBitmap(picture);
+        await new Promise((done) => setTimeout(done, dueMs - performance.now()));
+        dueMs = Math.max(dueMs + FRAME_MS, performance.now() + FRAME_MS / 2);
+        pen.drawImage(image, 0, 0);
+        image.close();
+        if (recorder.state === 'inactive') recorder.start();
+        if (!goesOn()) break;
+      }
+      await new Promise((done) => setTimeout(done, FRAME_MS));
+      return new Promise((done) => {
         recorder.addEventListener('dataavailable', ({ data }) => {
           done(data);
         });
         recorder.stop();
-      }),
+      });
+    },
   };
 }

@@ -1,64 +1,85 @@
-/** Makes a film from a second run beside the one on screen, which stays where it is. */
-import { invitationOf } from '../beats/store';
+/** Makes a film in an unseen frame with a run of its own. The run on screen stays where it is. */
+import { beatTold, invitationOf } from '../beats/store';
+import type { Shown } from '../embed/fitted-picture';
 import { fileName } from '../export/names';
 import { saveBlob } from '../export/save';
-import { openedCards, useShownPicture } from '../inside/open-cards';
-import { loadDrawers } from '../instruments/drawers';
-import { openedNodes, type Wish } from '../picture/first';
+import { themeInForce } from '../prefs';
 import { controller } from '../run/controller';
-import { useLab } from '../run/store';
-import { Camera } from './camera';
+import { useLab, type RunPlace } from '../run/store';
 import type { Encoder } from './encoders';
+import type { SetFrame, Shot, Take } from './shot';
+import { FILM } from './stretch';
 
-/** A film has the opened cards of the screen. Without any it has the whole topology. */
-function wishOnScreen(): Omit<Wish, 'absent'> {
-  const { shown } = useShownPicture.getState();
-  const opened = shown ? openedCards(shown.opening) : [];
-  const opening = opened.length > 0 ? (shown?.opening ?? null) : null;
-  return { cards: opening?.cards ?? null, opening, opened };
+/** A frame whose page has not started by then will not. */
+const STARTS_WITHIN_MS = 60_000;
+
+export interface Film {
+  times: readonly number[];
+  speed: number;
+  shown: Shown;
+}
+
+function shotOf({ lab, spec }: RunPlace, { times, speed, shown }: Film): Shot {
+  const state = useLab.getState();
+  const invitation = [{ text: invitationOf(state)?.is ?? lab.scenario.title }];
+  return {
+    lab,
+    spec,
+    shown,
+    speed,
+    selection: state.selection?.kind === 'node' ? state.selection : null,
+    theme: themeInForce(),
+    fromUs: times[0] ?? 0,
+    lineAt: (us, told) =>
+      told ? (beatTold({ ...state, position: { ...state.position, us } }) ?? told).parts : invitation,
+  };
+}
+
+function openSet(frame: HTMLIFrameElement, labId: string, shot: Shot): Promise<Take> {
+  return new Promise((done, fail) => {
+    const timer = setTimeout(fail, STARTS_WITHIN_MS);
+    const onReady: SetFrame['onReady'] = (take) => {
+      clearTimeout(timer);
+      done(take);
+    };
+    // A frame may not have the very address of its page.
+    const src = `${location.pathname}?film#/${labId}/embed`;
+    Object.assign(frame, FILM, { shot, onReady, src, inert: true });
+    frame.dataset.film = '';
+    frame.style.cssText = 'position:fixed;top:0;left:0;border:0;opacity:0';
+    document.body.append(frame);
+  });
 }
 
 /**
- * Draws the pictures at these simulated times, and saves the file.
+ * Draws the pictures on a canvas, and saves the file.
  * @param goesOn is told the share that is done, and ends the work by returning false
  * @returns whether the file was saved
  */
 export async function saveFilm(
-  times: readonly number[],
-  speed: number,
-  encode: (camera: Camera) => Encoder,
+  film: Film,
+  canvas: HTMLCanvasElement,
+  encode: (pen: CanvasRenderingContext2D) => Encoder,
   goesOn: (share: number) => boolean,
 ): Promise<boolean> {
-  const { opened } = useLab.getState();
-  const place = controller.place();
-  const run = place && opened && (await controller.openBeside(place.spec));
-  if (!place || !opened || run === null) return false;
+  const [place, { times }] = [controller.place(), film];
+  const pen = canvas.getContext('2d', { willReadFrequently: true });
+  if (!place || !pen) return false;
+  const { take, finish, ending } = encode(pen);
+  const frame = document.createElement('iframe');
   try {
-    const [atUs = 0] = times;
-    await Promise.all([document.fonts.ready, controller.ask('runUntil', { us: atUs }, run)]);
-    const wish = wishOnScreen();
-    const camera = new Camera({ ...place.lab, invitation: invitationOf(useLab.getState()) }, opened, wish);
-    const cards = openedNodes(opened.nodes, wish.opened);
-    const ask = cards.length > 0 ? { opened: { cards, names: place.lab.names ?? {} } } : {};
-    const { take, finish, ending } = encode(camera);
-    let taken = 0;
-    for (const us of times) {
-      const still =
-        goesOn(taken / times.length) && (await controller.ask('still', { us, speed, ...ask }, run));
-      if (!still) break;
-      await loadDrawers(still.insides);
-      camera.draw(still);
+    const draw = await openSet(frame, place.labId, shotOf(place, film));
+    for (const [i, us] of times.entries()) {
+      if (!goesOn(i / times.length)) return false;
+      await draw(us, pen);
       await take();
-      taken++;
     }
-    const file = await finish();
-    if (taken < times.length) return false;
-    saveBlob(
-      file,
-      fileName({ labId: place.labId, seed: place.spec.seed, what: 'film', ending, atUs, toUs: times.at(-1) }),
-    );
-    return true;
   } finally {
-    controller.closeBeside(run);
+    frame.remove();
   }
+  const file = await finish(() => goesOn(1));
+  if (!goesOn(1)) return false;
+  const span = { atUs: times[0] ?? 0, toUs: times.at(-1) };
+  saveBlob(file, fileName({ labId: place.labId, seed: place.spec.seed, what: 'film', ending, ...span }));
+  return true;
 }

@@ -2,6 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import type { Checked } from '../../scenario/schema';
 
+export const FILM = { width: 960, height: 540 };
 export const FRAME_MS = 50;
 const LONGEST_SEC = 60;
 

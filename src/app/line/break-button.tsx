@@ -6,6 +6,7 @@ import { Button } from '../../ui/button';
 import { useAimAt } from '../canvas/aimed';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
+import { awaitMoment, titleOf } from './breaks';
 import styles from './speaking-line.module.css';
 
 /**
@@ -54,26 +55,7 @@ export function BreakButton({ isFirst = false }: { isFirst?: boolean }) {
   );
 }
 
-/** The longest simulated time for which a break waits for its moment. */
-const WAITS_US = 3_000_000;
-
 async function doBreak(next: Break, when: Lab['firstBreakWhen']): Promise<void> {
-  if (when) await controller.travel('runTo', { until: { kind: 'gauge', ...when }, withinUs: WAITS_US });
+  await awaitMoment(when);
   await controller.act(next);
-}
-
-function titleOf({ action, target, args }: Break): string {
-  const by = typeof args[0] === 'number' ? ` ×${String(args[0])}` : '';
-  const titles: Readonly<Record<string, string>> = {
-    isolate: `Cut off ${target}`,
-    spike: `Spike${by}`,
-    slow: `Slow ${target}${by}`,
-    loss: 'Lose some messages',
-    latency: 'Delay messages',
-    duplicate: 'Send some twice',
-    reorder: 'Reorder messages',
-    partition: 'Split the network',
-    cut: `Cut ${target.replace('<->', ' ↔ ').replace('->', ' → ')}`,
-  };
-  return titles[action] ?? `${action.charAt(0).toUpperCase()}${action.slice(1)} ${target}`;
 }

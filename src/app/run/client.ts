@@ -93,6 +93,11 @@ export class WorkerClient {
     return this.tickSinceMs > 0;
   }
 
+  /** The number of requests so far; null while one has no answer yet. */
+  get asked(): number | null {
+    return this.waiting.size > 0 || this.ticking ? null : this.requests;
+  }
+
   request<T extends RequestType>(type: T, run: RunId, ask: Requests[T]['ask']): Promise<Answer<T>> {
     const request = ++this.requests;
     return new Promise<Answer<T>>((resolve, reject) => {

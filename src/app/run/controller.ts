@@ -57,6 +57,11 @@ export class RunController {
     return this.client?.ticking === true;
   }
 
+  /** The number of requests so far; null while one has no answer yet. */
+  get asked(): number | null {
+    return this.client?.asked ?? null;
+  }
+
   /** Starts the worker, so that it loads at the same time as the lab. */
   prepare(): void {
     this.client ??= this.createClient();

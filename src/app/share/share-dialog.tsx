@@ -1,17 +1,15 @@
-import { Copy, FileDown, FolderOpen } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { FileDown, FolderOpen } from 'lucide-react';
 import { labEntries } from '../../labs/index';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { openGuideMaker } from '../commands/dialogs';
 import { pickScenarioFile } from '../commands/pick-file';
-import { closeShare, copyText, saveRecording, saveScenario } from './actions';
-import { withForm } from './address';
+import { Embedding } from '../embed/embedding';
+import { closeShare, saveRecording, saveScenario } from './actions';
+import { CopyField } from './copy-field';
 import styles from './share-dialog.module.css';
 import { useShare, type Shared } from './state';
 import { momentParts } from './words';
-
-const COPIED = 'Copied.';
 
 /** The dialog for sharing: a description of the moment, the link to it, and the files that can replace the link. */
 export function ShareDialog() {
@@ -40,9 +38,7 @@ export function ShareDialog() {
       {link !== null && (
         <details className={styles.files}>
           <summary>Embed in a page or in slides</summary>
-          <CopyField name="Code of the frame" what="code" text={frameOf(link, title)}>
-            The frame shows the picture and the line, paused at this moment.
-          </CopyField>
+          <Embedding link={link} title={title} />
         </details>
       )}
       <Files shared={shared} />
@@ -58,53 +54,6 @@ export function ShareDialog() {
         </Button>
       </section>
     </Dialog>
-  );
-}
-
-function frameOf(link: string, title: string): string {
-  const frame = document.createElement('iframe');
-  const src = withForm(link, ['embed']);
-  return Object.assign(frame, { src, title: `${title} in Faultline`, width: 800, height: 450 }).outerHTML;
-}
-
-interface CopyFieldProps {
-  name: string;
-  what: 'link' | 'code';
-  text: string;
-  copied?: boolean;
-  children: string;
-}
-
-function CopyField({ name, what, text, copied = false, children }: CopyFieldProps) {
-  const field = useRef<HTMLInputElement>(null);
-  const [said, setSaid] = useState(copied ? COPIED : '');
-  const copy = async (): Promise<void> => {
-    if (await copyText(text)) setSaid(COPIED);
-    else {
-      field.current?.select();
-      setSaid(`The browser does not allow copying here. The ${what} is selected: copy it with the keyboard.`);
-    }
-  };
-  return (
-    <>
-      <div className={styles.link}>
-        <input
-          ref={field}
-          aria-label={name}
-          readOnly
-          value={text}
-          onFocus={({ currentTarget }) => {
-            currentTarget.select();
-          }}
-        />
-        <Button look="primary" onClick={() => void copy()}>
-          <Copy size={14} aria-hidden="true" /> Copy {what}
-        </Button>
-      </div>
-      <p className={styles.said} role="status">
-        {said} {children}
-      </p>
-    </>
   );
 }
 

@@ -19,7 +19,12 @@ import { TopBar } from './top-bar';
 import { useMedia } from './use-media';
 import { Workbench } from './workbench';
 
-const Embed = part('The lab', async () => (await import('../embed/embed')).Embed);
+/** A film is drawn in a frame, too. */
+const Embed = part<{ options: readonly string[] }>('The lab', async () =>
+  window.frameElement?.hasAttribute('data-film')
+    ? (await import('../film/set')).FilmSet
+    : (await import('../embed/embed')).Embed,
+);
 const Stage = part('The stage', async () => (await import('../stage/stage')).Stage);
 
 /** The page of one lab: whole, on a stage, or in a frame of another page. */

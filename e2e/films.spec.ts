@@ -1,0 +1,62 @@
+/** Films of a run. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { command, expect, openAt, seconds, test } from './support';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function film(page: Page, save: string, to = '6,5'): Promise<Buffer> {
+  await command(page, 'film as GIF');
+  await page.getByLabel('From (s)').fill('5.5');
+  await page.getByLabel('To (s)').fill(to);
+  const saved = page.waitForEvent('download');
+  await button(page, save).click();
+  const file = readFileSync(await (await saved).path());
+  await page.keyboard.press('Escape');
+  return file;
+}
+
+test('one stretch gives the same GIF, whatever the window and the playhead', async ({ page }) => {
+  await openAt(page, 'load-balancing', 8, [6_000_000, 'crash', 's2']);
+  const gif = await film(page, 'Save GIF');
+  const pictures = await page.evaluate(async (bytes) => {
+    const data = Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0));
+    const { tracks } = new ImageDecoder({ data, type: 'image/gif' });
+    await tracks.ready;
+    return tracks.selectedTrack?.frameCount;
+  }, gif.toString('base64'));
+  expect(pictures).toBe(21);
+  expect(await seconds(page)).toBe(8);
+  await page.setViewportSize({ width: 1000, height: 800 });
+  await openAt(page, 'load-balancing', 12, [6_000_000, 'crash', 's2']);
+  expect((await film(page, 'Save GIF')).equals(gif)).toBe(true);
+  expect((await film(page, 'Save video', '5.7')).subarray(0, 64).toString()).toContain('webm');
+});
+
+test('a film of Raft has its ring, with what is painted and what is written, and its logs', async ({
+  page,
+}) => {
+  await openAt(page, 'raft', 8);
+  const gif = await film(page, 'Save GIF', '5.6');
+  const ring = page.getByRole('region', { name: 'Ring' });
+  const term = await ring.evaluate((one) => getComputedStyle(one).getPropertyValue('--r1'));
+  // Servers, arcs and log entries have the colour of their term, which no card has.
+  const [left, right] = await page.evaluate(
+    async ([bytes, colour]) => {
+      const data = Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0));
+      const { image } = await new ImageDecoder({ data, type: 'image/gif' }).decode({ frameIndex: 2 });
+      const pen = new OffscreenCanvas(960, 540).getContext('2d');
+      if (!pen) return [];
+      pen.drawImage(image, 0, 0);
+      pen.fillStyle = colour;
+      pen.fillRect(0, 0, 1, 1);
+      const pixels = (x: number) => new Uint32Array(pen.getImageData(x, 0, 430, 440).data.buffer);
+      const [wanted] = pixels(0);
+      return [0, 430].map((x) => pixels(x).filter((one) => one === wanted).length);
+    },
+    [gif.toString('base64'), term],
+  );
+  expect(left).toBeGreaterThan(1_500);
+  expect(right).toBeGreaterThan(300);
+  expect((await film(page, 'Save GIF', '5.6')).equals(gif)).toBe(true);
+});

@@ -1,0 +1,15 @@
+/** The height that the frame needs, for the page around it. */
+import { create } from 'zustand';
+
+/** It is 0 until the picture is there. */
+export const useNeeded = create<{ width: number; height: number }>(() => ({ width: 0, height: 0 }));
+
+/** Smaller changes would move the text of the page again and again. */
+const STEP = 20;
+
+/** At one width the frame only grows, so that it does not follow each line of words. */
+export function need(width: number, exact: number): void {
+  const height = Math.ceil(exact / STEP) * STEP;
+  const known = useNeeded.getState();
+  if (width !== known.width || height > known.height) useNeeded.setState({ width, height });
+}

@@ -1,0 +1,58 @@
+import { useEffect } from 'react';
+import { useInvitation } from '../beats/store';
+import { Asking, VerdictLine, type AtStop } from '../guide/asking';
+import { scoreOf, verdictOf } from '../guide/result';
+import { useGuide } from '../guide/store';
+import { followLine, useHeldLine } from '../line/held-line';
+import { textOf } from '../line/hold';
+import { useLab } from '../run/store';
+import styles from './embed.module.css';
+
+/** The line, or all that the stop of a guide says and asks. */
+export function Words({ isLocked }: { isLocked: boolean }) {
+  useEffect(followLine, []);
+  const { guide, index, phase } = useGuide();
+  const told = useHeldLine(({ held }) => held?.told && textOf(held.told));
+  const title = useLab(({ lab }) => lab?.scenario.title);
+  const invitation = useInvitation()?.is;
+  const stop = phase === 'astray' ? undefined : guide?.stops[index];
+  return (
+    <div className={styles.words}>
+      {guide && stop ? (
+        <OfStop guide={guide} index={index} stop={stop} isLocked={isLocked} />
+      ) : (
+        <h1>{told ?? invitation ?? title ?? 'Loading…'}</h1>
+      )}
+    </div>
+  );
+}
+
+function OfStop({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
+  const { guide, index, stop } = at;
+  const state = useGuide();
+  const { question } = stop;
+  if (state.phase === 'playing') {
+    const guessed = question?.answers[state.guesses[index] ?? -1];
+    return (
+      <div>
+        <h1>{question?.asks ?? stop.task?.says ?? stop.caption}</h1>
+        <p className={styles.text}>{guessed ? `Your guess: ${guessed.text}` : 'Watch what follows.'}</p>
+      </div>
+    );
+  }
+  const verdict = verdictOf(guide, index - 1, state);
+  const hasTried = Object.keys(state.guesses).length + state.done.length > 0;
+  // Visitors of a locked frame break nothing: *Next* does the task.
+  const task = isLocked ? undefined : stop.task;
+  return (
+    <>
+      <div>
+        {verdict && <VerdictLine verdict={verdict} />}
+        <h1>{stop.caption}</h1>
+        {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
+        {hasTried && index === guide.stops.length - 1 && <p>Your result: {scoreOf(guide, state)}.</p>}
+      </div>
+      {(question ?? task) !== undefined && <Asking {...at} stop={{ ...stop, task }} />}
+    </>
+  );
+}

@@ -1,0 +1,43 @@
+/** Inputs and values of knobs as people type them, checked against a system: on the command line, and in a page. */
+import { parseParamTarget, type Input } from '../kernel/input';
+import { typedProblem } from '../kernel/input-check';
+import type { Model } from '../kernel/model';
+import { heldValue, paramProblem, real, type ParamSpec, type ParamValue } from '../kernel/params';
+import type { ValueOf } from './axis';
+import { LATENCY_KNOB, LOSS_KNOB } from './build';
+import type { Checked } from './schema';
+import { typedValue } from './typed';
+import { parseInput, parseValue } from './words';
+
+/** Of the latency of all links only the unit is needed here: the scenario checks its range. */
+const LATENCY = real({ title: '', help: '', unit: 'ms', min: 0, max: Infinity, default: 0 });
+const LOSS = real({ title: '', help: '', unit: '', min: 0, max: 1, default: 0 });
+
+function specOf({ nodes }: Model, target: string): ParamSpec | undefined {
+  if (target === LATENCY_KNOB) return LATENCY;
+  if (target === LOSS_KNOB) return LOSS;
+  const { node, param = '' } = parseParamTarget(target) ?? {};
+  const specs = nodes.find(({ id, group }) => node === id || node === group)?.kind.params;
+  return specs && Object.hasOwn(specs, param) ? specs[param] : undefined;
+}
+
+/** Reads the value of a knob. What a program would write means what it says. */
+export function readValue(model: Model, target: string, word: string): ParamValue {
+  const spec = specOf(model, target);
+  const plain = parseValue(word);
+  const fits = spec === undefined || paramProblem(target, spec, heldValue(spec, plain)) === null;
+  return fits ? plain : typedValue(spec, word);
+}
+
+/** Reads an input and checks that its names exist. Otherwise a typing error would have no effect. */
+export function readInput(model: Model, text: string, id: string, valueOf: ValueOf): Checked<Input> {
+  const parsed = parseInput(text, id);
+  if (!parsed.ok) return parsed;
+  const { action, target, args } = parsed.value;
+  const input =
+    action === 'set' ? { ...parsed.value, args: [valueOf(target, String(args[0]))] } : parsed.value;
+  const problem = typedProblem(model, input);
+  return problem === null
+    ? { ok: true, value: input }
+    : { ok: false, problem: `The input "${text}" is not valid: ${problem}` };
+}
