@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadLab } from '../labs/index';
+import { machinesOf } from './faces';
 import { createLog } from './log';
 import { Session } from './session';
 import { typedAct } from './typed-act';
@@ -37,7 +38,8 @@ it.each([
     const read = typedAct(session, 'crash the leader');
     if (!read.ok) throw new Error(read.problem);
     const node = session.sim.world.nodes.find((one) => one.id === read.value.target);
-    expect(node).toMatchObject({ up: true, mode });
+    expect(node?.up).toBe(true);
+    expect(node && [node.mode, ...machinesOf(session.sim, node).map((one) => one.mode)]).toContain(mode);
     session.act(read.value);
     session.advance(Math.max(untilUs, session.playheadUs));
   }
@@ -56,6 +58,16 @@ it('reads roles in links, sides and knobs, and says when nobody has one', async 
   expect(said(session, 'partition leader, a follower | s2,s3,s4')).toBe('partition s5,s1 | s2,s3,s4');
 });
 
+it.each(['raft', 'replication'])('%s: a leader that is cut off gives way to its successor', async (id) => {
+  const session = await sessionAt(id, 10);
+  const first = typedAct(session, 'isolate leader');
+  if (!first.ok) throw new Error(first.problem);
+  session.act(first.value);
+  session.advance(40e6);
+  expect(said(session, 'crash leader')).toMatch(/^crash \w+$/);
+  expect(said(session, 'crash leader')).not.toBe(`crash ${first.value.target}`);
+});
+
 it.each([
   ['lb.strategy = powerOfTwo', 'set lb.strategy powerOfTwo'],
   ['set lb.strategy POWEROFTWO', 'set lb.strategy powerOfTwo'],
@@ -67,6 +79,6 @@ it.each([
   ['10s crash s1', 'The input "10s crash s1" happens now'],
   ['', 'The input "" has no known action'],
   ['a'.repeat(401), 'An input has at most 400 characters.'],
-])('reads %j as the command line does', async (text, begins) => {
+])('reads input %# as the command line does', async (text, begins) => {
   expect(said(await sessionAt('load-balancing', 0), text).slice(0, begins.length)).toBe(begins);
 });

@@ -62,10 +62,14 @@ function isArgument(before: string): boolean {
 }
 
 /** Of two nodes that believe that they lead, the one that began later. */
-function leaderOf({ sim, playheadUs }: Session): SimNode | undefined {
+function leaderOf({ sim, playheadUs, marks }: Session): SimNode | undefined {
+  const changed = ({ id }: SimNode): number =>
+    marks.findLastIndex(
+      ({ kind, node, event }) => kind === 'mode' && node === id && event <= sim.world.events,
+    );
   return sim.world.nodes
     .filter((node) => node.up && showFace(sim, node, playheadUs).leads === true)
-    .sort((a, b) => b.modeSinceUs - a.modeSinceUs)
+    .sort((a, b) => changed(b) - changed(a))
     .at(0);
 }
 
