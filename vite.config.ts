@@ -8,6 +8,7 @@ import { canvasWithoutGliding } from './src/build/canvas.ts';
 import { labsToRead } from './src/build/reading.ts';
 import { notices } from './src/build/notices.ts';
 import { site } from './src/build/site.ts';
+import { ADD_STYLES, stylesInTwo } from './src/build/styles.ts';
 import type { Lab } from './src/scenario/types';
 
 const POLICY = [
@@ -135,16 +136,21 @@ function filesByLab(): Plugin {
   };
 }
 
-/** Imports the first of these files of this folder, and fetches all before, each once; an error when one does not come. */
-const IMPORT_LATER = `const importLater=async(...wanted)=>{
-await Promise.all(wanted.map(async(one)=>{
-const file=laterFiles[one],{href}=new URL(file,import.meta.url),had=self.fetched??=new Set;
+/**
+ * Imports the first of these files of this folder, and fetches all before, each once; an error when one does not come.
+ * @param withStyles the later styles are fetched too, and applied before the code runs
+ */
+const importLater = (withStyles: boolean): string => `${withStyles ? ADD_STYLES : ''}
+const importLater=async(...wanted)=>{
+await Promise.all([...wanted.map((one)=>laterFiles[one])${withStyles ? ',laterStyles' : ''}].map(async(file)=>{
+const{href}=new URL(file,import.meta.url),had=self.fetched??=new Set;
 if(had.has(href))return;
 const missing=()=>{throw new Error(file+" could not be loaded.")};
 const found=await fetch(href).catch(missing);
-if(!found.ok||!/(java|ecma)script/.test(found.headers.get("content-type")))missing();
+if(!found.ok||!/(java|ecma)script|css/.test(found.headers.get("content-type")))missing();
 await found.arrayBuffer().catch(missing);
 had.add(href)}));
+${withStyles ? 'await addStyles();' : ''}
 return import("./"+laterFiles[wanted[0]])};`;
 
 /**
@@ -152,7 +158,7 @@ return import("./"+laterFiles[wanted[0]])};`;
  * ask for the chunks it imports when it has come itself, and they for theirs. And it can be tried again: many browsers
  * remember for good that a module did not come, but not that a file did not.
  */
-function fetchBeforeImport(): Plugin {
+function fetchBeforeImport(of: 'page' | 'worker'): Plugin {
   return {
     name: 'fetch-before-import',
     // Node has its files at hand.
@@ -179,7 +185,7 @@ function fetchBeforeImport(): Plugin {
         });
         if (files.length === 0) continue;
         const names = `const laterFiles="${files.join(' ')}".split(" ");`;
-        chunk.code = `${names}${IMPORT_LATER.replaceAll('\n', '')}\n${code}`;
+        chunk.code = `${names}${importLater(of === 'page' && chunk.isEntry).replaceAll('\n', '')}\n${code}`;
       }
     },
   };
@@ -253,7 +259,8 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     labsToRead(),
     canvasWithoutGliding(),
     contentSecurityPolicy(),
-    fetchBeforeImport(),
+    stylesInTwo(),
+    fetchBeforeImport('page'),
     listsStayFresh(),
     exportsAreValues(),
     ...(isSsrBuild === true && mode !== 'package' ? [] : [ofPage()]),
@@ -264,7 +271,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     format: 'es',
     // Reading a field has no effect in the simulator, so unused tables that are made of others are left out.
     rolldownOptions: { treeshake: { propertyReadSideEffects: false } },
-    plugins: () => [filesByLab(), fetchBeforeImport(), machinesWithoutXState(), ofWorker()],
+    plugins: () => [filesByLab(), fetchBeforeImport('worker'), machinesWithoutXState(), ofWorker()],
   },
   // The package has no dependencies.
   ssr: { noExternal: mode === 'package' ? true : undefined },
@@ -285,7 +292,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
       : {
           target: 'es2022',
           assetsInlineLimit: 0,
-          // See `fetchBeforeImport`. Styles are one file, which comes with the page: none can be missing later.
+          // See `fetchBeforeImport` and `stylesInTwo`. Styles in one piece keep their order.
           modulePreload: false,
           cssCodeSplit: false,
           rolldownOptions: {

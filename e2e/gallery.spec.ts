@@ -25,14 +25,16 @@ plain('words, a still picture and the map need at most 130 KiB and 8 requests', 
   expect(sizes.reduce((sum, size) => sum + size) / 1024).toBeLessThanOrEqual(130);
 });
 
-plain('a running system that does not come can be tried again', async ({ page }) => {
-  await page.route(/\/running-[\w-]+\.js$/, (route) => route.abort());
-  await page.goto('/');
-  await expect(page.getByRole('alert')).toContainText('The running system could not be loaded.');
-  await page.unrouteAll();
-  await page.getByRole('button', { name: 'Try again' }).click();
-  await expect(node(page, 's2')).toBeVisible();
-});
+const LATER = { code: /\/running-[\w-]+\.js$/, styles: /\/later-[\w-]+\.css$/ };
+for (const [what, file] of Object.entries(LATER))
+  plain(`a running system without its ${what} can be tried again`, async ({ page }) => {
+    await page.route(file, (route) => route.abort());
+    await page.goto('/');
+    await expect(page.getByRole('alert')).toContainText('The running system could not be loaded.');
+    await page.unrouteAll();
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(node(page, 's2')).toBeVisible();
+  });
 
 test(
   'pointer and focus play a lab, its button breaks it, and the line leads into it',

@@ -83,12 +83,17 @@
     return own && document.getElementById('waiting') !== null;
   }
 
+  /** The page itself tells when its later styles do not come. */
+  function isFirstStyles(link) {
+    return link.rel === 'stylesheet' && !link.hasAttribute('data-later');
+  }
+
   window.addEventListener(
     'error',
     function (event) {
       var source = event.target;
       if (source && source.tagName === 'SCRIPT') explain(source.src);
-      else if (source && source.tagName === 'LINK' && source.rel === 'stylesheet') explain(source.href);
+      else if (source && source.tagName === 'LINK' && isFirstStyles(source)) explain(source.href);
       else if (source === window && isFatal(event)) say('The page cannot start: ' + event.message, true);
     },
     true
