@@ -67,7 +67,7 @@ export function LabMap({ matches, onRest }: MapProps) {
           <h2>{START.title}</h2>
           <p>
             {START.labs.length} labs, about three minutes each.
-            {started > 0 && ` ${String(started)} ${started === 1 ? 'is' : 'are'} done.`}
+            {started > 0 && ` You have done ${started} of them.`}
           </p>
           <Link href={`/${next?.id ?? 'interview'}`} className={styles.go}>
             {next
