@@ -40,6 +40,8 @@ const KEYS = new Map<string, () => unknown>([
 function onKeyDown(event: KeyboardEvent): void {
   const run = KEYS.get(keyName(event) ?? '');
   if (!run || document.querySelector('[role="dialog"], [role="menu"]')) return;
+  // In a field, letters and arrows are for the text.
+  if (event.target instanceof HTMLInputElement && !/^(Page|Escape)/.test(event.key)) return;
   event.preventDefault();
   event.stopImmediatePropagation();
   if (event.repeat) return;

@@ -20,7 +20,7 @@ export const guide: Guide = {
     {
       atSec: 10.4,
       caption: 'Each system has lost one machine.',
-      look: { views: ['topology'], nodes: ['big', 's2'] },
+      look: { views: ['topology'], nodes: ['big', 's2'], cards: ['clients', 'big', 'lb', 'servers'] },
       question: {
         asks: 'After a few seconds, how many requests do the small servers answer?',
         answers: [

@@ -55,7 +55,7 @@ export const guide: Guide = {
       atSec: 1,
       caption: 'We start again, with a timeout of only 300 ms.',
       text: 'queue cannot tell a slow consumer from a dead one, so it delivers messages again that are still in work.',
-      look: { views: ['topology'], nodes: ['ledger'] },
+      look: { views: ['topology'], nodes: ['ledger'], cards: ['queue', 'consumers', 'ledger'] },
       shows: [
         { node: 'c1', up: true },
         { node: 'c2', up: true },
@@ -66,7 +66,7 @@ export const guide: Guide = {
       atSec: 8,
       caption: 'Nothing crashed, but ledger has made 87 bookings too many.',
       text: 'The cure is an idempotent consumer. It stores the key of each message with its booking, and ignores repeats.',
-      look: { views: ['topology'], nodes: ['ledger'] },
+      look: { views: ['topology'], nodes: ['ledger'], cards: ['queue', 'consumers', 'ledger'] },
       shows: [{ metric: 'ledger.duplicateEffects', stat: 'count', atMost: 87, atLeast: 87 }],
     },
     {
@@ -74,7 +74,7 @@ export const guide: Guide = {
       atSec: 8,
       caption: 'The same run with idempotent consumers: nothing is booked twice.',
       text: 'A queue that loses nothing must sometimes repeat. So make repeats harmless.',
-      look: { views: ['topology'], nodes: ['ledger'] },
+      look: { views: ['topology'], nodes: ['ledger'], cards: ['queue', 'consumers', 'ledger'] },
       shows: [
         { metric: 'ledger.duplicateEffects', stat: 'count', atMost: 0 },
         { metric: 'ledger.repeatsKeptOut', stat: 'count', atLeast: 20 },
