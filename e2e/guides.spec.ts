@@ -71,6 +71,8 @@ test('a teacher sends a task, and gets the result back', async ({ page }) => {
   await button(page, 'Skip ahead').click();
   await expect(card).toContainText('You guessed “No”. The run shows “Yes”.');
   await button(page, 'Your result').click();
+  await page.getByLabel('Your name').fill('Ann');
+  await expect(button(page, 'Copy as link')).toBeEnabled();
   const result = await copied(page, 'Copy as link');
   await page.goto('about:blank');
   await page.goto(result);

@@ -51,6 +51,14 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/guides',
     'scenario/guide',
     'scenario/guide-file',
+    'scenario/guide-goal',
+    'scenario/pack',
+    // The results of a class are found and tabled by the code of the command line. The worker judges them.
+    'scenario/guide-result',
+    'scenario/class-table',
+    'scenario/text',
+    'labs/first-revisions',
+    'run/class-results',
     'scenario/first-break',
     // Beats as data.
     'labs/beats',

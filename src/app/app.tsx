@@ -7,6 +7,7 @@ import { pathOf } from './share/address';
 
 const LabPage = part('The lab', async () => (await import('./running')).LabPage);
 const InterviewPage = part('The interview', async () => (await import('./interview/page')).InterviewPage);
+const ClassPage = part('The page of a class', async () => (await import('./guide/class/page')).ClassPage);
 
 /** The path in the fragment of the address. It is correct even if another program has escaped the link. */
 function useAddress(): ReturnType<typeof useHashLocation> {
@@ -15,13 +16,16 @@ function useAddress(): ReturnType<typeof useHashLocation> {
 }
 useAddress.hrefs = (href: string) => `#${href}`;
 
-/** The whole application: a gallery of labs, the interview, and the page of one lab. The address of a page is in the fragment. */
+/** The whole application: a gallery of labs, the interview, a class, and the page of one lab. The address of a page is in the fragment. */
 export function App() {
   return (
     <Router hook={useAddress}>
       <Switch>
         <Route path="/">
           <Gallery />
+        </Route>
+        <Route path="/class">
+          <ClassPage />
         </Route>
         <Route path="/interview">
           <InterviewPage />

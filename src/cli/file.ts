@@ -1,10 +1,13 @@
-/** Opens a scenario or a recording from a file, like the page. */
+/** Opens a scenario, a recording or a guide from a file, like the page. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { loadLab } from '../labs/index';
+import { createLog } from '../run/log';
 import { labMadeWith } from '../run/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { loadParts } from '../scenario/parts';
-import { placedInFile, readFile, sizeProblem } from '../scenario/file';
+import { placedInFile, readFile, sizeProblem, type FileContent } from '../scenario/file';
+import { stopSetup, stopUs } from '../scenario/guide';
+import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
 import { UsageError } from './usage-error';
 import type { Subject } from './run';
@@ -19,11 +22,7 @@ export async function openFile(path: string): Promise<Subject> {
   const bytes = bytesOf(path);
   const read = readFile(path, bytes);
   if (!read.ok) throw new UsageError(read.problem);
-  if ('guide' in read.value) throw new UsageError(`${path} is a guide: drop it on the page to open it.`);
-  const { scenario, moment } = read.value;
-  const subject = moment
-    ? await openRecording(path, moment)
-    : { scenario, invariants: [], outcomes: [], charts: null };
+  const subject = await subjectOf(path, read.value);
   await loadParts(subject.scenario, subject.invariants);
   try {
     buildModel(subject.scenario, subject.recorded?.moment.knobs);
@@ -34,12 +33,31 @@ export async function openFile(path: string): Promise<Subject> {
   return subject;
 }
 
+function subjectOf(path: string, content: FileContent): Subject | Promise<Subject> {
+  if ('guide' in content) return openGuide(path, content.guide);
+  if (content.moment) return openRecording(path, content.moment);
+  return { scenario: content.scenario, invariants: [], outcomes: [], charts: null };
+}
+
 async function openRecording(path: string, moment: Moment): Promise<Subject> {
   const today = await loadLab(moment.lab);
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${moment.lab}.`);
   const made = await labMadeWith(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;
   return { scenario, invariants, outcomes, charts, recorded: { moment, known: made !== null } };
+}
+
+/** A guide is a recording of the run that leads to its last stop. */
+async function openGuide(path: string, own: OwnGuide): Promise<Subject> {
+  const today = await loadLab(own.lab);
+  if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${own.lab}.`);
+  const lab = (await labMadeWith(own, today)) ?? today;
+  const guide = { id: 'own', title: own.title, stops: own.stops };
+  const last = own.stops.length - 1;
+  const { knobs, seed, inputs } = stopSetup(lab, guide, last);
+  const run = { knobs, seed, log: createLog(inputs), us: stopUs(own.stops[last]), events: 0, hash: null };
+  const subject = await openRecording(path, { ...own, ...run, selection: null, views: [], speed: 1 });
+  return { ...subject, guide: { lab, guide } };
 }
 
 function bytesOf(path: string): Uint8Array {

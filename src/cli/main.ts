@@ -8,6 +8,7 @@ import { checkLab } from './check';
 import { COMMAND, isPackage, VERSION } from './command';
 import { helpForLab } from './help';
 import { mergeFiles } from './merge';
+import { printResults } from './results';
 import { runLab } from './run';
 import { searchLab } from './search';
 import { readServeOptions, servePage } from './serve';
@@ -36,17 +37,21 @@ ${INDENT}[--faults 4] [--healed] [--until 20s] [--set …] [--json]
 ${INDENT}[--seeds 1..20] [--until 30s] [--set …] [--input …]
 ${INDENT}[--workers 4] [--shard 1/8] [--json]
   ${COMMAND} merge <files…>
+  ${COMMAND} results <files…> [--csv] [--json]
   ${COMMAND} --version
 
---set and --input may be given several times. Instead of a lab you can give a file: a scenario or a recording. A
-recording runs with its own knobs, seed and inputs up to its moment, unless an option changes them.
+--set and --input may be given several times. Instead of a lab you can give a file: a scenario, a recording or a
+guide. A recording runs with its own knobs, seed and inputs up to its moment, unless an option changes them. A guide runs
+to its last stop; run also prints its right answers, and judges its goals with the knobs of --set.
 check runs every experiment and every beat of a lab, and says whether its expected result came true.
 search runs many seeds with random faults until an outcome occurs. Then it removes the faults that are not needed.
 run <lab> --help lists the outcomes. --faults is the highest number of faults in a run; with --healed all faults end in
 time. The result is the same for any number of workers. The exit code is 0 when the outcome was found, and 1 otherwise.
 sweep runs every value of up to two knobs with every seed. It prints one row for each point, with the mean of each
 figure and its 95 % interval. With --json it prints one line for each run, in the same order for any number of workers.
-merge combines the lines of all shards into those of the whole sweep.`;
+merge combines the lines of all shards into those of the whole sweep.
+results finds the results of a class in any text, or with - in standard input, judges them again, and prints a table by
+student and question. What it cannot read is named on standard error, and the exit code is 1 then.`;
 
 async function main(words: string[]): Promise<void> {
   const { values, positionals } = readWords(words);
@@ -62,6 +67,8 @@ async function main(words: string[]): Promise<void> {
   } else if (command === 'list') list(values.json === true);
   else if (command === 'merge' && subject === undefined)
     throw new UsageError('merge needs the files with the lines of all shards.');
+  else if (command === 'results' && subject === undefined)
+    throw new UsageError('results needs the files with the results, or - for standard input.');
   else if (subject === undefined)
     throw new UsageError(
       `${command} needs the name of a lab${command === 'run' ? ', or a scenario file' : ''}.`,
@@ -70,6 +77,7 @@ async function main(words: string[]): Promise<void> {
   else if (command === 'check') await checkLab(subject, values.json === true);
   else if (command === 'search') await searchLab(subject, values, bundle);
   else if (command === 'sweep') await sweepLab(subject, values, bundle);
+  else if (command === 'results') await printResults(positionals.slice(1), values);
   else mergeFiles(positionals.slice(1));
 }
 

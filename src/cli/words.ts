@@ -29,6 +29,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     options: ['vary', 'seeds', 'until', 'set', 'input', 'workers', 'shard', 'json'],
   },
   merge: { most: Infinity, takes: 'files', options: ['json'], runsNothing: true },
+  results: { most: Infinity, takes: 'files', options: ['csv', 'json'] },
 };
 
 const EVERYWHERE = ['help', 'version'];
@@ -77,6 +78,7 @@ function parse(words: string[]) {
         port: { type: 'string' },
         'no-open': { type: 'boolean' },
         json: { type: 'boolean' },
+        csv: { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
         version: { type: 'boolean', short: 'v' },
       },
@@ -118,7 +120,7 @@ function ignoredIn(name: string | undefined, given: readonly string[]): string[]
   const others = given.filter(
     (option) => ![...EVERYWHERE, ...options, ...PLAYGROUND.options].includes(option),
   );
-  return others.filter((option) => runsNothing || option === 'workers');
+  return others.filter((option) => (runsNothing && option !== 'csv') || option === 'workers');
 }
 
 /** `list, run and merge` */

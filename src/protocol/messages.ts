@@ -23,7 +23,9 @@ import type { Until } from '../run/until';
 import type { Replay, ReplayAsk } from '../run/replay/story';
 import type { Why, WhyAsk } from '../run/why';
 import type { TraceQuery, TraceRow } from '../run/rows';
-import type { Fact } from '../scenario/guide';
+import type { AskedQuestion } from '../run/judging/questions';
+import type { Fact, Guide } from '../scenario/guide';
+import type { GuideLab, Judged, Rights } from '../scenario/guide-goal';
 import type { ChartSpec, Scenario } from '../scenario/types';
 import type { Frame, Still } from './frame';
 import type { Opened } from './opened';
@@ -58,6 +60,11 @@ export interface SweptRun {
 export interface SentFile {
   name: string;
   arrayBuffer: () => Promise<ArrayBuffer>;
+}
+
+interface GuideAsk {
+  lab: GuideLab;
+  guide: Guide;
 }
 
 /** A request without further data. */
@@ -147,6 +154,12 @@ export interface Requests extends StoryRequests {
   };
   /** Tells for each list of facts whether all of them hold at the playhead. */
   holds: { ask: { claims: readonly (readonly Fact[])[] }; answer: boolean[] };
+  /** The right answers to the questions of a guide. Like the next two, it makes runs of its own. */
+  rights: { ask: GuideAsk; answer: Rights };
+  /** Judges the goal of a stop with these knobs. */
+  tryGoal: { ask: GuideAsk & { index: number; knobs: RunSpec['knobs'] }; answer: Judged };
+  /** For each stop, the questions that have exactly one right answer at the next one. */
+  questions: { ask: GuideAsk; answer: AskedQuestion[][] };
   /** Prepares a search for an outcome. The number of the run identifies the search. */
   openSearch: { ask: { plan: SearchPlan }; answer: null };
   /** Tries seeds in order, for about this many milliseconds or up to the first hit. */
@@ -303,6 +316,7 @@ export type { Bookmark, Branch, Clip, InputLog } from '../run/log';
 export type { Inside, InsidesAsk, Instrument, Piece, Said, ShownInsides, Stress } from '../run/insides';
 export type { Hop, HopEnd } from '../run/hops';
 export type { EndedRequest, Journey, JourneyAsk, ShownJourneys } from '../run/journeys';
+export type { AskedQuestion } from '../run/judging/questions';
 export type { Mark } from '../run/marks';
 export type { Hit, SearchPlan } from '../run/search';
 export type { HistoryQuery, ShownHistory, ShownOperation } from '../run/operations';

@@ -19,6 +19,7 @@ export function figureFor(
 
 /** Tells whether a fact holds at the playhead. @throws Error when the run lacks what the fact names */
 export function holds(session: Session, fact: Fact): boolean {
+  if ('isRight' in fact) return fact.isRight;
   if ('promise' in fact) return viewOf(session).held(fact.promise) === fact.held;
   if ('metric' in fact) {
     const figure = figureFor(session, fact);
@@ -27,5 +28,7 @@ export function holds(session: Session, fact: Fact): boolean {
   const node = nodeOf(session.sim.world, fact.node);
   if (!node) throw new Error(`There is no node called ${fact.node}.`);
   if ('up' in fact) return node.up === fact.up;
-  return machinesOf(session.sim, node).some(({ mode }) => mode === fact.mode);
+  return machinesOf(session.sim, node).some(
+    ({ id, mode }) => mode === fact.mode && id === (fact.machine ?? id),
+  );
 }

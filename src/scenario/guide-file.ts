@@ -28,6 +28,7 @@ export const GUIDE_LIMITS = {
   caption: 200,
   text: 400,
   notes: 2_000,
+  aims: 8,
 };
 
 /** A guide with the scenario that it was made for, named as a moment names it. */
@@ -51,8 +52,9 @@ const FACTS = {
     atMost: bound,
   }),
   promise: v.strictObject({ promise: said(120), held: truth }),
-  mode: v.strictObject({ node: idText, mode: said(120) }),
+  mode: v.strictObject({ node: idText, machine: v.optional(said(120)), mode: said(120) }),
   up: v.strictObject({ node: idText, up: truth }),
+  isRight: v.strictObject({ isRight: truth }),
 };
 
 /** The kind is chosen first, so that a refusal names the field that is wrong. */
@@ -64,6 +66,34 @@ const facts = v.pipe(
   v.minLength(1, 'must hold at least one fact'),
 );
 const answer = v.strictObject({ text: said(GUIDE_LIMITS.title), node: v.optional(idText), when: facts });
+
+const aim = v.pipe(
+  v.strictObject({
+    says: said(GUIDE_LIMITS.caption),
+    metric: v.pipe(
+      said(120),
+      v.regex(/^[^*]*\*?[^*]*\*?[^*]*$/, 'must hold at most two stars'),
+      v.regex(/^([\w.*-]|\{[\w,-]+\})+$/, 'must be a name such as queue.losses'),
+    ),
+    stat: v.picklist(
+      ['failed', 'count', 'last', 'mean', 'p95', 'broken'],
+      'must be failed, count, last, mean, p95 or broken',
+    ),
+    atLeast: bound,
+    atMost: bound,
+  }),
+  v.check(({ atLeast, atMost }) => (atLeast ?? atMost) !== undefined, 'must have atLeast or atMost'),
+);
+
+const goal = v.strictObject({
+  says: said(GUIDE_LIMITS.caption),
+  fromSec: seconds,
+  aims: v.pipe(listOf(aim, GUIDE_LIMITS.aims, 'aims'), v.minLength(1, 'must hold at least one aim')),
+  knobs: v.optional(
+    v.pipe(listOf(said(120), MOMENT_LIMITS.knobs, 'knobs'), v.minLength(1, 'must hold at least one knob')),
+  ),
+  most: v.optional(wholeBetween(1, MOMENT_LIMITS.knobs)),
+});
 
 const stop = v.strictObject({
   run: v.optional(
@@ -98,6 +128,7 @@ const stop = v.strictObject({
       ),
     }),
   ),
+  goal: v.optional(goal),
   notes: v.optional(textOf(GUIDE_LIMITS.notes)),
 });
 
@@ -160,6 +191,8 @@ function stopProblem(one: Stop, next: Stop | undefined): string | null {
     const input = parseInput(words, 'i');
     if (!input.ok) return `cannot be read: ${input.problem}`;
   }
+  if (one.goal && (task ?? question)) return `has a goal, so it cannot have a ${task ? 'task' : 'question'}`;
+  if (one.goal && one.goal.fromSec >= one.atSec) return 'has a goal whose fromSec is not before the stop';
   const aheadUs = next && !next.run ? stopUs(next) - stopUs(one) : 0;
   if (aheadUs < 0) return 'is later than the next stop of its run';
   if (aheadUs > 0 || !(task ?? question)) return null;

@@ -15,10 +15,35 @@ export type Fact =
       atLeast?: number;
       atMost?: number;
     }
-  /** The node runs, and one of its machines is in this mode. */
-  | { node: string; mode: string }
+  /** The node runs, and this one of its machines, or else any, is in this mode. */
+  | { node: string; machine?: string; mode: string }
   | { node: string; up: boolean }
-  | { promise: string; held: boolean };
+  | { promise: string; held: boolean }
+  /** The author's word on an answer that no run can judge. */
+  | { isRight: boolean };
+
+/** A number of a run from the start of a goal to its stop, and the bounds within which it must lie. */
+export interface Aim {
+  /** What stands behind the number: `jobs lost`. For `broken`, the title of the promise. */
+  says: string;
+  /** Metrics as in the figure of a beat. For `failed` a source of requests, or `*` for all. For `broken` a promise. */
+  metric: string;
+  /** `failed` also counts what was asked before the stop and gets no good answer. `broken` is 1 or 0. */
+  stat: 'failed' | 'count' | 'last' | 'mean' | 'p95' | 'broken';
+  atLeast?: number;
+  atMost?: number;
+}
+
+/** The visitor turns knobs. The run is made again with them, with the same inputs, and judged at the stop. */
+export interface Goal {
+  says: string;
+  fromSec: number;
+  aims: readonly Aim[];
+  /** The knobs that may be turned; all of the lab when left out. Those of the traffic and the fault never may. */
+  knobs?: readonly string[];
+  /** At most so many of them. */
+  most?: number;
+}
 
 export interface GuideAnswer {
   text: string;
@@ -57,6 +82,8 @@ export interface Stop {
   task?: { says: string; does: string };
   /** A prediction. The run gives the verdict at the next stop. */
   question?: { asks: string; answers: readonly GuideAnswer[] };
+  /** A task whose result the run judges. The stop then has no other task, and no question. */
+  goal?: Goal;
   /** Notes for the speaker. */
   notes?: string;
   /** What caption and text claim. A test checks it against the run. */
@@ -97,7 +124,11 @@ export function taskInput({ stops }: Guide, index: number): Input | null {
 }
 
 /** The run that leads to a stop, with the tasks of all stops before it. */
-export function stopSetup(lab: Lab, guide: Guide, index: number): ExperimentSetup {
+export function stopSetup(
+  lab: Pick<Lab, 'scenario' | 'invariants'>,
+  guide: Guide,
+  index: number,
+): ExperimentSetup {
   const first = runStartOf(guide, index);
   const setup = experimentSetup(lab, guide.stops[first].run ?? {}, false);
   const tasks = guide.stops.slice(first, index).flatMap((_, i) => taskInput(guide, first + i) ?? []);

@@ -23,15 +23,17 @@ export function labRevision({ scenario, invariants }: Pick<Lab, 'scenario' | 'in
  * a result depends. Its words are not included.
  */
 export function guideRevision({ stops }: Guide): string {
-  const parts = stops.map(({ run, atSec, task, question }) => [
+  const parts = stops.map(({ run, atSec, task, question, goal }) => [
     run,
     atSec,
     task?.does,
     question?.answers.map(({ when }) => when),
+    ...(goal ? [goal.fromSec, goal.aims.map(({ says: _, ...aim }) => aim), goal.knobs, goal.most] : []),
   ]);
   return digitsOf(parts);
 }
 
-function digitsOf(data: unknown): string {
+/** Eight hexadecimal digits that change with the data. */
+export function digitsOf(data: unknown): string {
   return murmur3(JSON.stringify(data)).toString(16).padStart(8, '0');
 }

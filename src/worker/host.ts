@@ -20,10 +20,11 @@ import type { Claims } from '../scenario/types';
 import { formatInput } from '../scenario/words';
 import { buffersOf } from './frame';
 import { glance } from './glances';
+import type { JudgingMessage } from './judging';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
 import { Line, loadFor, loading, NotLoaded, PARTS } from './parts';
-import { finite, nodeIn, Refused } from './refused';
+import { finite, messageOf, nodeIn, Refused } from './refused';
 import type { Searches, SearchMessage } from './searches';
 import { momentFacts, scenarioWith } from './sharing';
 import { SHOWN_EVERY_MS, ShownRun, SLICE_MS } from './shown-run';
@@ -62,7 +63,11 @@ const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
 
 type AboutRun = Exclude<
   RequestMessage,
-  { type: 'open' | 'close' | 'stop' | 'prepare' } | SearchMessage | SweepMessage | TaskMessage
+  | { type: 'open' | 'close' | 'stop' | 'prepare' }
+  | SearchMessage
+  | SweepMessage
+  | TaskMessage
+  | JudgingMessage
 >;
 
 export class Host {
@@ -171,6 +176,10 @@ export class Host {
       case 'sweepRun':
         this.sweeps ??= new PARTS.sweeps.code.Sweeps(this.options.clockMs);
         return this.sweeps.answer(message);
+      case 'rights':
+      case 'tryGoal':
+      case 'questions':
+        return PARTS.judging.code.answer(message, this.options);
       case 'task':
         this.tasks ??= new PARTS.tasks.code.Tasks(this.options);
         return this.tasks.answer(message);
@@ -388,8 +397,4 @@ export class Host {
     const { viewOf } = PARTS.view.code;
     return claims[message.experiment](viewOf(run.session), viewOf(beside.session));
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

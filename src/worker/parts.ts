@@ -50,6 +50,7 @@ export const PARTS = {
   longTasks: new Part(() => import('./long-tasks')),
   view: new Part(() => import('../run/view')),
   facts: new Part(() => import('../run/facts')),
+  judging: new Part(() => import('./judging')),
   lacks: new Part(() => import('../scenario/lacks')),
   typedAct: new Part(() => import('../run/typed-act')),
   stills: new Part(() => import('./stills')),
@@ -96,6 +97,10 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
     }
     case 'openSweep':
       return together(PARTS.sweeps.load(), loadParts(message.plan.scenario, message.plan.invariants));
+    case 'rights':
+    case 'tryGoal':
+    case 'questions':
+      return together(PARTS.judging.load(), loadParts(message.lab.scenario, message.lab.invariants));
     case 'sweepRun':
       return PARTS.sweeps.load();
     case 'searchSeeds':

@@ -17,3 +17,7 @@ export function finite(value: number): number {
   if (!Number.isFinite(value)) throw new Refused(`There is no moment ${String(value)}.`);
   return value;
 }
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -3,12 +3,12 @@ import { withCode } from '../loading/on-demand';
 import styles from './file-drop.module.css';
 import { FILE_FIELD } from './pick-file';
 
-function openInLab(file: File): void {
+function open(files: readonly File[]): void {
   void withCode(
     'The code that opens files',
     () => import('./scenario-file'),
-    ({ openFile }) => openFile(file),
-    `${file.name} could not be opened.`,
+    ({ openFiles }) => openFiles(files),
+    `${files[0]?.name ?? 'The file'} could not be opened.`,
   );
 }
 
@@ -17,17 +17,11 @@ function hasOtherTaker({ target }: DragEvent): boolean {
   return target instanceof Element && target.closest('[data-takes-files]') !== null;
 }
 
-interface FileDropProps {
-  open?: (file: File) => void;
-  /** The words while a file is dragged over the page. */
-  says?: string;
-}
-
-/** Opens the files that the user selects or drops anywhere on the page: by default in the lab. */
+/** Opens the files that the user selects or drops anywhere on the page. */
 export function FileDrop({
-  open = openInLab,
-  says = 'Drop a scenario or a recording to open it',
-}: FileDropProps) {
+  take = open,
+  says = 'Drop a scenario, a recording, a guide or results to open them',
+}) {
   const [over, setOver] = useState(false);
   useEffect(() => {
     const onDragOver = (event: DragEvent): void => {
@@ -44,11 +38,11 @@ export function FileDrop({
       if (event.relatedTarget === null) setOver(false);
     };
     const onDrop = (event: DragEvent): void => {
-      const file = event.dataTransfer?.files[0];
+      const files = [...(event.dataTransfer?.files ?? [])];
       setOver(false);
-      if (!file || hasOtherTaker(event)) return;
+      if (files.length === 0 || hasOtherTaker(event)) return;
       event.preventDefault();
-      open(file);
+      take(files);
     };
     window.addEventListener('dragover', onDragOver);
     window.addEventListener('dragleave', onDragLeave);
@@ -58,7 +52,7 @@ export function FileDrop({
       window.removeEventListener('dragleave', onDragLeave);
       window.removeEventListener('drop', onDrop);
     };
-  }, [open]);
+  }, [take]);
   return (
     <>
       <input
@@ -68,7 +62,7 @@ export function FileDrop({
         hidden
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
-          if (file) open(file);
+          if (file) take([file]);
           // Choosing the same file again must also count as a change.
           currentTarget.value = '';
         }}

@@ -1,19 +1,67 @@
 /** Opens a scenario, a recording or a guide in place of the run on screen. If this fails, the run stays. */
+import { navigate } from 'wouter/use-hash-location';
+import { labEntries } from '../../labs/index';
 import { createLog } from '../../run/log';
 import { placedInFile, readFile, sizeProblem } from '../../scenario/file';
 import { labWith } from '../../scenario/fitted';
-import type { Checked } from '../../scenario/schema';
+import { LIMITS, type Checked } from '../../scenario/schema';
+import { readText } from '../../scenario/text';
 import type { Scenario } from '../../scenario/types';
+import { addFiles } from '../guide/class/store';
 import { withGuides } from '../guide/with-guides';
 import { isProgress, loadProgress } from '../progress/file';
 import { controller } from '../run/controller';
 import type { Placed } from '../run/place';
 import { notify, useLab } from '../run/store';
+import { goToLab } from '../share/go-to-lab';
 import { openMoment } from '../share/open';
 import { useShare } from '../share/state';
 
+/** The end of a link to a result, also when it is escaped. */
+const RESULT = /(\/|%2F)r(\/|%2F)\d/i;
+/** A scenario from the gallery opens in the page of this lab. */
+const HOST_LAB = 'load-balancing';
+
+/** Opens dropped files: results in the table of a class, and anything else in its lab. */
+export async function openFiles(files: readonly File[]): Promise<void> {
+  const [file] = files;
+  const bytes = file && (await bytesOf(file));
+  if (!file || !bytes) return;
+  const read = bytes.ok ? readFile(file.name, bytes.value) : bytes;
+  const isInLab = useShare.getState().hasArrived;
+  if ((files.length > 1 || !read.ok) && (await haveResults(files))) {
+    addFiles(files);
+    navigate('/class');
+    return;
+  }
+  const open = async (): Promise<void> => {
+    await openFile(file);
+    if (files.length > 1) notify(`One file opens at a time, so only ${file.name} was taken.`, 'warn');
+  };
+  const lab =
+    read.ok && ('guide' in read.value ? read.value.guide.lab : (read.value.moment?.lab ?? HOST_LAB));
+  if (isInLab || lab === false) await open();
+  else if (labEntries.some(({ id }) => id === lab)) goToLab(lab, () => void open());
+  else notify(`${file.name} was not opened: there is no lab called ${lab}.`, 'bad');
+}
+
+async function haveResults(files: readonly File[]): Promise<boolean> {
+  for (const file of files) {
+    const text = await file
+      .slice(0, LIMITS.fileBytes)
+      .arrayBuffer()
+      .then(
+        (bytes) => readText(new Uint8Array(bytes)),
+        () => null,
+      );
+    if (file.name.endsWith('.eml') || (text?.ok && RESULT.test(text.value.text.replace(/[\s>=]/g, ''))))
+      return true;
+  }
+  return false;
+}
+
 /** Opens a file in the current lab. If this fails, one sentence gives the reason. */
-export async function openFile(file: File): Promise<void> {
+async function openFile(file: File): Promise<void> {
   const { name } = file;
   const bytes = await bytesOf(file);
   if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);

@@ -41,9 +41,10 @@ function OfStop({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
     );
   }
   const verdict = verdictOf(guide, index - 1, state);
-  const hasTried = Object.keys(state.guesses).length + state.done.length > 0;
+  const hasTried =
+    Object.keys(state.guesses).length + state.done.length + Object.keys(state.tries).length > 0;
   // Visitors of a locked frame break nothing: *Next* does the task.
-  const task = isLocked ? undefined : stop.task;
+  const { task, goal } = isLocked ? { task: undefined, goal: undefined } : stop;
   return (
     <>
       <div>
@@ -52,7 +53,7 @@ function OfStop({ isLocked, ...at }: AtStop & { isLocked: boolean }) {
         {stop.text !== undefined && <p className={styles.text}>{stop.text}</p>}
         {hasTried && index === guide.stops.length - 1 && <p>Your result: {scoreOf(guide, state)}.</p>}
       </div>
-      {(question ?? task) !== undefined && <Asking {...at} stop={{ ...stop, task }} />}
+      {(question ?? task ?? goal) !== undefined && <Asking {...at} stop={{ ...stop, task, goal }} />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { ArrowRight, MessagesSquare, Presentation, Signpost } from 'lucide-react';
+import { ArrowRight, GraduationCap, MessagesSquare, Presentation, Signpost } from 'lucide-react';
 import { Link } from 'wouter';
 import styles from './doors.module.css';
 import { FIRST_LAB } from './still';
@@ -17,9 +17,10 @@ const DOORS = [
     says: 'Choose a route; easy questions first',
     to: '/interview',
   },
+  { Icon: GraduationCap, title: 'Teach a class', says: 'Set a task, read the results', to: '/class' },
 ];
 
-/** Ways into the labs for a newcomer, a speaker and a student. */
+/** Ways into the labs for a newcomer, a speaker, a student and a teacher. */
 export function Doors() {
   return (
     <div className={styles.doors}>

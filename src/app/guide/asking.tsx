@@ -4,10 +4,13 @@ import { taskInput, type Guide, type Stop } from '../../scenario/guide';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { useAimAt } from '../canvas/aimed';
+import { part } from '../loading/part';
 import styles from './guide-card.module.css';
 import { doTask, guess } from './player';
 import type { Verdict } from './result';
 import { useGuide } from './store';
+
+const GoalAsking = part('The task', async () => (await import('./goal')).GoalAsking);
 
 export interface AtStop {
   guide: Guide;
@@ -26,8 +29,12 @@ export function VerdictLine({ verdict: { outcome, says } }: { verdict: Verdict }
   );
 }
 
-/** The question of a stop with its answers, and its task. */
-export function Asking({ guide, index, stop: { question, task } }: AtStop) {
+/** The question of a stop with its answers, and its task or goal. */
+export function Asking(at: AtStop) {
+  return at.stop.goal ? <GoalAsking {...at} goal={at.stop.goal} /> : <Prediction {...at} />;
+}
+
+function Prediction({ guide, index, stop: { question, task } }: AtStop) {
   const guessed = useGuide(({ guesses }) => guesses[index]);
   const input = taskInput(guide, index);
   useAimAt(input?.target ?? null);

@@ -48,7 +48,7 @@ function Card(at: AtStop) {
   const card = useRef<HTMLElement>(null);
   const isPlaying = state.phase === 'playing';
   const verdict = verdictOf(guide, index - 1, state);
-  const asks = !isPlaying && (stop.question ?? stop.task) !== undefined;
+  const asks = !isPlaying && (stop.question ?? stop.task ?? stop.goal) !== undefined;
   const chart = stop.look?.chart;
   const step = useLab((lab) => lab.step);
   useEffect(followLine, []);
@@ -152,10 +152,16 @@ function Foot({ guide, index, stop }: AtStop) {
   const isPlaying = state.phase === 'playing';
   const isLast = index === guide.stops.length - 1;
   const hasResult = scoreOf(guide, state) !== '';
+  const isTrying = state.attempt?.isOver === false;
+  const isOpen = stop.goal !== undefined && (isTrying || !state.judged[index]?.isMet);
   const waits =
-    stop.question && !(index in state.guesses) ? 'Go on without a guess' : stop.task && 'Let the guide do it';
+    stop.question && !(index in state.guesses)
+      ? 'Go on without a guess'
+      : isOpen
+        ? 'Go on without the goal'
+        : stop.task && 'Let the guide do it';
   const step = useLab((lab) => (lab.step && offersStep(guide, index, lab.step) ? lab.step : null));
-  const quiet = isPlaying ? 'Skip ahead' : step ? 'Skip the steps' : waits;
+  const quiet = isPlaying || isTrying ? 'Skip ahead' : step ? 'Skip the steps' : waits;
   return (
     <div className={styles.foot}>
       <div className={styles.where}>
@@ -165,7 +171,9 @@ function Foot({ guide, index, stop }: AtStop) {
           ))}
         </span>
         {index + 1} of {guide.stops.length}
-        {!isPlaying && <span className={styles.stands}>{isLast ? 'finished' : 'the run waits'}</span>}
+        {!isPlaying && !isTrying && (
+          <span className={styles.stands}>{isLast && !isOpen ? 'finished' : 'the run waits'}</span>
+        )}
         <Leave />
       </div>
       <Actions />
@@ -185,17 +193,17 @@ function Foot({ guide, index, stop }: AtStop) {
             {isRunning ? 'Pause' : 'Play'}
           </Button>
         )}
-        {isLast ? (
+        {isLast && !isTrying ? (
           <>
             <Button look="ghost" onClick={() => void restartGuide()}>
               <RotateCcw size={16} aria-hidden="true" /> Start over
             </Button>
-            <Button look={hasResult ? 'plain' : 'primary'} onClick={goOnAlone}>
+            <Button look={hasResult ? 'ghost' : 'primary'} onClick={goOnAlone}>
               Explore on your own
             </Button>
             {hasResult && (
               <Button
-                look="primary"
+                look={isOpen ? 'plain' : 'primary'}
                 onClick={() => {
                   useGuide.setState({ showsResult: true });
                 }}

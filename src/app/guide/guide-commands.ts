@@ -1,4 +1,5 @@
 /** The commands of guides, for the palette and the keys. */
+import { navigate } from 'wouter/use-hash-location';
 import { guideIds } from '../../labs/guides';
 import type { Command } from '../commands/commands';
 import { openGuideMaker } from '../commands/dialogs';
@@ -8,7 +9,7 @@ import { useGuide } from './store';
 import { withGuides } from './with-guides';
 
 export function guideCommands({ labId }: LabState): Command[] {
-  const keywords = ['guide', 'tour', 'tutorial', 'lesson', 'class'];
+  const keywords = ['guide', 'tour', 'tutorial', 'lesson', 'class', 'teacher', 'student', 'homework'];
   const make = (id: string, title: string, run: () => void): Command => ({
     id,
     group: 'Guide',
@@ -38,6 +39,9 @@ export function guideCommands({ labId }: LabState): Command[] {
         () => void withGuides((code) => code.showGuide(id)),
       ),
     ),
-    make('make guide', 'Make a guide of this run…', openGuideMaker),
+    make('make guide', 'Make a guide or a task with a goal…', openGuideMaker),
+    make('class results', 'Read the results of a class', () => {
+      navigate('/class');
+    }),
   ];
 }

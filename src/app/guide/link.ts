@@ -1,8 +1,8 @@
 /** Links to own guides: `#/raft/g/1.<packed>.e`. */
 import { checkGuide, GUIDE_VERSION, writeGuide, type OwnGuide } from '../../scenario/guide-file';
+import { pack } from '../../scenario/pack';
 import type { Checked } from '../../scenario/schema';
 import { END, unpackCode } from '../share/link';
-import { pack } from '../share/pack';
 
 /** The path of a guide; null when it has a scenario of its own, which only files carry. */
 export async function ownPath(own: OwnGuide): Promise<string | null> {

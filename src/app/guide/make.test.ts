@@ -7,7 +7,7 @@ import { stopSetup } from '../../scenario/guide';
 import { writeGuide, type OwnGuide } from '../../scenario/guide-file';
 import { formatInput } from '../../scenario/words';
 import { ownPath, readGuideLink } from './link';
-import { placesOf, stopsOf } from './make';
+import { placesOf, stopProblem, stopsOf, withTask } from './make';
 
 const words = ['2000001us crash s2', '3s spike clients 10x 2s', '4s..5s slow s1 5', '20s heal'];
 const { inputs } = experimentSetup(lab, { inputs: words }, false);
@@ -38,6 +38,20 @@ describe('an own guide', () => {
   it('can stop at bookmarks, and before the inputs that a task can tell', () => {
     expect(placesOf(log).map(({ us }) => us)).toEqual([2_000_000, 2_999_999, 9_000_000]);
     expect(stops.map(({ task }) => task?.says)).toEqual(['Crash s2', 'More!', undefined]);
+  });
+
+  it('keeps a question with the stop that judges it, when a task puts a stop between', () => {
+    const when = [{ metric: 'errorsPerSec', stat: 'count', fromSec: 2, atLeast: 1 }] as const;
+    const question = { asks: 'Fails?', answers: ['Yes', 'No'].map((text) => ({ text, when })) };
+    const ticked = withTask(log, { 2_000_000: { question } }, 2_999_999, 'More!');
+    const [first, second] = stopsOf({ log, knobs: {}, seed: 4, views: [], speed: 1 }, ticked);
+    expect([first.question, second.question?.answers[0].when]).toEqual([
+      undefined,
+      [{ ...when[0], fromSec: 2.999999 }],
+    ]);
+    expect(withTask(log, ticked, 2_999_999, undefined)[2_000_000].question).toEqual(question);
+    expect(stopProblem(second, [], 2)).toContain('no clear answer');
+    expect(stopProblem(second, [{ ...question, right: 0 }], 2)).toBeUndefined();
   });
 
   it('has the run of its author', () => {
@@ -77,6 +91,17 @@ describe('an own guide', () => {
     ],
     [{ stops: [{ ...stop, run: { inputs: ['1s melt s1'] } }] }, 'no known action'],
     [{ stops: asking({ node: 's1', up: 'yes' }) }, 'up of the guide must be true or false'],
+    [
+      {
+        stops: [
+          {
+            ...stop,
+            goal: { says: 'A', fromSec: 1, aims: [{ says: 'a', metric: '*', stat: 'failed', atMost: 0 }] },
+          },
+        ],
+      },
+      'fromSec is not before the stop',
+    ],
     [{ stops: asking(null) }, 'when.0 of the guide must be'],
   ])('is refused with cause and place: %#', (change, cause) => {
     const result = read({ ...writeGuide(own), ...change });

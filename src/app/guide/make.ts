@@ -1,12 +1,12 @@
 /** Makes the stops of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
 import { US_PER_S } from '../../kernel/time';
-import type { Bookmark, Clip, InputLog, Mark, Opened } from '../../protocol/messages';
+import type { AskedQuestion, Bookmark, Clip, InputLog } from '../../protocol/messages';
 import { currentBranch, sharedUntilUs } from '../../run/log';
-import type { Stop } from '../../scenario/guide';
-import { GUIDE_LIMITS } from '../../scenario/guide-file';
+import type { Fact, Goal, Stop } from '../../scenario/guide';
 import type { Moment } from '../../scenario/moment';
 import { formatInput, inputWords } from '../../scenario/words';
 import { formatSince } from '../format';
+import { goalWords } from './goals';
 
 type Input = Clip['input'];
 export type Question = NonNullable<Stop['question']>;
@@ -24,6 +24,11 @@ export interface Choice {
   /** The words of the task, when the visitor is to do the input. */
   task?: string;
   question?: Question;
+  /** The answer that the run gave when the question was chosen. */
+  right?: number;
+  /** Without words of its own, it gets those of its aims. */
+  goal?: Omit<Goal, 'fromSec'>;
+  notes?: string;
 }
 
 /** Choices by the time of their place. */
@@ -32,7 +37,7 @@ export type Choices = Readonly<Record<number, Choice>>;
 /** The visitor waits at most this many real seconds for the next stop. */
 const LONGEST_WAY_SEC = 12;
 
-function inputsOf(log: InputLog): Input[] {
+export function inputsOf(log: InputLog): Input[] {
   return currentBranch(log).inputs.filter(({ muted }) => !muted);
 }
 
@@ -90,8 +95,9 @@ export function stopsOf(
     .filter((input) => !tasks.has(input) && input.atUs <= lastUs)
     .map(formatInput);
   return places.map(({ us, bookmark, input }, i) => {
-    const { caption = bookmark?.note ?? '', task, question } = choices[us] ?? {};
     const next = places[i + 1];
+    const { caption = bookmark?.note ?? '', task, question, goal, notes = '' } = choices[us] ?? {};
+    const isAsking = (input && task !== undefined) === true || (next && question) !== undefined;
     const least = ((next?.us ?? us) - us) / US_PER_S / LONGEST_WAY_SEC;
     return {
       ...(i === 0 && { run: { knobs, seed, inputs } }),
@@ -100,46 +106,78 @@ export function stopsOf(
       ...(views.length > 0 && { look: { views } }),
       ...(next && { pace: Number(Math.max(speed, least).toPrecision(2)) }),
       ...(input && task !== undefined && { task: taskOf(input, task) }),
-      ...(next && question && { question }),
+      ...(next && question && { question: askedAt(us, question) }),
+      ...(goal &&
+        !isAsking && {
+          goal: {
+            ...goal,
+            says: goal.says.trim() || goalWords(goal.aims),
+            fromSec: goalStartUs(log, places, us) / US_PER_S,
+          },
+        }),
+      ...(notes.trim() !== '' && { notes }),
     };
   });
 }
 
-/** The predictions that a stop can ask for: about requests, promises, and the modes that the run has had. */
-export function questionsAt(us: number, { nodes, invariants }: Opened, marks: readonly Mark[]): Question[] {
-  const errors = { metric: 'errorsPerSec', stat: 'count', fromSec: us / US_PER_S } as const;
-  const questions: Question[] = [
-    {
-      asks: 'Will any request fail?',
-      answers: [
-        { text: 'Yes', when: [{ ...errors, atLeast: 1 }] },
-        { text: 'No', when: [{ ...errors, atMost: 0 }] },
-      ],
-    },
+/** What a question is about, whatever its words and the time of its stop. */
+export function subjectOf({ answers }: Question): string {
+  return JSON.stringify(
+    answers.map(({ when }) => when),
+    (name, value: unknown) => (name === 'fromSec' ? undefined : value),
+  );
+}
+
+/** Tells whether the author says which answer is right, and not the run. */
+export function isOwnQuestion({ answers }: Question): boolean {
+  return answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
+}
+
+/** A question that counts from this stop on. */
+function askedAt(us: number, { asks, answers }: Question): Question {
+  const from = (fact: Fact): Fact => ('fromSec' in fact ? { ...fact, fromSec: us / US_PER_S } : fact);
+  return { asks, answers: answers.map((answer) => ({ ...answer, when: answer.when.map(from) })) };
+}
+
+/**
+ * Ticks or unticks a task. That can put a stop in, or take one out. A question stays with the stop at which it is
+ * judged, so it moves, and its answer does not turn.
+ * @param task its words; undefined for no task
+ */
+export function withTask(log: InputLog, choices: Choices, us: number, task: string | undefined): Choices {
+  const changed = { ...choices, [us]: { ...choices[us], task } };
+  const [was, is] = [chosenPlaces(log, choices), chosenPlaces(log, changed)];
+  const before = is.findLast((place) => place.us < us)?.us;
+  if (was.length === is.length || before === undefined) return changed;
+  const [from, to] = task === undefined ? [us, before] : [before, us];
+  const { question, right, ...rest } = changed[from] ?? {};
+  if (!question || changed[to]?.question || changed[to]?.goal) return changed;
+  return { ...changed, [from]: rest, [to]: { ...changed[to], question, right } };
+}
+
+/** A goal counts from the first stop, or from just before the first input if that is earlier. */
+export function goalStartUs(log: InputLog, places: readonly Place[], us: number): number {
+  const times = [
+    ...places.map((place) => place.us),
+    ...inputsOf(log).map(({ atUs }) => Math.max(0, atUs - 1)),
   ];
-  for (const group of new Set(nodes.map((node) => node.group))) {
-    const members = nodes.filter((node) => node.group === group && node.present);
-    const ids = members.map(({ id }) => id);
-    const entered = marks.filter(({ node }) => ids.includes(node)).map(({ moved }) => moved?.change.to ?? '');
-    const modes = [...new Set([...members.map(({ mode }) => mode), ...entered])].filter(
-      (mode) => mode !== '',
-    );
-    if (modes.length < 2) continue;
-    for (const mode of modes)
-      questions.push({
-        asks: `Which of the ${group} will be ${mode}?`,
-        answers: ids.map((node) => ({ text: node, node, when: [{ node, mode }] })),
-      });
-    for (const node of ids)
-      questions.push({
-        asks: `In which state will ${node} be?`,
-        answers: modes.map((mode) => ({ text: mode, when: [{ node, mode }] })),
-      });
-  }
-  for (const { id, title } of invariants)
-    questions.push({
-      asks: `Will “${title}” hold?`,
-      answers: [true, false].map((held) => ({ text: held ? 'Yes' : 'No', when: [{ promise: id, held }] })),
-    });
-  return questions.filter(({ answers }) => answers.length > 1 && answers.length <= GUIDE_LIMITS.answers);
+  const first = Math.min(...times);
+  return first < us ? first : 0;
+}
+
+/** Why a stop cannot be sent yet, if there is a reason. @param offered the questions that have one right answer there */
+export function stopProblem(
+  { question, goal }: Partial<Stop> = {},
+  offered: readonly AskedQuestion[] | undefined,
+  number: number,
+): string | undefined {
+  const stop = `stop ${String(number)}`;
+  if (goal?.aims.length === 0) return `Choose the goal of ${stop}.`;
+  if (goal?.knobs?.length === 0) return `Tick at least one knob for the goal of ${stop}.`;
+  if (!question) return undefined;
+  if ([question.asks, ...question.answers.map(({ text }) => text)].some((text) => text.trim() === ''))
+    return `Write the question of ${stop}, and each of its answers.`;
+  const isClear =
+    isOwnQuestion(question) || !offered || offered.some((one) => subjectOf(one) === subjectOf(question));
+  return isClear ? undefined : `The question of ${stop} has no clear answer any more. Choose another.`;
 }

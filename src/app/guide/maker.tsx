@@ -1,84 +1,81 @@
-import { FileDown, Play } from 'lucide-react';
+import { Target } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
-import type { InputLog, RunSpec } from '../../protocol/messages';
-import { checkGuide, GUIDE_LIMITS, writeGuide, type OwnGuide } from '../../scenario/guide-file';
+import { Link } from 'wouter';
+import type { AskedQuestion, InputLog, RunSpec } from '../../protocol/messages';
+import type { Guide } from '../../scenario/guide';
+import { checkGuide, GUIDE_LIMITS, writeGuide } from '../../scenario/guide-file';
+import type { Lab } from '../../scenario/types';
 import { Button } from '../../ui/button';
-import { classes } from '../../ui/classes';
 import { Dialog } from '../../ui/dialog';
 import { closeDialogs } from '../commands/dialogs';
-import { saveBlob } from '../export/save';
 import { formatMoment } from '../format';
 import { controller } from '../run/controller';
-import { runOf } from '../run/same-run';
 import { useLab } from '../run/store';
-import { LINK_CHARS } from '../share/link';
+import { openMoment } from '../share/open';
 import { momentAt } from '../share/take';
-import { addBookmark, renameBookmark } from '../timeline/bookmark-actions';
-import { CopyButton } from './copy-button';
+import { addBookmark } from '../timeline/bookmark-actions';
 import styles from './dialogs.module.css';
-import { linkTo, ownPath } from './link';
-import {
-  chosenPlaces,
-  orderOf,
-  placesOf,
-  questionsAt,
-  stopsOf,
-  type Choice,
-  type Choices,
-  type Place,
-  type Question,
-} from './make';
-import { openOwnGuide } from './open';
+import { belongsTo, keepDraft, keptDraft, type Draft } from './draft';
+import { chosenPlaces, goalStartUs, placesOf, stopProblem, stopsOf, withTask, type Choice } from './make';
 
-interface Draft {
-  title: string;
-  choices: Choices;
-}
+import { Row } from './maker-stop';
+import { guideLab } from './player';
+import { Sending } from './sending';
+import { ownTrouble, stopsForGoal } from './set-task';
 
-/** What was chosen for each run stays when the dialog is closed. */
-const drafts = new WeakMap<object, Draft>();
-
-/** Captions that are notes of bookmarks by now are left out: they may be changed there. */
-function withoutNotes({ title, choices }: Draft, log: InputLog): Draft {
-  const rest = { ...choices };
-  for (const { us, note } of log.bookmarks ?? [])
-    if (rest[us]?.caption === note) rest[us] = { ...rest[us], caption: undefined };
-  return { title, choices: rest };
-}
+const EMPTY: Draft = { title: '', choices: {} };
 
 /** The dialog that makes a guide of the bookmarks of the run on screen. */
 export function GuideMaker() {
   const spec = useLab((state) => state.spec);
   const log = useLab((state) => state.log);
+  const lab = useLab((state) => state.lab);
   return (
     <Dialog title="Make a guide" onClose={closeDialogs}>
-      {spec && log && <Form spec={spec} log={log} />}
+      {spec && log && lab && <Form spec={spec} log={log} lab={lab} />}
     </Dialog>
   );
 }
 
-function Form({ spec, log }: { spec: RunSpec; log: InputLog }) {
+function Form({ spec, log, lab }: { spec: RunSpec; log: InputLog; lab: Lab }) {
   const nowUs = useLab(({ position }) => position.us);
-  const [draft, setDraft] = useState<Draft>(drafts.get(runOf(spec)) ?? { title: '', choices: {} });
-  useEffect(() => {
-    drafts.set(runOf(spec), withoutNotes(draft, log));
-  }, [spec, draft, log]);
+  const [kept] = useState(() => keptDraft(useLab.getState().labId));
+  const [draft, setDraft] = useState<Draft>(kept && belongsTo(kept.moment, log) ? kept : EMPTY);
   const { title, choices } = draft;
-  const stops = chosenPlaces(log, choices);
-  const made = useMemo(() => {
+  const moment = useMemo(() => {
     const place = controller.place();
-    const moment = place && momentAt(place, null);
-    const name = title.trim() || spec.scenario.title.slice(0, GUIDE_LIMITS.title);
-    return (
-      moment &&
-      checkGuide(writeGuide({ ...moment, title: name, stops: stopsOf({ ...moment, log }, choices) }))
-    );
-  }, [spec, log, title, choices]);
+    return place && momentAt({ ...place, spec: { ...spec, log } }, null);
+  }, [spec, log]);
+  useEffect(() => {
+    if (moment && draft !== EMPTY) keepDraft(draft, moment);
+  }, [draft, moment]);
+  const name = title.trim() || spec.scenario.title.slice(0, GUIDE_LIMITS.title);
+  const stops = useMemo(() => (moment ? stopsOf(moment, choices) : []), [moment, choices]);
+  const made = useMemo(
+    () => moment && checkGuide(writeGuide({ ...moment, title: name, stops })),
+    [moment, name, stops],
+  );
+  const bare = useBare(stops);
+  const offered = useQuestions(lab, bare);
+  const places = chosenPlaces(log, choices);
+  const problem = places.map((_, i) => stopProblem(stops[i], offered?.[i], i + 1)).find(Boolean);
+  const choose = (us: number, change: Choice): void => {
+    setDraft((now) => ({ ...now, choices: { ...now.choices, [us]: { ...now.choices[us], ...change } } }));
+  };
+  const goOn = async (): Promise<void> => {
+    if (kept && (await openMoment(kept.moment, 'Your draft'))) setDraft(kept);
+  };
   return (
     <div className={styles.parts}>
+      {kept && draft === EMPTY && (
+        <Button className={styles.long} onClick={() => void goOn()}>
+          Go on with your draft{kept.title && ` “${kept.title}”`}
+        </Button>
+      )}
+      {stops.every(({ goal }) => !goal) && <SetTask choose={choose} />}
       <p className={styles.hint}>
-        Each bookmark of this run is a stop. What you did before the last stop can become a task. For more
-        stops, close this, go to a moment and bookmark it (B).
+        A guide leads through this run, and each bookmark is a stop. A stop can ask a question, give a task,
+        or set a goal. For more stops, close this, go to a moment and bookmark it (B).
       </p>
       <label>
         Title
@@ -92,198 +89,85 @@ function Form({ spec, log }: { spec: RunSpec; log: InputLog }) {
         />
       </label>
       <ol className={styles.parts}>
-        {placesOf(log).map((place) => (
-          <Row
-            key={place.us}
-            place={place}
-            number={stops.findIndex(({ us }) => us === place.us) + 1}
-            nextUs={stops.find(({ us }) => us > place.us)?.us}
-            choice={choices[place.us] ?? {}}
-            choose={(change) => {
-              setDraft({ title, choices: { ...choices, [place.us]: { ...choices[place.us], ...change } } });
-            }}
-          />
-        ))}
+        {placesOf(log).map((place) => {
+          const index = places.findIndex(({ us }) => us === place.us);
+          return (
+            <Row
+              key={place.us}
+              {...{ place, index, lab, bare }}
+              fromUs={goalStartUs(log, places, place.us)}
+              offered={offered?.[index]}
+              choice={choices[place.us] ?? {}}
+              choose={(change) => {
+                choose(place.us, change);
+              }}
+              setTask={(task) => {
+                setDraft({ title, choices: withTask(log, choices, place.us, task) });
+              }}
+            />
+          );
+        })}
       </ol>
-      {stops.every(({ us }) => us !== nowUs) && (
+      {places.every(({ us }) => us !== nowUs) && (
         <Button onClick={() => void addBookmark()}>Add a stop here, at {formatMoment(nowUs)}</Button>
       )}
-      {stops.length > 0 &&
-        made &&
-        (made.ok ? <Sending own={made.value} /> : <p role="alert">{made.problem}</p>)}
+      {stops.length === 0 || !made ? (
+        <p className={styles.hint}>
+          Have your students sent results? Paste them into <Link href="/class">Results of a class</Link>.
+        </p>
+      ) : made.ok && !problem ? (
+        <Sending own={made.value} />
+      ) : (
+        <p className={styles.problem} role="alert">
+          {problem ?? (made.ok ? '' : made.problem)}
+        </p>
+      )}
     </div>
   );
 }
 
-interface RowProps {
-  place: Place;
-  /** Of the stop, from 1; 0 for an input that the guide does by itself. */
-  number: number;
-  nextUs: number | undefined;
-  choice: Choice;
-  choose: (change: Choice) => void;
-}
-
-function Row(props: RowProps) {
-  const { place, number, nextUs, choice, choose } = props;
-  const { us, bookmark, input } = place;
+function SetTask({ choose }: { choose: (us: number, change: Choice) => void }) {
+  const trouble = useLab(ownTrouble);
+  const [isBusy, setBusy] = useState(false);
+  const set = async (): Promise<void> => {
+    setBusy(true);
+    const us = await stopsForGoal();
+    if (us !== undefined) choose(us, { goal: { says: '', aims: [] }, task: undefined, question: undefined });
+    setBusy(false);
+  };
   return (
-    <li className={classes(styles.stop, input && styles.input)}>
-      {number > 0 && (
-        <label>
-          <b>Stop {number}</b> at {formatMoment(us)}: caption
-          <input
-            value={choice.caption ?? bookmark?.note ?? ''}
-            placeholder="What happens here?"
-            maxLength={GUIDE_LIMITS.caption}
-            onChange={({ target }) => {
-              choose({ caption: target.value });
-            }}
-            onBlur={({ target }) => {
-              if (bookmark && target.value !== bookmark.note) renameBookmark(bookmark, target.value);
-            }}
-          />
-        </label>
-      )}
-      {input && (
-        <label className={styles.check}>
-          <input
-            type="checkbox"
-            checked={choice.task !== undefined}
-            onChange={({ target }) => {
-              choose({ task: target.checked ? orderOf(input) : undefined });
-            }}
-          />
-          Make “{orderOf(input)}” a task for the visitor
-        </label>
-      )}
-      {input && choice.task !== undefined && (
-        <input
-          aria-label={`Words of the task at stop ${String(number)}`}
-          value={choice.task}
-          maxLength={GUIDE_LIMITS.caption}
-          onChange={({ target }) => {
-            choose({ task: target.value });
-          }}
-        />
-      )}
-      {number > 0 && nextUs !== undefined && <Prediction {...props} nextUs={nextUs} />}
-    </li>
+    <div className={styles.offer}>
+      <Button look="primary" refusal={isBusy ? 'One moment.' : null} onClick={() => void set()}>
+        <Target size={14} aria-hidden="true" /> Set a task with a goal
+      </Button>
+      <p className={styles.hint}>
+        Students see the trouble, and turn knobs until the run meets your goal, such as “No request may fail”.
+        {trouble !== undefined &&
+          ` Nothing is broken yet, so the trouble will be “${trouble}”. For another, close this and break something first.`}
+      </p>
+    </div>
   );
 }
 
-function Prediction({ place, number, nextUs, choice: { question }, choose }: RowProps & { nextUs: number }) {
-  const opened = useLab((state) => state.opened);
-  const marks = useLab((state) => state.marks);
-  const questions = useMemo(
-    () => (opened ? questionsAt(place.us, opened, marks) : []),
-    [place.us, opened, marks],
+/** The run and the times of a guide. It stays the same object while only words are typed. */
+function useBare(stops: Guide['stops']): Guide {
+  const text = JSON.stringify(
+    stops.map(({ run, atSec, task }) => ({ run, atSec, caption: '', task: task && { ...task, says: '' } })),
   );
-  const chosen = JSON.stringify(question?.answers);
-  return (
-    <>
-      <select
-        aria-label={`Prediction at stop ${String(number)}`}
-        value={questions.findIndex(({ answers }) => JSON.stringify(answers) === chosen)}
-        onChange={({ target }) => {
-          choose({ question: questions[Number(target.value)] });
-        }}
-      >
-        <option value={-1}>No prediction</option>
-        {questions.map(({ asks }, i) => (
-          <option key={i} value={i}>
-            {asks}
-          </option>
-        ))}
-      </select>
-      {question && (
-        <>
-          <label>
-            The question in your words
-            <input
-              value={question.asks}
-              maxLength={GUIDE_LIMITS.caption}
-              onChange={({ target }) => {
-                choose({ question: { ...question, asks: target.value } });
-              }}
-            />
-          </label>
-          <Truth key={`${chosen} ${String(nextUs)}`} answers={question.answers} us={nextUs} />
-        </>
-      )}
-    </>
-  );
+  return useMemo(() => ({ id: 'own', title: '', stops: JSON.parse(text) as Guide['stops'] }), [text]);
 }
 
-/** Tells the author what the run will answer. */
-function Truth({ answers, us }: Pick<Question, 'answers'> & { us: number }) {
-  const [truth, setTruth] = useState('…');
-  useEffect(() => {
-    void truthAt(answers, us).then(setTruth);
-  }, [answers, us]);
-  return (
-    <p className={styles.hint} role="status">
-      The answer of the run at the next stop: <b>{truth}</b>
-    </p>
-  );
-}
-
-async function truthAt(answers: Question['answers'], us: number): Promise<string> {
-  const place = controller.place();
-  const run = place && (await controller.openBeside(place.spec));
-  if (run === null) return 'unknown';
-  await controller.look('runUntil', { us }, run);
-  const held = await controller.look('holds', { claims: answers.map(({ when }) => when) }, run);
-  controller.closeBeside(run);
-  return held
-    ? answers.flatMap(({ text }, i) => (held[i] ? [text] : [])).join(', ') || 'none of these'
-    : 'unknown';
-}
-
-function Sending({ own }: { own: OwnGuide }) {
-  const [link, setLink] = useState<string | null>(null);
+/** The questions that each stop can ask; undefined until the run has told. */
+function useQuestions(lab: Lab, guide: Guide): AskedQuestion[][] | undefined {
+  const [known, setKnown] = useState<{ guide: Guide; questions: AskedQuestion[][] } | null>(null);
   useEffect(() => {
     let isNewest = true;
-    void ownPath(own).then((path) => {
-      if (isNewest) setLink(path && linkTo(path));
+    void controller.ask('questions', { lab: guideLab(lab), guide }).then((questions) => {
+      if (isNewest && questions) setKnown({ guide, questions });
     });
     return () => {
       isNewest = false;
     };
-  }, [own]);
-  const save = (): void => {
-    const text = `${JSON.stringify(writeGuide(own), null, 2)}\n`;
-    saveBlob(new Blob([text], { type: 'application/json' }), `${own.lab}.guide.json`);
-  };
-  const tryIt = (): void => {
-    if (link !== null) window.open(link, '_blank', 'noopener');
-    else {
-      closeDialogs();
-      void openOwnGuide(own, 'Your guide');
-    }
-  };
-  return (
-    <>
-      <div className={styles.buttons}>
-        {link !== null && (
-          <CopyButton look="primary" text={link}>
-            Copy link
-          </CopyButton>
-        )}
-        <Button onClick={save}>
-          <FileDown size={14} aria-hidden="true" /> Save as a file
-        </Button>
-        <Button onClick={tryIt}>
-          <Play size={14} aria-hidden="true" /> {link === null ? 'Try it' : 'Try it in a new tab'}
-        </Button>
-      </div>
-      <p className={styles.hint}>
-        {own.scenario && 'A guide with your own scenario can only be shared as a file. '}
-        {link !== null &&
-          link.length > LINK_CHARS &&
-          'Many programs cut a link of this length: send the file. '}
-        The guide opens at its first stop. At the end, visitors can copy their result and send it to you.
-      </p>
-    </>
-  );
+  }, [lab, guide]);
+  return known?.guide === guide ? known.questions : undefined;
 }

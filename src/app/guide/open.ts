@@ -1,23 +1,34 @@
 /** Opens guides: those of a lab, and own ones from an address or a file. If that fails, the run on screen stays. */
-import { navigate } from 'wouter/use-hash-location';
+import { FIRST_REVISIONS } from '../../labs/first-revisions';
 import { loadGuide } from '../../labs/guides';
 import { labEntries } from '../../labs/index';
 import { labMadeWith, OTHER_VERSION } from '../../run/made-with';
 import type { Guide } from '../../scenario/guide';
 import type { OwnGuide } from '../../scenario/guide-file';
-import { ENGINE_REVISION, guideRevision } from '../../scenario/revision';
+import type { Judged } from '../../scenario/guide-goal';
+import { markOf, readResult, readWork, type Result, type Work } from '../../scenario/guide-result';
+import { ENGINE_REVISION } from '../../scenario/revision';
+import type { Checked } from '../../scenario/schema';
+import type { Lab } from '../../scenario/types';
 import { loadOrSay } from '../loading/on-demand';
-import { notify } from '../run/store';
+import { controller } from '../run/controller';
+import { notify, useLab } from '../run/store';
+import { goToLab } from '../share/go-to-lab';
 import { useShare } from '../share/state';
-import { FIRST_REVISIONS } from './first-revisions';
 import { ownPath, readGuideLink } from './link';
-import { goToStop, startGuide } from './player';
-import { readWork } from './result';
+import { goToStop, guideLab, restartGuide, startGuide } from './player';
 import { useGuide } from './store';
+import { keepWalk, leftIn } from './walks';
 
 export { leaveGuide, nextStop, previousStop, restartGuide } from './player';
 
 const ownPaths = new WeakMap<Guide, string | null>();
+const ownMarks = new WeakMap<Guide, string>();
+
+/** The digits by which a result names this guide. */
+export function markTo(guide: Guide): string {
+  return ownMarks.get(guide) ?? markOf(guide);
+}
 
 /** The path of a guide of the open lab; null when it can only travel as a file. */
 export function pathTo(guide: Guide): string | null {
@@ -26,7 +37,7 @@ export function pathTo(guide: Guide): string | null {
 }
 
 /** Starts a guide of the open lab. */
-export async function showGuide(id: string): Promise<void> {
+export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise<void> {
   const { home } = useShare.getState();
   const loading = home && loadGuide(home.id, id);
   if (!loading) {
@@ -36,25 +47,30 @@ export async function showGuide(id: string): Promise<void> {
   const guide = await loadOrSay(
     'The guide',
     () => loading,
-    () => void showGuide(id),
+    () => void showGuide(id, purpose),
   );
   // A copy, so that it begins without the guesses of an earlier walk.
-  if (guide && useShare.getState().home === home) await startGuide({ ...guide });
+  if (guide && useShare.getState().home === home) await begin({ ...guide }, purpose);
 }
 
 /** Starts an own guide, with the scenario that it was made for. A guide of another lab opens that lab first. */
-export async function openOwnGuide(own: OwnGuide, name: string): Promise<void> {
+export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose = 'goOn'): Promise<void> {
   const { home } = useShare.getState();
   if (home?.id !== own.lab) {
     openElsewhere(own, name);
     return;
   }
   const load = async () => ({ lab: await labMadeWith(own, home.lab), path: await ownPath(own) });
-  const made = await loadOrSay('The scenario of this guide', load, () => void openOwnGuide(own, name));
+  const made = await loadOrSay(
+    'The scenario of this guide',
+    load,
+    () => void openOwnGuide(own, name, purpose),
+  );
   if (!made || useShare.getState().home !== home) return;
   const guide = { id: 'own', title: own.title, stops: own.stops };
   ownPaths.set(guide, made.path);
-  await startGuide(guide, 0, made.lab ?? home.lab);
+  ownMarks.set(guide, markOf(own));
+  await begin(guide, purpose, made.lab ?? home.lab);
   if (!made.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
 }
 
@@ -63,47 +79,87 @@ function openElsewhere(own: OwnGuide, name: string): void {
     notify(`${name} was not opened: there is no lab called ${own.lab}.`, 'bad');
     return;
   }
-  const end = useShare.subscribe(({ home, hasArrived }, before) => {
-    if (!hasArrived || before.hasArrived) return;
-    end();
-    if (home?.id === own.lab) void openOwnGuide(own, name);
-  });
-  navigate(`/${own.lab}`);
+  goToLab(own.lab, () => void openOwnGuide(own, name));
 }
-
-/** The work, and the revision of the guide. */
-const RESULT = /^([\dyn]*)(?:\.([\da-f]{8}))?/;
 
 /** Opens `/raft/guide/tour` or `/raft/g/1.…`. With `/r/…` behind it, it shows what somebody has answered. */
 export async function openGuidePath(path: string): Promise<void> {
   const [, lab = '', kind, code = '', mark, work = ''] = path.split('/');
   const before = useGuide.getState().guide;
-  if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '');
+  const isKept = mark !== 'r';
+  if (kind === 'guide') await showGuide(/^[a-z]*/i.exec(code)?.[0] ?? '', isKept ? 'goOn' : 'look');
   else {
     const read = await readGuideLink(lab, code);
-    if (read.ok) await openOwnGuide(read.value, 'The link');
+    if (read.ok) await openOwnGuide(read.value, 'The link', isKept ? 'goOn' : 'look');
     else notify(read.problem, 'bad');
   }
   const { guide } = useGuide.getState();
-  if (!guide || guide === before || mark !== 'r') return;
-  const [, answers = '', revision = FIRST_REVISIONS[`${lab}/${guide.id}`]] = RESULT.exec(work) ?? [];
-  if (kind !== 'guide' || revision === guideRevision(guide)) await showResult(guide, answers);
-  else
+  if (!guide || guide === before || isKept) return;
+  const read = await resultIn(work, guide.id === 'own' ? markTo(guide) : null, `${lab}/${guide.id}`);
+  const sent = read.ok ? readWork(guide, read.value.answers, read.value.tries) : null;
+  if (!read.ok) notify(`The result in the link was not opened: ${read.problem}`, 'bad');
+  else if (read.value.mark !== markTo(guide) && kind === 'guide')
     notify(
       `The answers in the link are for an older ${guide.id}, so they were not judged. This is the present one.`,
       'warn',
     );
+  else if (!sent || read.value.mark !== markTo(guide))
+    notify('The answers in the link do not fit this guide, so it opens at its first stop.', 'bad');
+  else {
+    await goToStop(guide.stops.length - 1);
+    if (await takeWork(guide, sent)) useGuide.setState({ sender: read.value, showsResult: true });
+  }
 }
 
-async function showResult(guide: Guide, code: string): Promise<void> {
-  const work = readWork(guide, code);
-  if (!work) {
-    notify('The answers in the link do not fit this guide, so it opens at its first stop.', 'bad');
-    return;
+/**
+ * Reads what follows `/r/`. Version 1 has the answers, and for a lab's guide its revision.
+ * @param mark that of an own guide, which is in the link itself
+ */
+async function resultIn(
+  code: string,
+  mark: string | null,
+  guide: string,
+): Promise<Checked<Omit<Result, 'atSec'> & { atSec: number | null }>> {
+  const [, version, packed = ''] = /^(\d{1,3})\.([\w-]*)/.exec(code) ?? [];
+  if (version !== undefined) return readResult(Number(version), packed);
+  const [, answers = '', revision = FIRST_REVISIONS[guide] ?? ''] =
+    /^([\dyn]*)(?:\.([\da-f]{8}))?/.exec(code) ?? [];
+  return { ok: true, value: { mark: mark ?? revision, name: '', atSec: null, answers, tries: {} } };
+}
+
+/** Makes this the work of the visitor, and lets the run judge it. @returns whether the guide is still open */
+async function takeWork(guide: Guide, work: Work): Promise<boolean> {
+  const { lab } = useLab.getState();
+  if (!lab || useGuide.getState().guide !== guide) return false;
+  useGuide.setState({ ...work, turned: work.tries });
+  const ask = { lab: guideLab(lab), guide };
+  const right = await controller.ask('rights', ask);
+  const judged: Record<number, Judged> = {};
+  for (const [stop, knobs] of Object.entries(work.tries)) {
+    const verdict = await controller.ask('tryGoal', { ...ask, index: Number(stop), knobs });
+    if (verdict) judged[Number(stop)] = verdict;
   }
-  const judging = guide.stops.flatMap(({ question }, i) => (question ? [i + 1] : []));
-  await Promise.all([...judging, guide.stops.length - 1].map(goToStop));
-  if (useGuide.getState().guide === guide) useGuide.setState({ ...work, showsResult: true });
+  if (useGuide.getState().guide !== guide) return false;
+  useGuide.setState((state) => ({
+    right: { ...right, ...state.right },
+    judged: { ...judged, ...state.judged },
+  }));
+  return true;
+}
+
+/** `goOn`: where this browser has left the guide. `look`: at the result of somebody else, which is not kept. */
+type Purpose = 'begin' | 'goOn' | 'look';
+
+async function begin(guide: Guide, purpose: Purpose, lab?: Lab): Promise<void> {
+  const mark = markTo(guide);
+  const left = purpose === 'goOn' ? leftIn(guide, mark) : null;
+  await startGuide(guide, left?.index ?? 0, lab);
+  if (left && (await takeWork(guide, left.work)) && !left.isReload)
+    notify('You go on where you were, with your answers.', 'calm', {
+      title: 'Start over',
+      run: () => void restartGuide(),
+    });
+  if (purpose !== 'look') keepWalk(guide, mark);
 }
 
 // The address names the open guide, so that it can be copied and a reload keeps it. Other addresses stay as they are.

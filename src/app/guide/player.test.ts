@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { createLog } from '../../run/log';
 import { Session } from '../../run/session';
 import { stopSetup, type Guide } from '../../scenario/guide';
+import { readWork, workCode } from '../../scenario/guide-result';
 import { animate, lab, openPage, settle, withoutBrowser } from '../run/testing/page';
-import { readWork, resultText, workCode } from './result';
+import { resultText } from './result';
 
 withoutBrowser();
 
@@ -104,7 +105,7 @@ describe('a guide', () => {
     await animate(5);
     expect(resultText(guide, now())).toContain('0 of 1 prediction right, 1 of 3 tasks done');
     expect(resultText(guide, now())).toContain('You guessed “back”. The run shows “front”.');
-    expect(readWork(guide, workCode(guide, now()))).toEqual({ guesses: { 1: 1 }, done: [1] });
+    expect(readWork(guide, workCode(guide, now()))).toEqual({ guesses: { 1: 1 }, done: [1], tries: {} });
     for (const code of ['', '0n3n0n0n0n', '0n0n0y0n0n']) expect(readWork(guide, code)).toBeNull();
   });
 

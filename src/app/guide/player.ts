@@ -1,6 +1,8 @@
 /** Leads the run on screen from stop to stop of a guide, and notices what the visitor does on the way. */
+import { US_PER_S } from '../../kernel/time';
 import { changeBranch, createLog, currentBranch, type Branch } from '../../run/log';
 import { runStartOf, stopSetup, stopUs, taskInput, type Guide } from '../../scenario/guide';
+import type { GuideLab } from '../../scenario/guide-goal';
 import type { Lab } from '../../scenario/types';
 import { inputWords } from '../../scenario/words';
 import { controller } from '../run/controller';
@@ -11,7 +13,7 @@ import { useShare } from '../share/state';
 import { setOpenViews } from '../views/open-views';
 import { deedIn } from './deeds';
 import { mayStepOn } from './steps';
-import { NO_GUIDE, useGuide } from './store';
+import { NO_GUIDE, NO_WORK, useGuide, type Knobs } from './store';
 
 /** The lab of each guide that was not made for the present scenario. */
 const labs = new WeakMap<Guide, Lab>();
@@ -57,9 +59,11 @@ export function goToStop(index: number): Promise<void> {
 export function nextStop(): Promise<void> {
   return inGuide(async (guide, index) => {
     const next = guide.stops[index + 1];
+    const { attempt } = useGuide.getState();
+    if (attempt?.isOver === false) return skipTry(guide, index);
     if (!next) return;
     if (next.run || useGuide.getState().phase === 'playing') return stand(guide, index + 1);
-    if (useGuide.getState().phase === 'astray') await stand(guide, index);
+    if (useGuide.getState().phase === 'astray' || attempt) await stand(guide, index);
     await playOn(guide, index);
   });
 }
@@ -75,7 +79,7 @@ export function previousStop(): Promise<void> {
 export function restartGuide(): Promise<void> {
   return inGuide(async (guide) => {
     await stand(guide, 0);
-    useGuide.setState({ guesses: {}, right: {}, done: [] });
+    useGuide.setState(NO_WORK);
   });
 }
 
@@ -105,6 +109,65 @@ export async function doTask(): Promise<void> {
   if (phase !== 'standing' || moves > 0) return;
   useGuide.setState({ done: [...new Set([...done, index])] });
   await nextStop();
+}
+
+/** A try is played within this many real seconds. */
+const TRY_SEC = 5;
+
+/** Judges the goal of the stop with these knobs, and plays that run up to the stop. A try that has met it stays. */
+export function tryGoal(knobs: Knobs): Promise<void> {
+  return inGuide(async (guide, index) => {
+    const [lab, stop, asked] = [labOf(guide), guide.stops[index], visit];
+    if (!lab || !stop?.goal) return;
+    const judged = await controller.ask('tryGoal', { lab: guideLab(lab), guide, index, knobs });
+    if (!judged || asked !== visit) return;
+    const hasRun = judged.figures.length > 0;
+    if (hasRun) {
+      const { inputs, ...setup } = stopSetup(lab, guide, index);
+      const log = createLog(inputs);
+      const at = {
+        branch: log.current,
+        us: Math.round(stop.goal.fromSec * US_PER_S),
+        events: Number.MAX_SAFE_INTEGER,
+      };
+      const spec = { ...setup, knobs: { ...setup.knobs, ...knobs }, log };
+      if (!(await controller.open({ spec, at, playing: false, name: 'The try' })) || asked !== visit) return;
+      given = inputs;
+      useGuide.setState({ phase: 'standing', run: runOf(spec) });
+    } else await stand(guide, index);
+    useGuide.setState((state) => ({
+      attempt: { knobs, judged, isOver: !hasRun },
+      ...((judged.isMet || !state.judged[index]?.isMet) && {
+        tries: { ...state.tries, [index]: knobs },
+        judged: { ...state.judged, [index]: judged },
+      }),
+    }));
+    if (!hasRun) return;
+    controller.setSpeed(
+      Number(Math.max(lab.scenario.pace, (stop.atSec - stop.goal.fromSec) / TRY_SEC).toPrecision(2)),
+    );
+    controller.whenPast(stopUs(stop), endTry);
+    controller.play();
+  });
+}
+
+function endTry(): void {
+  const { attempt, phase } = useGuide.getState();
+  if (!attempt || phase === 'astray') return;
+  controller.pause();
+  useGuide.setState({ attempt: { ...attempt, isOver: true } });
+}
+
+async function skipTry(guide: Guide, index: number): Promise<void> {
+  const stop = guide.stops[index];
+  controller.pause();
+  if (stop) await controller.runUntil(stopUs(stop));
+  endTry();
+}
+
+/** The part of a lab that is sent to the worker. */
+export function guideLab({ scenario, invariants, knobs }: Lab): GuideLab {
+  return { scenario, invariants, knobs };
 }
 
 function labOf(guide: Guide): Lab | undefined {
@@ -137,6 +200,7 @@ async function stand(guide: Guide, wanted: number): Promise<void> {
       guide,
       index,
       phase: 'standing',
+      attempt: null,
       run: runOf(spec),
       right: { ...kept.right, ...verdict },
     };
@@ -148,7 +212,12 @@ async function reach(lab: Lab, guide: Guide, index: number, us: number): Promise
   const now = useGuide.getState();
   const { inputs, ...setup } = stopSetup(lab, guide, index);
   const isLed = now.guide === guide && now.phase !== 'astray';
-  if (isLed && runStartOf(guide, index) === runStartOf(guide, now.index) && playheadUs() <= us) {
+  if (
+    isLed &&
+    !now.attempt &&
+    runStartOf(guide, index) === runStartOf(guide, now.index) &&
+    playheadUs() <= us
+  ) {
     controller.pause();
     if (!(await give(inputs))) return false;
     await controller.runUntil(us);
@@ -205,15 +274,17 @@ function awaitStop(guide: Guide, from: number): void {
 
 /** Notices what the visitor does, by whatever way: keys, menus, knobs or the picture. */
 function watch(state: LabState, before: LabState): void {
-  const { guide, index, phase, run } = useGuide.getState();
+  const { guide, index, phase, run, attempt } = useGuide.getState();
   if ((!state.spec && before.spec) || (state.trial && !before.trial)) leaveGuide();
   else if (!guide || !state.spec || moves > 0 || phase === 'astray') return;
   else if (runOf(state.spec) !== run) useGuide.setState({ phase: 'astray' });
   // The worker has been replaced.
-  else if (state.opened !== before.opened) awaitStop(guide, index);
-  else if (state.log !== before.log)
+  else if (state.opened !== before.opened) {
+    if (attempt) void goToStop(index);
+    else awaitStop(guide, index);
+  } else if (state.log !== before.log)
     watchInputs(state, phase === 'standing' ? taskInput(guide, index) : null);
-  else if (phase === 'standing') watchStop(state, before, guide, index);
+  else if (phase === 'standing' && attempt?.isOver !== false) watchStop(state, before, guide, index);
 }
 
 function watchInputs(state: LabState, task: ReturnType<typeof taskInput>): void {

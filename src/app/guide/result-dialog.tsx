@@ -1,28 +1,40 @@
+import { useEffect, useState } from 'react';
 import type { Guide } from '../../scenario/guide';
+import { dateWords, NAME_LENGTH, oneLine, resultCode, workCode } from '../../scenario/guide-result';
 import { Dialog } from '../../ui/dialog';
+import { useLab } from '../run/store';
 import { VerdictLine } from './asking';
 import { CopyButton } from './copy-button';
 import styles from './dialogs.module.css';
 import { linkTo } from './link';
-import { pathTo } from './open';
-import { resultText, revisionCode, scoreOf, verdictsOf, workCode } from './result';
+import { markTo, pathTo } from './open';
+import { resultText, scoreOf, verdictsOf } from './result';
 import { useGuide } from './store';
+import { keepName, keptName } from './walks';
 
-/** What was predicted and done, to be sent back as text or as a link. */
+/** What was predicted and done: the visitor's own result, to be sent back, or one that somebody has sent. */
 export function ResultDialog({ guide }: { guide: Guide }) {
   const state = useGuide();
-  const path = pathTo(guide);
+  const { sender } = state;
+  const from = sender
+    ? [sender.name || 'No name', ...(sender.atSec === null ? [] : [dateWords(sender.atSec)])]
+    : [];
   return (
     <Dialog
       title="Result"
       onClose={() => {
-        useGuide.setState({ showsResult: false });
+        useGuide.setState({ showsResult: false, sender: null });
       }}
     >
       <div className={styles.parts}>
         <p className={styles.lead}>
           {guide.title}
           <br />
+          {from.map((words, i) => (
+            <span key={i}>
+              <bdi>{words}</bdi> ·{' '}
+            </span>
+          ))}
           <b>{scoreOf(guide, state)}</b>
         </p>
         <ol className={styles.parts}>
@@ -33,17 +45,66 @@ export function ResultDialog({ guide }: { guide: Guide }) {
             </li>
           ))}
         </ol>
-        <div className={styles.buttons}>
-          <CopyButton look="primary" text={resultText(guide, state)}>
-            Copy as text
-          </CopyButton>
-          {path !== null && (
-            <CopyButton text={linkTo(`${path}/r/${workCode(guide, state)}${revisionCode(guide)}`)}>
-              Copy as link
+        {sender ? (
+          <div className={styles.buttons}>
+            <CopyButton text={resultText(guide, state, [from.join(', ')], [location.href])}>
+              Copy as text
             </CopyButton>
-          )}
-        </div>
+          </div>
+        ) : (
+          <HandIn guide={guide} />
+        )}
       </div>
     </Dialog>
+  );
+}
+
+function HandIn({ guide }: { guide: Guide }) {
+  const state = useGuide();
+  const labId = useLab((lab) => lab.labId);
+  const [typed, setTyped] = useState(() => keptName().slice(0, NAME_LENGTH));
+  const [atSec] = useState(() => Math.floor(Date.now() / 1000));
+  const [made, setMade] = useState<{ name: string; link: string } | null>(null);
+  const [name, answers, { tries }] = [oneLine(typed), workCode(guide, state), state];
+  useEffect(() => {
+    let isNewest = true;
+    void resultCode({ mark: markTo(guide), name, atSec, answers, tries }).then((code) => {
+      if (isNewest) setMade({ name, link: linkTo(`${pathTo(guide) ?? `/${labId}`}/r/${code}`) });
+    });
+    return () => {
+      isNewest = false;
+    };
+  }, [guide, labId, name, atSec, answers, tries]);
+  const link = made?.link ?? '';
+  const lacksName = name === '' && guide.id === 'own';
+  const refusal = lacksName ? 'Type your name first.' : made?.name === name ? null : 'One moment.';
+  const from = name === '' ? [] : [`Name: ${name}, ${dateWords(atSec)}`];
+  return (
+    <div className={styles.sending}>
+      <label>
+        Your name
+        <input
+          value={typed}
+          autoComplete="name"
+          maxLength={NAME_LENGTH}
+          onChange={({ target }) => {
+            setTyped(target.value);
+            keepName(target.value);
+          }}
+        />
+      </label>
+      <div className={styles.buttons}>
+        <CopyButton look="primary" refusal={refusal} text={link}>
+          Copy as link
+        </CopyButton>
+        <CopyButton refusal={refusal} text={resultText(guide, state, from, [link])}>
+          Copy as text
+        </CopyButton>
+      </div>
+      <p className={styles.hint}>
+        {lacksName && 'Type your name first. '}Send the link to your teacher, by mail or in a chat. It holds
+        your name, the date and your answers. This page sends nothing.
+      </p>
+    </div>
   );
 }

@@ -1,10 +1,9 @@
-/** What a visitor has predicted and done in a guide: in words, and as a part of an address. Pure. */
+/** What a visitor has predicted and done in a guide, in words. Pure. */
 import type { Guide } from '../../scenario/guide';
-import { guideRevision } from '../../scenario/revision';
+import { knobWords, verdictWords } from '../../scenario/guide-goal';
 import type { GuideState } from './store';
 
-type Work = Pick<GuideState, 'guesses' | 'done'>;
-type Judged = Work & Pick<GuideState, 'right'>;
+type Marked = Pick<GuideState, 'guesses' | 'done' | 'tries' | 'right' | 'judged'>;
 
 export interface Verdict {
   /** The question or the task. */
@@ -14,20 +13,24 @@ export interface Verdict {
 }
 
 /** The verdict on the question of a stop; null until the run has given one. */
-export function verdictOf({ stops }: Guide, index: number, { guesses, right }: Judged): Verdict | null {
+export function verdictOf({ stops }: Guide, index: number, { guesses, right }: Marked): Verdict | null {
   const [question, held, guess] = [stops[index]?.question, right[index], guesses[index]];
   if (!question || !held) return null;
   const about = question.asks;
   const quoted = (i: number): string => `“${question.answers[i]?.text ?? ''}”`;
-  const truth = held.length > 0 ? `The run shows ${held.map(quoted).join(' and ')}.` : 'No answer came true.';
+  const isSaid = question.answers.some(({ when }) => when.some((fact) => 'isRight' in fact));
+  const truth =
+    held.length > 0
+      ? `${isSaid ? 'The right answer is' : 'The run shows'} ${held.map(quoted).join(' and ')}.`
+      : 'No answer came true.';
   if (guess === undefined) return { about, outcome: 'skipped', says: `No guess. ${truth}` };
   if (held.includes(guess)) return { about, outcome: 'good', says: `You were right: ${quoted(guess)}.` };
   return { about, outcome: 'bad', says: `You guessed ${quoted(guess)}. ${truth}` };
 }
 
-/** A verdict for each question and each task. */
-export function verdictsOf(guide: Guide, work: Judged): Verdict[] {
-  return guide.stops.flatMap(({ question, task }, i) => {
+/** A verdict for each question, task and goal. */
+export function verdictsOf(guide: Guide, work: Marked): Verdict[] {
+  return guide.stops.flatMap(({ question, task, goal }, i) => {
     const verdicts: Verdict[] = [];
     if (question)
       verdicts.push(
@@ -35,12 +38,17 @@ export function verdictsOf(guide: Guide, work: Judged): Verdict[] {
       );
     if (task && work.done.includes(i)) verdicts.push({ about: task.says, outcome: 'good', says: 'Done.' });
     else if (task) verdicts.push({ about: task.says, outcome: 'skipped', says: 'Left to the guide.' });
+    const [judged, knobs = {}] = [work.judged[i], work.tries[i]];
+    if (goal && judged) {
+      const says = `${verdictWords(goal, judged)} Knobs: ${knobWords(knobs) || 'none'}.`;
+      verdicts.push({ about: goal.says, outcome: judged.isMet ? 'good' : 'bad', says });
+    } else if (goal) verdicts.push({ about: goal.says, outcome: 'skipped', says: 'Not tried.' });
     return verdicts;
   });
 }
 
 /** `1 of 2 predictions right, 1 of 1 task done`; empty for a guide that asks for nothing. */
-export function scoreOf(guide: Guide, work: Judged): string {
+export function scoreOf(guide: Guide, work: Marked): string {
   const part = (good: number, all: number, thing: string, how: string): string[] =>
     all === 0 ? [] : [`${String(good)} of ${String(all)} ${thing}${all === 1 ? '' : 's'} ${how}`];
   const { stops } = guide;
@@ -48,34 +56,22 @@ export function scoreOf(guide: Guide, work: Judged): string {
   return [
     ...part(right.length, stops.filter(({ question }) => question).length, 'prediction', 'right'),
     ...part(work.done.length, stops.filter(({ task }) => task).length, 'task', 'done'),
+    ...part(
+      Object.values(work.judged).filter(({ isMet }) => isMet).length,
+      stops.filter(({ goal }) => goal).length,
+      'goal',
+      'met',
+    ),
   ].join(', ');
 }
 
-export function resultText(guide: Guide, work: Judged): string {
+/** The result for a mail. Its link follows the score, where the table of a class looks for it. */
+export function resultText(
+  guide: Guide,
+  work: Marked,
+  from: readonly string[] = [],
+  link: readonly string[] = [],
+): string {
   const lines = verdictsOf(guide, work).map(({ about, says }) => `- ${about}\n  ${says}`);
-  return [guide.title, scoreOf(guide, work), ...lines].join('\n');
-}
-
-/** For each stop the number of the guess, or 0, and `y` or `n` for the task. It holds no verdict: the run gives that. */
-export function workCode({ stops }: Guide, { guesses, done }: Work): string {
-  return stops.map((_, i) => `${String((guesses[i] ?? -1) + 1)}${done.includes(i) ? 'y' : 'n'}`).join('');
-}
-
-/** What follows the work in a link. A lab's guide may be rewritten; an own one is in the link itself. */
-export function revisionCode(guide: Guide): string {
-  return guide.id === 'own' ? '' : `.${guideRevision(guide)}`;
-}
-
-/** @returns null when the code does not fit the guide */
-export function readWork({ stops }: Guide, code: string): Work | null {
-  if (code.length !== 2 * stops.length || !/^(\d[yn])+$/.test(code)) return null;
-  const guesses: Record<number, number> = {};
-  const done: number[] = [];
-  for (const [i, { question, task }] of stops.entries()) {
-    const [number, isDone] = [Number(code[2 * i]), code[2 * i + 1] === 'y'];
-    if (number > (question?.answers.length ?? 0) || (isDone && !task)) return null;
-    if (number > 0) guesses[i] = number - 1;
-    if (isDone) done.push(i);
-  }
-  return { guesses, done };
+  return [guide.title, ...from, scoreOf(guide, work), ...link, ...lines].join('\n');
 }

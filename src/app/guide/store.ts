@@ -1,8 +1,12 @@
 /** The guide that is open, and how far the visitor has come in it. */
 import { create } from 'zustand';
 import type { Guide, Stop } from '../../scenario/guide';
+import type { Judged, Rights } from '../../scenario/guide-goal';
+import type { Result, Work } from '../../scenario/guide-result';
 
-export interface GuideState {
+export type Knobs = Work['tries'][number];
+
+export interface GuideState extends Work {
   guide: Guide | null;
   /** The stop at which the run stands, or which it has left last. */
   index: number;
@@ -10,23 +14,28 @@ export interface GuideState {
   phase: 'standing' | 'playing' | 'astray';
   /** Identifies the run that the guide has opened: see `runOf`. */
   run: object | null;
-  /** The answer that the visitor has chosen, by the index of the stop that asks. */
-  guesses: Readonly<Record<number, number>>;
-  /** The answers that the run has proved right, by the index of the stop that asks. */
-  right: Readonly<Record<number, readonly number[]>>;
-  /** The stops whose task the visitor has done. */
-  done: readonly number[];
+  right: Rights;
+  /** The verdicts on `tries`. */
+  judged: Readonly<Record<number, Judged>>;
+  /** The knobs that the visitor has set for the next try at a goal, by the index of its stop. */
+  turned: Readonly<Record<number, Knobs>>;
+  /** The latest try at the goal of this stop. The run on screen is its run, if it has one. */
+  attempt: { knobs: Knobs; judged: Judged; isOver: boolean } | null;
+  /** Who has sent the result that is shown, if that is not the visitor. */
+  sender: (Pick<Result, 'name'> & { atSec: number | null }) | null;
   showsResult: boolean;
 }
+
+export const NO_WORK = { guesses: {}, right: {}, done: [], tries: {}, judged: {}, turned: {} };
 
 export const NO_GUIDE: GuideState = {
   guide: null,
   index: 0,
   phase: 'standing',
   run: null,
-  guesses: {},
-  right: {},
-  done: [],
+  ...NO_WORK,
+  attempt: null,
+  sender: null,
   showsResult: false,
 };
 

@@ -3,6 +3,8 @@ import type { LabKnob } from '../../scenario/types';
 import { mainKnobs } from '../../scenario/main-knobs';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
+import { useGuide } from '../guide/store';
+import { part } from '../loading/part';
 import { startWith } from '../run/baseline';
 import { knobsNow, useLab } from '../run/store';
 import { Knob } from './knob';
@@ -10,8 +12,24 @@ import { useKnobList } from './knob-list';
 import { knobSpec, LATENCY_KNOB } from './knob-spec';
 import styles from './panels.module.css';
 
-/** The knobs that matter most; all others are one click away. */
+const GoalKnobs = part('The knobs', async () => (await import('../guide/goal-knobs')).GoalKnobs);
+
+/** While a guide waits for a try at its goal, the knobs are those of the try. */
 export function Controls() {
+  const hasGoal = useGuide(
+    ({ guide, index, phase }) => phase === 'standing' && guide?.stops[index]?.goal !== undefined,
+  );
+  return hasGoal ? (
+    <div className={styles.body}>
+      <GoalKnobs />
+    </div>
+  ) : (
+    <LabKnobs />
+  );
+}
+
+/** The knobs that matter most; all others are one click away. */
+function LabKnobs() {
   const lab = useLab((state) => state.lab);
   const opened = useLab((state) => state.opened);
   const changed = useLab((state) => Object.keys(knobsNow(state)).length > 0);

@@ -50,7 +50,7 @@ interface ControlProps<S extends ParamSpec = ParamSpec> {
   problem: (value: ParamValue) => string | null;
 }
 
-function KnobControl({ spec, value, turn, problem }: ControlProps) {
+export function KnobControl({ spec, value, turn, problem }: ControlProps) {
   const id = useId();
   const note = spec.restarts === true ? 'restarts the run' : null;
   if (spec.type === 'number') return <NumberKnob spec={spec} value={value} turn={turn} problem={problem} />;

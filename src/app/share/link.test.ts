@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { moments, smallMoment } from '../../scenario/testing/moments';
 import { codeOf, LINK_CHARS, linkOf, readLink } from './link';
-import { pack } from './pack';
+import { pack } from '../../scenario/pack';
 
 const PAGE = 'https://faultline.example/play/#/raft';
 

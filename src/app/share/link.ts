@@ -1,9 +1,9 @@
 /** Links to a moment: `#/raft/m/1.<packed>.e`. */
 import { MOMENT_VERSION, type Moment } from '../../scenario/moment';
 import { readShortMoment, shortMoment } from '../../scenario/moment-link';
+import { pack, unpack } from '../../scenario/pack';
 import type { Checked } from '../../scenario/schema';
 import { pathOf } from './address';
-import { pack, unpack } from './pack';
 
 /** Many programs cut longer links. */
 export const LINK_CHARS = 2_000;

@@ -89,6 +89,11 @@ function namesGuide(lab: string): boolean {
 async function followGuide(lab: string): Promise<void> {
   const path = pathOf(location.hash);
   if (namesGuide(lab)) await withGuides((code) => code.openGuidePath(path));
+  else if (path.startsWith(`/${lab}/r/`))
+    notify(
+      'This result belongs to a guide in a file. Give the link and that file to “Read the results of a class”.',
+      'warn',
+    );
 }
 
 /** Opens the moment of the address in the current lab when the address has changed. */

@@ -50,7 +50,7 @@ export function ShareDialog() {
             openGuideMaker();
           }}
         >
-          Make a guide…
+          Make a guide or a task…
         </Button>
       </section>
     </Dialog>

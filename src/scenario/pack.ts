@@ -1,8 +1,27 @@
 /**
- * Packs texts for an address. The browser compresses them with deflate and encodes them in base64 with URL-safe
+ * Packs texts for an address. They are compressed with deflate, and encoded in base64 with URL-safe
  * characters.
  */
-import type { Checked } from '../../scenario/schema';
+import type { Checked } from './schema';
+
+// These exist in browsers and in Node. The simulation layers load the types of neither.
+interface Stream {
+  pipeThrough(through: object): Stream;
+  getReader(): {
+    read(): Promise<{ done: true; value: undefined } | { done: false; value: Uint8Array }>;
+    cancel(): Promise<void>;
+  };
+}
+declare const Blob: new (parts: (string | Uint8Array)[]) => { stream(): Stream };
+declare const Response: new (body: Stream) => { arrayBuffer(): Promise<ArrayBuffer> };
+declare const CompressionStream: new (format: string) => object;
+declare const DecompressionStream: new (format: string) => object;
+declare const TextDecoder: new (
+  label: string,
+  options: { fatal: boolean },
+) => { decode(bytes?: Uint8Array, options?: { stream: boolean }): string };
+declare function btoa(binary: string): string;
+declare function atob(text: string): string;
 
 /**
  * The maximum size of an unpacked text. A link has some hundred bytes, but a malicious text could unpack to a
@@ -21,6 +40,11 @@ export async function pack(text: string): Promise<string> {
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
+/** @throws Error when the text is not base64 */
+export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
+  return Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
+}
+
 /** Unpacks a text up to the maximum size. If this fails, one sentence gives the reason. */
 export async function unpack(packed: string): Promise<Checked<string>> {
   const problem = (what: string): Checked<never> => ({ ok: false, problem: what });
@@ -30,9 +54,7 @@ export async function unpack(packed: string): Promise<Checked<string>> {
     );
   if (packed.length % 4 === 1) return problem('its end is missing: the last character is incomplete.');
   try {
-    const binary = atob(packed.replaceAll('-', '+').replaceAll('_', '/'));
-    const bytes = Uint8Array.from(binary, (char) => char.charCodeAt(0));
-    const text = await inflate(bytes);
+    const text = await inflate(fromBase64(packed.replaceAll('-', '+').replaceAll('_', '/')));
     return text === null
       ? problem(`unpacked it would hold more than ${String(UNPACKED_BYTES)} bytes.`)
       : { ok: true, value: text };

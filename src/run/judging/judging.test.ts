@@ -1,0 +1,132 @@
+import { describe, expect, it } from 'vitest';
+import { loadBeats } from '../../labs/beats';
+import { labEntries, loadLab } from '../../labs/index';
+import { lab } from '../../labs/load-balancing/lab';
+import type { KnobValues } from '../../scenario/build';
+import type { Goal, Guide } from '../../scenario/guide';
+import { loadParts } from '../../scenario/parts';
+import { machinesOf } from '../faces';
+import { GoalJudge } from './goal';
+import { questionsOf } from './questions';
+import { finish, rightsOf, walk } from './walk';
+
+const NO_FAILURE = { says: 'requests failed', metric: '*', stat: 'failed', atMost: 0 } as const;
+
+function guideOf(
+  inputs: readonly string[],
+  goal: Partial<Goal> = {},
+  knobs: KnobValues = {},
+  atSec = 10,
+): Guide {
+  const stops = [
+    { run: { inputs, knobs }, atSec: 2, caption: 'Calm.' },
+    { atSec, caption: 'Broken.', goal: { says: 'None.', fromSec: 2, aims: [NO_FAILURE], ...goal } },
+  ];
+  return { id: 'own', title: 'A task', stops };
+}
+
+async function judged(knobs: KnobValues, guide = guideOf(['3s crash s2'])) {
+  await loadParts(lab.scenario, lab.invariants);
+  return finish(new GoalJudge(lab, guide, 1).judge(knobs));
+}
+
+describe('a goal', () => {
+  it('is missed untouched, and met with retries', async () => {
+    expect((await judged({})).figures[0]).toBeGreaterThan(5);
+    expect(await judged({ 'clients.retry': true })).toMatchObject({ isMet: true, figures: [0] });
+  });
+
+  it.each([0, 9_000])('is not met by waiting %i ms for a dead server', async (ms) => {
+    const { isMet, late } = await judged({ 'clients.timeoutMs': ms, 'lb.serverTimeoutMs': ms });
+    expect([isMet, late > 5]).toEqual([false, true]);
+  });
+
+  it.each([
+    [{ 'clients.ratePerSec': 1 }, 'is part of the traffic'],
+    [{ 's2.failureRatio': 0 }, 'is a fault'],
+    [{ 'servers.serviceTimeMs': 1 }, 'is part of the work'],
+    [{ 'links.latencyMs': 0 }, 'is part of the network'],
+    [{ 'servers.present': 1 }, 'does not happen as in the task'],
+    [{ 'lb.servers': 's1' }, 'is no knob of this task'],
+    [{ 'lb.strategy': 'magic' }, 'must be one of'],
+    [{ 'clients.timeoutMs': 1 }, 'at least half must stay'],
+  ])('does not count %o', async (knobs, why) => {
+    const { isMet, refusal } = await judged(knobs);
+    expect(isMet).toBe(false);
+    expect(refusal).toContain(why);
+  });
+
+  it('keeps to the knobs of its author', async () => {
+    const refusal = async (knobs: KnobValues, goal: Partial<Goal>) =>
+      (await judged(knobs, guideOf(['3s set s2.workers 1'], goal))).refusal;
+    expect(await refusal({ 'servers.workers': 9 }, {})).toContain('is set by the guide');
+    expect(await refusal({ 'lb.probes': false }, { knobs: ['lb.strategy'] })).toContain(
+      'no knob of this task',
+    );
+    expect(await refusal({ 'lb.probes': false, 'lb.breaker': true }, { most: 1 })).toContain('at most 1');
+  });
+});
+
+const wanted = process.env.FAULTLINE_LABS?.split(',');
+
+describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id) ?? true))('in %s', (id) => {
+  async function opened() {
+    const [own, beats] = await Promise.all([loadLab(id), loadBeats(id)]);
+    if (!own) throw new Error(`No lab ${id}.`);
+    await loadParts(own.scenario, own.invariants);
+    return { own, beats };
+  }
+
+  it('an offered question has its one answer, and the state of a node is its role', async () => {
+    const { own } = await opened();
+    const victim = own.scenario.nodes.findLast(({ present }) => present !== false)?.id ?? '';
+    const guide = guideOf([`2100ms crash ${victim}`], {}, {}, 5);
+    const [offered] = finish(questionsOf(own, guide));
+    const roles = new Map<string, string>();
+    const rights = offered.map(() => -1);
+    finish(
+      walk(own, guide, ({ sim }, index) => {
+        if (index === 1)
+          for (const node of sim.world.nodes) {
+            const role = machinesOf(sim, node).find(({ chart }) => /role$|^replica$/.test(chart.id));
+            const title = role?.chart.modes.find((mode) => mode.id === role.mode)?.title;
+            roles.set(node.id, node.up ? (title ?? 'no role') : 'Down');
+          }
+      }),
+    );
+    const all = { asks: '', answers: offered.flatMap(({ answers }) => answers) };
+    const held = finish(
+      rightsOf(own, { ...guide, stops: [{ ...guide.stops[0], question: all }, guide.stops[1]] }),
+    )[0];
+    let first = 0;
+    for (const [i, { asks, answers, right }] of offered.entries()) {
+      rights[i] = first + right;
+      first += answers.length;
+      const node = /^In which state will ([\w-]+) be\?$/.exec(asks)?.[1];
+      if (node !== undefined) expect(answers[right].text, asks).toBe(roles.get(node));
+    }
+    expect(held).toEqual(rights);
+    expect(new Set(offered.map(({ asks }) => asks)).size).toBe(offered.length);
+  });
+
+  it('the knobs of the cure are fair', async () => {
+    const { own, beats } = await opened();
+    const cure = beats && 'cure' in beats ? (beats.cure.knobs ?? {}) : {};
+    const guide = guideOf([], { knobs: Object.keys(cure) }, beats?.opening, 4);
+    const { refusal } = finish(new GoalJudge(own, guide, 1).judge(cure));
+    // That lab is cured by sending its traffic the other way.
+    expect(refusal).toBe(id === 'sync-vs-async' ? 'sync.ratePerSec is part of the traffic.' : null);
+  });
+});
+
+it('asks what a balancer thinks of a server, and not for its own state', async () => {
+  await loadParts(lab.scenario, lab.invariants);
+  const [offered] = finish(questionsOf(lab, guideOf(['3s crash s2'])));
+  const answers = Object.fromEntries(offered.map(({ asks, answers, right }) => [asks, answers[right].text]));
+  expect(answers).toMatchObject({
+    'Will any request fail?': 'Yes',
+    'What will lb think of s1?': 'Healthy',
+    'What will lb think of s2?': 'Unhealthy',
+  });
+  expect(answers).not.toHaveProperty(['In which state will lb be?']);
+});

@@ -1,0 +1,73 @@
+/** Runs of a guide that nobody sees. They are made in small steps, so that a worker can answer in between. */
+import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
+import type { KnobValues } from '../../scenario/build';
+import type { GuideLab, Rights } from '../../scenario/guide-goal';
+import { holds } from '../facts';
+import { createLog } from '../log';
+import { Session } from '../session';
+
+/** Work that pauses every few thousand events. */
+export type Steps<T> = Generator<void, T>;
+
+/** Does all steps at once. */
+export function finish<T>(steps: Steps<T>): T {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+/**
+ * The run that leads to a stop, at its start, without the inputs that come after the stop.
+ * @throws ScenarioProblem when a knob is invalid
+ */
+export function runTo(lab: GuideLab, guide: Guide, index: number, turned: KnobValues = {}): Session {
+  const { inputs, knobs, ...setup } = stopSetup(lab, guide, index);
+  const log = createLog(inputs.filter(({ atUs }) => atUs <= stopUs(guide.stops[index])));
+  // A clock that stands takes no checkpoints.
+  return new Session(
+    { ...setup, knobs: { ...knobs, ...turned }, log },
+    { clockMs: () => 0, recorded: false },
+  );
+}
+
+/** @returns false when the run has had more events than that before it came there */
+export function* advance(session: Session, us: number, mostEvents = Infinity): Steps<boolean> {
+  while (!session.advance(us, 0)) {
+    if (session.sim.world.events > mostEvents) return false;
+    yield;
+  }
+  return true;
+}
+
+/** Stands at each stop of a guide in turn. */
+export function* walk(
+  lab: GuideLab,
+  guide: Guide,
+  at: (session: Session, index: number) => void,
+): Steps<void> {
+  const { stops } = guide;
+  let session: Session | null = null;
+  for (const [index, stop] of stops.entries()) {
+    if (!session || stop.run) {
+      const next = stops.findIndex(({ run }, i) => i > index && run !== undefined);
+      session = runTo(lab, guide, (next < 0 ? stops.length : next) - 1);
+    }
+    yield* advance(session, stopUs(stop));
+    at(session, index);
+  }
+}
+
+/** @throws Error when the run lacks what a fact names */
+export function* rightsOf(lab: GuideLab, guide: Guide): Steps<Rights> {
+  const rights: Record<number, number[]> = {};
+  if (guide.stops.every(({ question }) => !question)) return rights;
+  yield* walk(lab, guide, (session, index) => {
+    const asked = index > 0 && !guide.stops[index].run ? guide.stops[index - 1].question : undefined;
+    if (asked)
+      rights[index - 1] = asked.answers.flatMap(({ when }, i) =>
+        when.every((fact) => holds(session, fact)) ? [i] : [],
+      );
+  });
+  return rights;
+}

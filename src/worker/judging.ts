@@ -1,0 +1,39 @@
+/** Judges guides in runs of their own. They are made in slices, and other requests are answered in between. */
+import type { Answer, RequestMessage } from '../protocol/messages';
+import { GoalJudge } from '../run/judging/goal';
+import { questionsOf } from '../run/judging/questions';
+import { rightsOf, type Steps } from '../run/judging/walk';
+import type { HostOptions } from './host';
+import { SLICE_MS } from './shown-run';
+
+type JudgingType = 'rights' | 'tryGoal' | 'questions';
+export type JudgingMessage = Extract<RequestMessage, { type: JudgingType }>;
+
+/** The judge of the latest goal. It has made the guide's own run, with which each try is compared. */
+let latest: { key: string; judge: GoalJudge } | null = null;
+
+function stepsOf(message: JudgingMessage): Steps<Answer<JudgingType>> {
+  const { lab, guide } = message;
+  if (message.type === 'rights') return rightsOf(lab, guide);
+  if (message.type === 'questions') return questionsOf(lab, guide);
+  const key = JSON.stringify([lab, guide, message.index]);
+  if (latest?.key !== key) latest = { key, judge: new GoalJudge(lab, guide, message.index) };
+  return latest.judge.judge(message.knobs);
+}
+
+export async function answer(
+  message: JudgingMessage,
+  { clockMs, later, post }: HostOptions,
+): Promise<Answer<JudgingType>> {
+  const steps = stepsOf(message);
+  for (let sinceMs = clockMs(); ;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    if (clockMs() - sinceMs < SLICE_MS) continue;
+    post({ type: 'busy', run: message.run });
+    await new Promise<void>((resolve) => {
+      later(resolve);
+    });
+    sinceMs = clockMs();
+  }
+}
