@@ -11,6 +11,9 @@ export type GuideLab = Pick<Lab, 'scenario' | 'invariants' | 'knobs'>;
 /** The answers that the run has proved right, by the index of the stop that asks. */
 export type Rights = Readonly<Record<number, readonly number[]>>;
 
+/** A request that is under way at the stop has this long to get its answer. */
+export const PATIENCE_SEC = 10;
+
 /** The verdict on one try at a goal. */
 export interface Judged {
   isMet: boolean;
@@ -134,8 +137,13 @@ export function figureWords({ says, stat }: Aim, figure: number | null): string 
 }
 
 /** The figures of a try, or why it does not count. No full stop. */
-export function judgedWords({ aims }: Goal, { figures, refusal }: Judged): string {
-  return refusal?.replace(/\.$/, '') ?? aims.map((aim, i) => figureWords(aim, figures[i] ?? null)).join(', ');
+export function judgedWords({ aims }: Goal, { figures, late, refusal }: Judged): string {
+  const words = aims.map((aim, i) => {
+    const waits =
+      aim.stat === 'failed' && late > 0 && figures[i] ? ` or waited over ${String(PATIENCE_SEC)} s` : '';
+    return figureWords(aim, figures[i] ?? null) + waits;
+  });
+  return refusal?.replace(/\.$/, '') ?? words.join(', ');
 }
 
 /** `Goal met: 0 requests failed.` */

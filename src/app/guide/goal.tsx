@@ -4,7 +4,6 @@ import { useEffect, useState } from 'react';
 import { US_PER_S } from '../../kernel/time';
 import type { Goal } from '../../scenario/guide';
 import { allowedWords, judgedWords, verdictWords, type Judged } from '../../scenario/guide-goal';
-import { counted } from '../../scenario/wording';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { controller } from '../run/controller';
@@ -50,10 +49,6 @@ export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }
           />
         )}
         <p className={styles.text}>
-          {!isTrying &&
-            shown &&
-            shown.late > 0 &&
-            `${counted(shown.late, 'of them was', 'of them were')} still waiting at this stop. `}
           {before && `With no knob turned: ${before}.`}
           {!isTrying && kept?.isMet && !shown?.isMet && ' Your earlier try has met the goal, and it counts.'}
         </p>

@@ -45,13 +45,18 @@ const isSame = (a: Aim | undefined, b: Aim | undefined): boolean =>
 
 export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { goal }, choose }: RowProps) {
   const at = useMemo(() => ({ lab, bare, index, fromUs }), [lab, bare, index, fromUs]);
-  const [known, setKnown] = useState<{ at: Place; aims: Aim[]; figures: Judged['figures'] } | null>(null);
+  const [known, setKnown] = useState<{
+    at: Place;
+    aims: Aim[];
+    figures: Judged['figures'];
+    late: number;
+  } | null>(null);
   useEffect(() => {
     let isNewest = true;
     const state = useLab.getState();
     const aims = aimsOf(beatsFor(state), state.opened?.invariants ?? []);
     void judge(at, { says: '', aims }, {}).then((judged) => {
-      if (isNewest && judged) setKnown({ at, aims, figures: judged.figures });
+      if (isNewest && judged) setKnown({ at, aims, figures: judged.figures, late: judged.late });
     });
     return () => {
       isNewest = false;
@@ -96,23 +101,14 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
               }}
             />
           ))}
-          <label>
-            The goal in your words
-            <input
-              value={goal.says}
-              placeholder={goalWords(goal.aims)}
-              maxLength={GUIDE_LIMITS.caption}
-              onChange={({ target }) => {
-                set({ says: target.value });
-              }}
-            />
-          </label>
-          <Allowed at={at} goal={goal} set={set} />
           {known?.at === at && (
             <div className={styles.offer} role="status">
               <p>
                 With no knob turned, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
-                <b>{judgedWords({ ...goal, fromSec: 0 }, { isMet, figures, late: 0, refusal: null })}</b>.{' '}
+                <b>
+                  {judgedWords({ ...goal, fromSec: 0 }, { isMet, figures, late: known.late, refusal: null })}
+                </b>
+                .{' '}
                 {isMet ? (
                   <span className={styles.problem}>
                     That meets the goal, so students have nothing to do. Choose another goal, or break
@@ -125,6 +121,18 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
               {!isMet && <Solvable at={at} goal={goal} set={set} />}
             </div>
           )}
+          <label>
+            The goal in your words
+            <input
+              value={goal.says}
+              placeholder={goalWords(goal.aims)}
+              maxLength={GUIDE_LIMITS.caption}
+              onChange={({ target }) => {
+                set({ says: target.value });
+              }}
+            />
+          </label>
+          <Allowed at={at} goal={goal} set={set} />
         </>
       )}
     </>

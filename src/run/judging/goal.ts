@@ -6,7 +6,14 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import { ScenarioProblem, type KnobValues } from '../../scenario/build';
 import { stopUs, type Aim, type Goal, type Guide } from '../../scenario/guide';
-import { isWithin, knobsProblem, type GuideLab, type Judged, type Trouble } from '../../scenario/guide-goal';
+import {
+  isWithin,
+  knobsProblem,
+  PATIENCE_SEC,
+  type GuideLab,
+  type Judged,
+  type Trouble,
+} from '../../scenario/guide-goal';
 import { inputWords } from '../../scenario/words';
 import { beginFigure } from '../beats/figure';
 import { machinesOf, showFace } from '../faces';
@@ -14,8 +21,7 @@ import type { Session } from '../session';
 import { viewOf } from '../view';
 import { advance, runTo, type Steps } from './walk';
 
-/** A request that is under way at the stop has this long to get its answer. */
-const PATIENCE_US = 10 * US_PER_S;
+const PATIENCE_US = PATIENCE_SEC * US_PER_S;
 /** Requests are counted by the window in which they were asked. */
 const WINDOW_US = 100_000;
 /** A try must give at least this share of the good answers that the guide's own run gives. */
