@@ -159,6 +159,19 @@ test('a beat plays to its sentence, and is the same after PageUp and after an un
   await page.waitForTimeout(300);
   expect(await runOf(page)).toEqual(blank);
   await page.keyboard.press('PageDown');
+  // A press just as the run arrives was meant to skip the way, and does not go on.
+  await page.evaluate(
+    () =>
+      new Promise<void>((done) => {
+        const observer = new MutationObserver(() => {
+          if (!document.querySelector('[aria-label^="Stop 2 of"][data-phase="standing"]')) return;
+          observer.disconnect();
+          dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
+          done();
+        });
+        observer.observe(document.body, { subtree: true, attributeFilter: ['data-phase'] });
+      }),
+  );
   await isAt(page, 2);
   await expect(caption(page)).toContainText('Round robin does not look at load.');
   const told = await runOf(page);
@@ -173,6 +186,7 @@ test('a beat plays to its sentence, and is the same after PageUp and after an un
 
   await page.getByTitle('Four servers share').click();
   await isAt(page, 5);
+  await expect(stage(page)).toContainText('Part 2, in a new run');
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');
   await isAt(page, 2);
   expect(await runOf(page)).toEqual(told);

@@ -96,7 +96,9 @@ export interface Moment {
 const TARGET_LENGTH = LIMITS.nodes * (LIMITS.idLength + 3);
 const NOTE_LENGTH = 200;
 const time = wholeBetween(0, MOMENT_LIMITS.us);
-const eventCount = wholeBetween(0, 1e12);
+/** As the position of a moment, it stands for all events up to the moment's time. */
+export const MOST_EVENTS = 1e12;
+const eventCount = wholeBetween(0, MOST_EVENTS);
 
 const input = v.strictObject({
   id: idText,

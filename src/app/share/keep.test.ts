@@ -3,6 +3,7 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { checkMoment, writeMoment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
 import type { Experiment } from '../../scenario/types';
 import { animate, lab, openPage, settle, withoutBrowser } from '../run/testing/page';
@@ -70,6 +71,16 @@ function done({ text }: Kept): string {
 }
 
 describe('a run', () => {
+  it('gives a valid moment before its first frame has told how many events it has handled', async () => {
+    const { controller, end } = await visit();
+    const { momentAt } = await import('./take');
+    const place = controller.place();
+    const moment =
+      place && momentAt({ ...place, position: { ...place.position, events: Number.MAX_SAFE_INTEGER } }, null);
+    expect(moment && checkMoment(writeMoment(moment))).toMatchObject({ ok: true });
+    end();
+  });
+
   it('is kept from the first thing that is done to it, and goes on as the same draft', async () => {
     const { crash, draftOnScreen, end, pass, state } = await visit();
     await pass();

@@ -1,6 +1,6 @@
 /** Turns the current run into a moment. */
 import { releasedRevision } from '../../labs/index';
-import { checkMoment, writeMoment, type Moment } from '../../scenario/moment';
+import { checkMoment, MOST_EVENTS, writeMoment, type Moment } from '../../scenario/moment';
 import { ENGINE_REVISION } from '../../scenario/revision';
 import type { Checked } from '../../scenario/schema';
 import { beatNumber } from '../beats/store';
@@ -26,7 +26,8 @@ export function momentAt({ spec, position, speed }: RunPlace, hash: string | nul
     seed,
     log: { ...log, current: position.branch },
     us: position.us,
-    events: position.events,
+    // Until its first frame, a run stands where it was asked to: often after all events of a time.
+    events: Math.min(position.events, MOST_EVENTS),
     selection: useLab.getState().selection,
     views: openViews(home.id),
     speed,

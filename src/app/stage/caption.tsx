@@ -10,6 +10,7 @@ import { useHeldLine } from '../line/held-line';
 import { textOf } from '../line/hold';
 import { withKeyNames } from '../line/key-names';
 import { useLab } from '../run/store';
+import { newPartOf } from './script';
 import styles from './stage.module.css';
 import { useTalk } from './talk-store';
 
@@ -24,6 +25,8 @@ interface Said {
 export function Caption() {
   const { guide, index, phase, right } = useGuide();
   const isMoving = useTalk((talk) => talk.isMoving);
+  const newPart = useTalk(newPartOf);
+  const part = newPart !== '' && <b>{newPart}</b>;
   const told = useHeldLine(({ held }) => held?.told);
   const isSecret = useGuide(awaitsGuess) && told?.rule === 'promise';
   const title = useLab(({ lab }) => lab?.scenario.title);
@@ -34,7 +37,8 @@ export function Caption() {
     if (stop && phase === 'playing') return onTheWay(stop, told && !isSecret ? textOf(told) : '');
     // At a stop its caption stands until the speaker takes a step.
     if (step && (!stop || step.at.us !== stopUs(stop))) return plain(textOf(step));
-    if (!stop) return told ? { ...plain(textOf(told)), main: <Marked {...told} /> } : plain(invitation ?? '');
+    if (!stop)
+      return told ? { ...plain(textOf(told)), main: <Marked {...told} /> } : plain(invitation ?? '', part);
     const asked = stop.run ? undefined : guide?.stops[index - 1]?.question;
     const answers = (right[index - 1] ?? []).map((i) => asked?.answers[i]?.text);
     const verdict = asked && answers.length > 0 && (
@@ -42,7 +46,7 @@ export function Caption() {
         {asked.asks} <b>{answers.join(' · ')}</b>
       </>
     );
-    return plain(stop.caption, asking(stop) ?? verdict);
+    return plain(stop.caption, asking(stop) ?? (part || verdict));
   };
   return <Words {...said()} isMoving={isMoving} />;
 }

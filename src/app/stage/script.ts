@@ -27,6 +27,13 @@ export function partOf({ stops, beats, guide }: Talk, at: number): string {
   return stop.part === 'opening' ? 'Opening' : (stepTitles(beats)[stop.index] ?? '');
 }
 
+/** What the first stop of the second part says about that part; empty at all other stops. */
+export function newPartOf(talk: Talk): string {
+  const stop = stopOf(talk);
+  if (talk.at === 0 || stop?.index !== 0 || stop.part === 'beat') return '';
+  return `Part 2, in a new run: ${stop.part === 'guide' ? (talk.guide?.title ?? '') : 'the lab in three short scenes'}`;
+}
+
 /** A stop in one line. */
 export function titleOf(talk: Talk, at: number): string {
   if (at === BEFORE) return 'PageDown starts the talk.';
@@ -47,7 +54,7 @@ export function deedOf(talk: Talk, phase: Phase): string {
   if (stop?.task) return `Next: ${bare(stop.task.says)}`;
   if (beat) return `Next: ${beat.button}`;
   if (at + 1 === stops.length) return 'Last stop';
-  if (!stop) return `Next: ${talk.guide?.title ?? ''}`;
+  if (!stop || !guideStop(talk, at + 1)) return 'Next: part 2, in a new run';
   const done = stop.run ? undefined : guideStop(talk, at - 1)?.task;
   return done ? `Done: ${bare(done.says)}` : '';
 }

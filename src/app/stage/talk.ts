@@ -20,8 +20,21 @@ import { BEFORE, isOver, NO_TALK, phaseNow, stopOf, useTalk } from './talk-store
 let turn: Promise<void> = Promise.resolve();
 let moves = 0;
 
+/** A press so soon after the run has reached a stop by itself was meant to skip the way there. */
+const LATE_MS = 500;
+let isOnTheWay = false;
+let arrivedMs = -Infinity;
+
+function noteArrival(): void {
+  if (moves > 0) return;
+  const phase = phaseNow();
+  if (isOnTheWay && phase === 'standing') arrivedMs = performance.now();
+  isOnTheWay = phase === 'playing' && (isOnTheWay || controller.playing);
+}
+
 export function inTurn(move: () => void | Promise<void>): Promise<void> {
   moves++;
+  isOnTheWay = false;
   useTalk.setState({ isMoving: true });
   const moved = turn.then(move).finally(() => {
     follow();
@@ -65,9 +78,12 @@ function follow(): void {
 export function followTalk(): () => void {
   const end = useGuide.subscribe(() => {
     if (moves === 0) follow();
+    noteArrival();
   });
+  const endOfRun = useLab.subscribe(noteArrival);
   return () => {
     end();
+    endOfRun();
     useTalk.setState(NO_TALK);
   };
 }
@@ -116,6 +132,7 @@ export function standAt(at: number): Promise<void> {
 
 /** Plays on to the next stop. On the way there, it jumps there. */
 export function goOn(): Promise<void> {
+  if (performance.now() - arrivedMs < LATE_MS) return turn;
   return inTurn(async () => {
     const talk = useTalk.getState();
     const [stop, next] = [stopOf(talk), talk.stops[talk.at + 1]];

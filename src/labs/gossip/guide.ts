@@ -18,7 +18,7 @@ export const guide: Guide = {
     },
     {
       atSec: 7,
-      caption: 'A probe of m7 failed. The suspicion spreads from member to member.',
+      caption: 'A probe of m7 failed, so some members suspect it. Requests to m7 still fail.',
       text: 'The news rides on the probes. If m7 ran, it could object now.',
       notes:
         'Filled members suspect m7. The pale ones have not heard it yet. Nobody tells everybody: each passes the news on with its next probes. Watch the rest turn.',
@@ -27,6 +27,7 @@ export const guide: Guide = {
       shows: [
         { metric: 'turnedSuspected', stat: 'count', atLeast: 3, atMost: 28 },
         { metric: 'turnedDead', stat: 'count', atMost: 0 },
+        { metric: 'errorsPerSec', stat: 'count', atLeast: 1 },
       ],
     },
     {
@@ -45,12 +46,12 @@ export const guide: Guide = {
     {
       run: {},
       atSec: 3,
-      caption: 'We start again. This time m7 keeps running, but becomes very slow.',
+      caption: 'We start again, and all are well. Next, m7 will keep running, but very slowly.',
       notes:
         'Ask for a show of hands. Give a hint: m7 also probes the others, and it has to read their answers in time.',
       look: { nodes: ['m7'] },
       pace: 2,
-      task: { says: 'Make m7 500 times slower.', does: 'slow m7 500' },
+      task: { says: 'Slow m7 down by a factor of 500.', does: 'slow m7 500' },
       question: {
         asks: 'Who will be suspected?',
         answers: [
@@ -76,12 +77,12 @@ export const guide: Guide = {
     {
       run: { knobs: { 'members.stretches': true } },
       atSec: 3,
-      caption: 'We start again. Now a member waits longer each time one of its probes fails.',
+      caption: 'We start again, with a new rule: a member will wait longer after each failed probe.',
       notes:
         'The idea: if many of my probes fail, perhaps I am the sick one. So I slow down. The table is calm now. We make m7 slow again: watch its row.',
       look: { views: ['board'], nodes: ['m7'] },
       pace: 2,
-      task: { says: 'Make m7 500 times slower.', does: 'slow m7 500' },
+      task: { says: 'Slow m7 down by a factor of 500.', does: 'slow m7 500' },
       shows: [{ metric: 'turnedSuspected', stat: 'count', atMost: 0 }],
     },
     {

@@ -9,7 +9,11 @@ export const guide: Guide = {
       atSec: 10,
       caption: 'authors send photos to posts. resizers take jobs, and make smaller sizes.',
       text: 'Then writers copy each post into the feeds of 75 followers: this is called push. readers get their feed from feeds, and a profile from users.',
-      look: { views: ['topology'], nodes: ['posts', 'jobs'], cards: ['authors', 'gateway', 'posts', 'jobs', 'resizers', 'photos'] },
+      look: {
+        views: ['topology'],
+        nodes: ['posts', 'jobs'],
+        cards: ['authors', 'gateway', 'posts', 'jobs', 'resizers', 'photos'],
+      },
       pace: 0.5,
       task: { says: 'Let the celebrity nova post.', does: 'do posts celebrity' },
       shows: [{ metric: 'deliveryMs', stat: 'p99', atMost: 600 }],

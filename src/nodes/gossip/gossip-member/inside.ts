@@ -74,7 +74,7 @@ function requestsTo(id: string, { recent, nowUs, secondUs }: Group): Arrow[] {
   return recent().flatMap(({ kind, subject, atUs }): Arrow[] => {
     if (kind !== 'send' || atUs < nowUs - SHOWN_SEC.request * secondUs) return [];
     const { type, from, to } = subject as Message;
-    return type === 'serve' && to === id ? [{ from, to, tone: 'hurts' }] : [];
+    return type === 'serve' && to === id ? [{ from, to, tone: 'fault' }] : [];
   });
 }
 
