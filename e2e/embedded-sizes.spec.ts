@@ -3,7 +3,7 @@ import type { Frame, Page } from '@playwright/test';
 import { expect, test, testedLabs } from './support';
 
 /** Without a height, the frame gets the one that it asks for. The others are those of code that is in use. */
-const SIZES = [[320], [480], [620], [780], [1200], [800, 450], [700, 394]] as const;
+const SIZES = [[320], [480], [620], [1200], [800, 450], [700, 394]] as const;
 
 test.use({ stays: true });
 

@@ -132,6 +132,10 @@ test('a link in a narrow post crashes whoever leads, also before its frame is re
   await expect(line).toContainText(`${next} crashed.`);
   await expect(button(frame, 'Pause')).toBeVisible();
   expect(await send(page, { faultline: 'state' })).toMatchObject({ lab: 'load-balancing', line: null });
+  // The line stays in the window. In a higher one the whole picture does.
+  await expect(line).toBeInViewport({ ratio: 1 });
+  await expect(button(frame, 'More below')).toBeVisible();
+  await page.setViewportSize({ width: 400, height: 1200 });
   const room = frame.getByRole('group', { name: 'Picture' });
   await expect.poll(() => room.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
 });

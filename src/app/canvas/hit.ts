@@ -36,7 +36,7 @@ export function isPointed({ button, ctrlKey }: MouseEvent): boolean {
   return button === 2 || ctrlKey;
 }
 
-/** A point of the window in the pixels of an element, which the stage and an embedded lab scale. */
+/** A point of the window in the pixels of an element, which the stage scales. */
 export function pointIn(element: HTMLElement, { x, y }: Point): Point {
   const { left, top, width } = element.getBoundingClientRect();
   const scale = width / element.offsetWidth;

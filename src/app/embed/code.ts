@@ -2,10 +2,11 @@
 import { withForm } from '../share/address';
 
 /** The shape without a script. A picture that needs more scrolls in it. */
-const STYLE = 'display:block;width:100%;aspect-ratio:16/9;min-height:560px;max-height:640px;border:0';
+const STYLE =
+  'display:block;width:100%;aspect-ratio:16/9;min-height:560px;max-height:640px;border:0;border-radius:8px;box-shadow:0 0 0 1px #8886';
 
 /**
- * It gives each frame its height, and sends the inputs of links. A frame that is not ready gets them with its first
+ * It gives each frame its height, at most that of the window, and sends the inputs of links. A frame that is not ready gets them with its first
  * state. The script has no empty line and no `&`, which editors of blogs would change.
  */
 const SCRIPT = `<script>
@@ -16,7 +17,7 @@ const SCRIPT = `<script>
     addEventListener('message', ({ source, data }) => {
       const frame = all().find((one) => one.contentWindow === source);
       if (!frame) return;
-      if (data?.faultline === 'size') frame.style.minHeight = data.height + 'px';
+      if (data?.faultline === 'size') frame.style.minHeight = 'min(' + data.height + 'px, max(380px, 100svh - 24px))';
       if (data?.faultline !== 'state') return;
       for (const does of waiting.get(frame) ?? []) send(frame, { faultline: 'input', does, play: true });
       waiting.delete(frame);

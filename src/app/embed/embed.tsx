@@ -122,7 +122,7 @@ function Time() {
 
 function Breaking() {
   const hasGuide = useGuide(({ guide }) => guide !== null);
-  const { isOffered } = useBeatPlace();
+  const { isOffered, staged, isCalm, isBusy } = useBeatPlace();
   const isHealed = useLab((state) => healRefusal(state) !== null);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
@@ -133,7 +133,8 @@ function Breaking() {
       </div>
     );
   if (hasGuide) return null;
-  if (isOffered)
+  // The frame does not name the beats, so it offers no way back to them after another act.
+  if (isOffered && (staged || isCalm || isBusy))
     return (
       <span className={styles.break}>
         <BeatButton staysInLab />

@@ -7,6 +7,7 @@ import { TOPOLOGY } from '../views/choice';
 import { shareOf } from '../views/opening';
 import { VIEWS } from '../views/views';
 import styles from './fitted-picture.module.css';
+import { GOOD_HEIGHT } from './height';
 
 /** From this width on two views stand side by side. */
 const SIDE_BY_SIDE = 670;
@@ -60,8 +61,10 @@ function Cards({ width, style, open, opening, cards }: Shown & { width: number; 
       setAsked((before) => {
         const known = before?.about === about ? before : { about, height: 0, asRows: false };
         if (room.width >= ROWS && picture.width > room.width + 1) return { about, height: 0, asRows: true };
-        const isHigher = room.width < ROWS || picture.height > room.height + 1;
-        const height = Math.ceil(picture.height);
+        const isRows = room.width < ROWS;
+        const isHigher = isRows || picture.height > room.height + 1;
+        // Columns that overflow have their lowest cards, in which too little fits.
+        const height = Math.max(Math.ceil(picture.height), isRows ? 0 : GOOD_HEIGHT);
         return isHigher && height !== known.height ? { ...known, height } : known;
       });
     },

@@ -1,6 +1,9 @@
 /** The height that the frame needs, for the page around it. */
 import { create } from 'zustand';
 
+/** A picture that fills its room says all from this height on. */
+export const GOOD_HEIGHT = 400;
+
 /** It is 0 until the picture is there. */
 export const useNeeded = create<{ width: number; height: number }>(() => ({ width: 0, height: 0 }));
 

@@ -1,4 +1,6 @@
-import { useEffect, useRef } from 'react';
+import { ArrowDown } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { Button } from '../../ui/button';
 import { ActionMenu } from '../canvas/action-menu';
 import { ChosenMessage } from '../canvas/letter';
 import { useSize } from '../charts/use-size';
@@ -10,10 +12,7 @@ import { useOpeningCards } from '../views/opening';
 import { useShownViews } from '../views/use-shown-views';
 import styles from './embed.module.css';
 import { FittedPicture } from './fitted-picture';
-import { need } from './height';
-
-/** A picture that fills its room says all from this height on. */
-const GOOD_HEIGHT = 400;
+import { GOOD_HEIGHT, need } from './height';
 
 /** The picture of an embedded lab. It tells how high the frame must be, so that nothing scrolls. */
 export function Room({ isLocked }: { isLocked: boolean }) {
@@ -26,6 +25,8 @@ export function Room({ isLocked }: { isLocked: boolean }) {
   const isOpen = useLab(({ opened }) => opened !== null);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
   const isShown = isOpen && !awaitsGuide;
+  const [isScrolled, setScrolled] = useState(false);
+  const hasMore = !isScrolled && size && roomSize && size.height > roomSize.height;
   useEffect(() => {
     // At a new width the parts find their places first.
     const timer = setTimeout(() => {
@@ -36,7 +37,16 @@ export function Room({ isLocked }: { isLocked: boolean }) {
     };
   }, [isShown, roomSize, size]);
   return (
-    <div ref={room} className={styles.room} role="group" aria-label="Picture" tabIndex={isLocked ? 0 : -1}>
+    <div
+      ref={room}
+      className={styles.room}
+      role="group"
+      aria-label="Picture"
+      tabIndex={isLocked ? 0 : -1}
+      onScroll={({ currentTarget }) => {
+        setScrolled(currentTarget.scrollTop > 0);
+      }}
+    >
       <div
         ref={picture}
         inert={isLocked}
@@ -53,6 +63,16 @@ export function Room({ isLocked }: { isLocked: boolean }) {
           </Guard>
         )}
       </div>
+      {hasMore && (
+        <div className={styles.more}>
+          <Button
+            size="small"
+            onClick={() => room.current?.scrollBy({ top: roomSize.height, behavior: 'smooth' })}
+          >
+            More below <ArrowDown size={14} aria-hidden="true" />
+          </Button>
+        </div>
+      )}
       <ActionMenu />
       <ChosenMessage />
     </div>

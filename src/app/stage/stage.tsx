@@ -41,7 +41,6 @@ export function Stage() {
       ) : (
         <>
           <BarePicture
-            enlarges
             stop={stop}
             below={<StoryChart isBare />}
             instead={

@@ -19,18 +19,14 @@ import { VIEWS } from './views';
 const FEW = 3;
 
 /** The least room in which a picture loses nothing that matters. */
-function leastRoom(open: readonly string[], cards: number, enlarges = false): Size {
+function leastRoom(open: readonly string[], cards: number): Size {
   // On a stage two views show less, so that their words can be large.
-  if (open.length > 1 && (enlarges || (open.includes('ring') && open.includes('log-grid'))))
-    return { width: 780, height: 340 };
-  if (open.length > 1) return { width: 1020, height: 400 };
+  if (open.length > 1) return { width: 780, height: 340 };
   if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
   return cards <= FEW ? { width: 290 * Math.max(2, cards), height: 262 } : { width: 780, height: 330 };
 }
 
 interface BarePictureProps {
-  /** The picture grows with its room. Otherwise it only shrinks, where it must. */
-  enlarges?: boolean;
   /** It stands below a picture of few cards. */
   below?: ReactNode;
   /** It takes the place of the picture, as large as one of few cards. */
@@ -56,7 +52,7 @@ function usePictureOf(stop: Stop | undefined, hasChart: boolean) {
 }
 
 /** The open views without any control around them, scaled to their room. */
-export function BarePicture({ enlarges = false, below, instead, stop }: BarePictureProps) {
+export function BarePicture({ below, instead, stop }: BarePictureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { open, opening, row } = usePictureOf(stop, Boolean(instead));
@@ -66,10 +62,8 @@ export function BarePicture({ enlarges = false, below, instead, stop }: BarePict
   const shown = nodes?.filter(({ id, group }) => !cards || cards.includes(id) || cards.includes(group));
   // Opened cards take the room of many.
   const count = useOpenedCards(opening).length > 0 ? Infinity : (shown?.length ?? 0);
-  const least = instead ? leastRoom([TOPOLOGY], row ? Infinity : 0) : leastRoom(open, count, enlarges);
-  const scale = size
-    ? Math.min(size.width / least.width, size.height / least.height, enlarges ? Infinity : 1)
-    : 0;
+  const least = instead ? leastRoom([TOPOLOGY], row ? Infinity : 0) : leastRoom(open, count);
+  const scale = size ? Math.min(size.width / least.width, size.height / least.height) : 0;
   return (
     <div ref={box} className={styles.room}>
       {missing && <Missing {...missing} />}
