@@ -4,7 +4,7 @@ import { clock, expect, openAt, openFile, openLab, openTool, seconds, test } fro
 test('an unknown lab in the address', async ({ page }) => {
   await page.goto('/#/no-such-lab');
   await expect(page.getByRole('alert')).toContainText('There is no lab called “no-such-lab”');
-  await expect(page.getByRole('link', { name: /Load balancing/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Start: Load balancing' })).toBeVisible();
 });
 
 test('a number box takes neither words nor what is out of range', async ({ page }) => {
