@@ -118,6 +118,28 @@ describe('a guide', () => {
     await standsAt(0);
   });
 
+  it('plays each try at a goal, keeps the one that met it, and goes on with its own run', async () => {
+    const { done, startGuide, tryGoal, nextStop, now, state } = await openGuide();
+    const aims = [{ says: 'answers', metric: 'throughputPerSec', stat: 'count', atLeast: 1 }] as const;
+    const goal = { says: 'Answer.', fromSec: 0.5, aims };
+    const stops = [
+      { atSec: 1, caption: 'Try.', goal },
+      { atSec: 2, caption: 'The end.' },
+    ];
+    await done(startGuide({ id: 'own', title: 'A goal', stops }, 0, lab));
+    await done(tryGoal({ 'back.workers': 3 }));
+    expect([now().attempt?.isOver, state().spec?.knobs]).toEqual([false, { 'back.workers': 3 }]);
+    await animate(60);
+    expect(now()).toMatchObject({ phase: 'standing', attempt: { isOver: true, judged: { isMet: true } } });
+    expect([state().life, state().position.us]).toEqual(['paused', 1_000_000]);
+    await done(tryGoal({ 'back.serviceTimeMs': 1 }));
+    expect(now().attempt?.judged.refusal).toContain('is part of the work');
+    expect(now().tries).toEqual({ 0: { 'back.workers': 3 } });
+    await done(tryGoal({ 'back.workers': 2 }));
+    await done(Promise.all([nextStop(), nextStop(), nextStop()]));
+    expect([now().index, now().attempt, state().spec?.knobs]).toEqual([1, null, {}]);
+  });
+
   it('stays when the run starts over, and ends with its lab', async () => {
     const { done, restartGuide, standsAt, controller, nextStop, now } = await openGuide(2);
     await done(restartGuide());

@@ -1,0 +1,65 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { barriers, command, expect, openFile, test } from './support';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+async function copied(page: Page, name: string): Promise<string> {
+  await button(page, name).click();
+  await expect(button(page, name)).toBeHidden();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+async function saved(page: Page, name: string): Promise<[name: string, content: string]> {
+  const saving = page.waitForEvent('download');
+  await button(page, name).click();
+  const file = await saving;
+  return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')];
+}
+
+test('a teacher sets a goal, a student meets it, and the table has the result', async ({ page }) => {
+  test.slow();
+  const card = page.getByRole('region', { name: 'Guide' });
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('/#/');
+  await page.getByRole('link', { name: /Teach a class/ }).click();
+  await button(page, 'Set a task in this lab').click();
+  await button(page, 'Set a task with a goal').click();
+  await expect(page.getByRole('dialog')).toContainText('It can be met.');
+  await page.getByLabel('Title').fill('Homework 3');
+  await page.getByLabel('Prediction at stop 1').selectOption({ label: 'What will lb think of s3?' });
+  expect(await barriers(page, '[role="dialog"]')).toEqual([]);
+
+  await page.reload();
+  await expect(page.locator('[data-id="s3"]').first()).toBeVisible();
+  await command(page, 'Make a guide');
+  await button(page, 'Go on with your draft “Homework 3”').click();
+  const [name, guide] = await saved(page, 'Save as a file');
+  expect(name).toBe('homework-3.guide.json');
+
+  await page.goto('/#/');
+  await expect(page.getByRole('link', { name: /Teach a class/ })).toBeVisible();
+  await openFile(page, name, guide);
+  await card.getByRole('button', { name: 'Healthy', exact: true }).click();
+  await button(page, 'Skip ahead').click();
+  await expect(card).toContainText('2 of 2');
+  await page.reload();
+  await expect(card).toContainText('You were right: “Healthy”.');
+  await button(page, 'Turn knobs…').click();
+  await expect(page.locator('[data-knob="clients.ratePerSec"]')).toHaveCount(0);
+  await page.getByLabel('Strategy').selectOption('leastConnections');
+  await button(page, 'Try it').click();
+  await expect(card).toContainText('Goal met: 0 requests failed.');
+  await button(page, 'Your result').click();
+  await page.getByLabel('Your name').fill('=Zoë');
+  const result = await copied(page, 'Copy as text');
+
+  await page.goto('/#/class');
+  await page.getByLabel('Results', { exact: true }).fill(result);
+  await expect(page.getByRole('row', { name: /=Zoë/ })).toContainText('2 of 2');
+  await expect(page.getByRole('region', { name: 'Not read' })).toBeHidden();
+  expect(await barriers(page)).toEqual([]);
+  expect((await saved(page, 'Save as CSV'))[1]).toContain(`"'=Zoë"`);
+  await page.goto(`/${(await page.getByRole('link', { name: '=Zoë' }).getAttribute('href')) ?? ''}`);
+  await expect(page.getByRole('dialog')).toContainText('1 of 1 prediction right, 1 of 1 goal met');
+});
