@@ -113,6 +113,15 @@ describe('the results of a class', () => {
     }
   });
 
+  it('say when the sender of a damaged link has a whole one too', async () => {
+    const link = await linkOf('Al Bo');
+    const { unread } = await read(`Al Bo: ${link.slice(0, 200)}\nAl Boyd: ${link.slice(0, 200)}\n${link}`);
+    expect(unread.map((one) => one.split('damaged. ')[1])).toEqual([
+      'Another result of Al Bo was read.',
+      'Ask for it again.',
+    ]);
+  });
+
   it('name a result in words, and keep other guides apart', async () => {
     const other = await linkOf('Cy', {}, 1, { ...own, title: 'Other' });
     const text = `From: Al\n\nHomework\n1 of 1 prediction right\n- Up?\n  You were right.\n${other}\n${await linkOf('Bo')}`;
@@ -136,7 +145,7 @@ describe('the results of a class', () => {
     ).toEqual([
       ['al', 2, false, 'met: 0 requests failed'],
       ['Al', 1, true, 'not tried'],
-      ['Bo', 1, false, 'refused: clients.ratePerSec is part of the traffic'],
+      ['Bo', 1, false, 'refused: Turning clients.ratePerSec is not allowed: it is part of the traffic'],
       ['', 0, false, 'not tried'],
       ['', 0, false, 'not tried'],
     ]);

@@ -30,8 +30,8 @@ export interface Pile {
   lab: GuideLab;
   guide: Guide;
   handed: Handed[];
-  /** Copies of the same result, which count once. */
-  copies: number;
+  /** The name in each further copy of a result. */
+  copies: string[];
 }
 
 export interface Gathered {
@@ -75,11 +75,30 @@ export async function gather(sources: readonly Source[]): Promise<Gathered> {
   }
   const known = [...[...guides.values()].flatMap((one) => (one?.ok ? [one.value] : [])), ...files];
   const piles = new Piles(all, known);
-  for (const link of links) await piles.add(link);
+  const problems: [Sighted, string | null][] = [];
+  for (const link of links) problems.push([link, await piles.add(link)]);
+  const names = all.piles.flatMap(({ handed }) => handed.map(({ name }) => name)).filter(Boolean);
+  for (const [link, problem] of problems)
+    if (problem !== null) all.unread.push(unreadWords(link, problem, names));
   const quoted = links.filter((link) => isBareGuide(link) && link.isQuoted).length;
   if (quoted > 0) all.notes.push(`The link to the guide itself is quoted ${counted(quoted, 'time')}.`);
   all.piles.sort((a, b) => b.handed.length - a.handed.length);
   return all;
+}
+
+const ASK_AGAIN = 'Ask for it again.';
+
+/** Who has sent a damaged link may have sent a whole one too. @param names those in the results that were read */
+function unreadWords({ place, near }: Sighted, problem: string, names: readonly string[]): string {
+  const wordsOf = (text: string): string =>
+    ` ${text
+      .toLowerCase()
+      .split(/[^\p{L}\p{N}]+/u)
+      .join(' ')
+      .trim()} `;
+  const name = near === '' ? undefined : names.find((one) => wordsOf(near).includes(wordsOf(one)));
+  const advice = name === undefined ? ASK_AGAIN : `Another result of ${name} was read.`;
+  return `${place}: ${oneLine(problem).replace(ASK_AGAIN, () => advice)}`;
 }
 
 function placeOf({ name }: Source, { line, near }: Pick<FoundLink, 'line' | 'near'>): string {
@@ -146,7 +165,7 @@ async function ownGuideOf({ version, packed }: Packed): Promise<Checked<Known>> 
   } catch {
     // It is no JSON.
   }
-  return refused('the link is cut off or damaged. Ask for it again.');
+  return refused(`the link is cut off or damaged. ${ASK_AGAIN}`);
 }
 
 function isBareGuide({ known, result, answers }: Sighted): boolean {
@@ -169,13 +188,8 @@ class Piles {
     this.known = known;
   }
 
-  async add(link: Sighted): Promise<void> {
-    const problem = await this.problemOf(link);
-    if (problem !== null) this.all.unread.push(`${link.place}: ${oneLine(problem)}`);
-  }
-
   /** Takes the result of a link. @returns why it has none */
-  private async problemOf(link: Sighted): Promise<string | null> {
+  async add(link: Sighted): Promise<string | null> {
     const { known, result, answers } = link;
     if (result) return this.addNamed(link, result);
     if (!known) return 'a link to a lab, without a result. Ask for the link under “Your result”.';
@@ -195,7 +209,7 @@ class Piles {
 
   private async addNamed(link: Sighted, { version, packed }: Packed): Promise<string | null> {
     const read = await readResult(version, packed);
-    if (!read.ok) return `the result was not read: ${read.problem} Ask for it again.`;
+    if (!read.ok) return `the result was not read: ${read.problem} ${ASK_AGAIN}`;
     const { known } = link;
     const fits = ({ mark }: Known): boolean => mark === read.value.mark;
     // A link whose first part is damaged finds its guide among those of the others.
@@ -221,7 +235,7 @@ class Piles {
     this.seen.set(key, link);
     // Without a name, two students with the same answers send the same link.
     const isBeside = before?.source === link.source && link.line <= before.lastLine;
-    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isBeside)) pile.copies++;
+    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isBeside)) pile.copies.push(name);
     else
       pile.handed.push({
         name,
@@ -246,7 +260,7 @@ class Piles {
       lab: { scenario, invariants, knobs },
       guide: { id: key, title, stops },
       handed: [],
-      copies: 0,
+      copies: [],
     };
     this.byGuide.set(key, pile);
     this.all.piles.push(pile);

@@ -24,7 +24,8 @@ export interface ClassResults {
   guide: Guide;
   rights: Rights;
   marked: readonly Marked[];
-  copies: number;
+  /** The name in each further copy of a result. */
+  copies: readonly string[];
 }
 
 export interface Column {
@@ -101,7 +102,7 @@ function itemsOf({ question, task, goal }: Stop, index: number, rights: Rights):
       cell: ({ work, judged }) => {
         if (!(index in judged)) return { outcome: 'skipped', says: 'not tried' };
         const { isMet, refusal } = judged[index];
-        const how = refusal === null ? (isMet ? 'met' : 'missed') : 'refused';
+        const how = refusal === null ? (isMet ? 'met' : 'missed') : REFUSED;
         const says = `${how}: ${judgedWords(goal, judged[index])}`;
         return {
           outcome: isMet ? 'good' : 'bad',
@@ -144,7 +145,10 @@ export function tableOf({ guide, rights, marked, copies }: ClassResults): ClassT
     return { kind, label, says: oneLine(says), right: oneLine(right), good };
   });
   const students = counting.length;
-  const [findings, remarks] = [findingsOf(columns, students), remarksOf(rows, copies)];
+  const [findings, remarks] = [
+    findingsOf(columns, students),
+    [...remarksOf(rows, copies), ...refusedOf(counting, columns)],
+  ];
   return { title: oneLine(guide.title), columns, rows, students, findings, remarks };
 }
 
@@ -167,13 +171,24 @@ function findingsOf(columns: readonly Column[], students: number): string[] {
   ];
 }
 
-function remarksOf(rows: readonly Row[], copies: number): string[] {
+const REFUSED = 'refused';
+
+function refusedOf(rows: readonly Row[], columns: readonly Column[]): string[] {
+  const isRefused = ({ says }: Cell, i: number): boolean =>
+    columns[i].kind === 'Goal' && says.startsWith(REFUSED);
+  const names = rows
+    .filter(({ cells }) => cells.some(isRefused))
+    .map(({ name }) => name || 'somebody without a name');
+  return names.length > 0 ? [`Tries that broke a rule of the task get no point: ${names.join(', ')}.`] : [];
+}
+
+function remarksOf(rows: readonly Row[], copies: readonly string[]): string[] {
+  const twice = [...new Set(copies.map((name) => name || 'somebody without a name'))];
   const again = [...new Set(rows.filter(({ isReplaced }) => isReplaced).map(({ name }) => name))];
   const nameless = rows.filter(({ name }) => name === '').length;
   return [
     again.length > 0 && `More than one result came from ${again.join(', ')}. The latest counts.`,
-    copies > 0 &&
-      `${counted(copies, 'link was a copy', 'links were copies')} of another, and ${copies === 1 ? 'counts' : 'count'} once.`,
+    twice.length > 0 && `The same link came again from ${twice.join(', ')}. It counts once.`,
     nameless > 0 && `${counted(nameless, 'result has', 'results have')} no name. Each counts as one student.`,
   ].filter((remark) => remark !== false);
 }

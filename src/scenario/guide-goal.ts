@@ -19,8 +19,8 @@ export interface Judged {
   isMet: boolean;
   /** One for each aim; null where the run does not know it. None when no run could be made. */
   figures: readonly (number | null)[];
-  /** Of the failed requests, those that were still under way at the stop. */
-  late: number;
+  /** Of the first figure of failed requests, those that were still waiting when the patience ended. */
+  hung: number;
   /** Why the try does not count, whatever its figures. */
   refusal: string | null;
 }
@@ -111,7 +111,8 @@ export function knobsProblem(trouble: Trouble, goal: Goal, turned: KnobValues): 
   const allowed = new Set(allowedKnobs(trouble, goal).map(({ target }) => target));
   const targets = Object.keys(turned);
   const other = targets.find((target) => !allowed.has(target));
-  if (other !== undefined) return `${other} ${fixedBecause(trouble, other) ?? 'is no knob of this task'}.`;
+  if (other !== undefined)
+    return `Turning ${other} is not allowed: it ${fixedBecause(trouble, other) ?? 'is no knob of this task'}.`;
   const { most = Infinity } = goal;
   return targets.length > most
     ? `${String(targets.length)} knobs were turned, of at most ${String(most)}.`
@@ -137,11 +138,13 @@ export function figureWords({ says, stat }: Aim, figure: number | null): string 
 }
 
 /** The figures of a try, or why it does not count. No full stop. */
-export function judgedWords({ aims }: Goal, { figures, late, refusal }: Judged): string {
+export function judgedWords({ aims }: Goal, { figures, hung, refusal }: Judged): string {
+  const waited = aims.findIndex(({ stat }) => stat === 'failed');
   const words = aims.map((aim, i) => {
-    const waits =
-      aim.stat === 'failed' && late > 0 && figures[i] ? ` or waited over ${String(PATIENCE_SEC)} s` : '';
-    return figureWords(aim, figures[i] ?? null) + waits;
+    const figure = figures[i] ?? null;
+    if (i !== waited || hung === 0 || figure === null) return figureWords(aim, figure);
+    const wait = `no answer ${String(PATIENCE_SEC)}\u00a0s after the stop`;
+    return `${figureWords(aim, figure - hung)}, and ${String(hung)} hung (${wait})`;
   });
   return refusal?.replace(/\.$/, '') ?? words.join(', ');
 }

@@ -7,7 +7,7 @@ describe('the goals of the maker', () => {
   it('begin with one that the run misses, and leave out requests where there are none', () => {
     const aims = aimsOf(beats, []);
     const said = (figures: number[]) => offersOf(aims, figures).map((offer) => goalWords(offer.aims));
-    expect(said([3, 50, 200, 4])[0]).toBe('No request may fail.');
+    expect(said([3, 50, 200, 4])[0]).toBe('No request may fail or hang.');
     expect(said([0, 50, 200, 4])[0]).toBe('Zero jobs lost.');
     expect(said([0, 0, 0, 4])).toEqual(['Zero jobs lost.']);
   });
@@ -25,7 +25,7 @@ describe('the goals of the maker', () => {
         ['n.a', 'n.b', 'n.c'].map((target) => ({ target, spec, value: turned[target] ?? false })),
       judge: (turned) => {
         const failed = (turned['n.a'] ? 0 : 5) + (turned['n.c'] ? 0 : 2);
-        return Promise.resolve({ isMet: failed === 0, figures: [failed], late: 0, refusal: null });
+        return Promise.resolve({ isMet: failed === 0, figures: [failed], hung: 0, refusal: null });
       },
     });
     expect([best?.knobs, best?.judged.isMet]).toEqual([knobs, isMet]);

@@ -47,7 +47,11 @@ export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offe
     return { title, aims: [{ ...aim, atMost }], isMissed: figure > atMost };
   });
   const ofRequests: Offer[] = [
-    { title: 'No request may fail, or only few', aims: [{ ...FAILED, atMost: 0 }], isMissed: failed > 0 },
+    {
+      title: 'No request may fail or hang, or only few',
+      aims: [{ ...FAILED, atMost: 0 }],
+      isMissed: failed > 0,
+    },
     ...own.filter(({ aims: [aim] }) => aim?.stat !== 'broken'),
     ...own.filter(({ aims: [aim] }) => aim?.stat === 'broken'),
     // Requests that fail have no response time, so giving up early must not help.
@@ -69,14 +73,15 @@ export function offersOf(aims: readonly Aim[], figures: Judged['figures']): Offe
   return offers.toSorted((a, b) => Number(b.isMissed) - Number(a.isMissed));
 }
 
-/** `No request may fail.` */
+/** `No request may fail or hang.` */
 export function goalWords(aims: readonly Aim[]): string {
   const sentences = aims.map((aim) => {
     const { says, metric, stat, atLeast, atMost = 0 } = aim;
     if (stat === 'broken') return `“${says}” must hold.`;
     if (atLeast !== undefined) return `At least ${figureWords(aim, atLeast)}.`;
-    if (atMost > 0) return `At most ${figureWords(aim, atMost)}.`;
-    return stat === 'failed' && metric === '*' ? 'No request may fail.' : `Zero ${says}.`;
+    const hung = stat === 'failed' ? ' or hung' : '';
+    if (atMost > 0) return `At most ${figureWords(aim, atMost)}${hung}.`;
+    return stat === 'failed' && metric === '*' ? 'No request may fail or hang.' : `Zero ${says}${hung}.`;
   });
   return sentences.join(' ');
 }

@@ -49,14 +49,14 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
     at: Place;
     aims: Aim[];
     figures: Judged['figures'];
-    late: number;
+    hung: number;
   } | null>(null);
   useEffect(() => {
     let isNewest = true;
     const state = useLab.getState();
     const aims = aimsOf(beatsFor(state), state.opened?.invariants ?? []);
     void judge(at, { says: '', aims }, {}).then((judged) => {
-      if (isNewest && judged) setKnown({ at, aims, figures: judged.figures, late: judged.late });
+      if (isNewest && judged) setKnown({ at, aims, figures: judged.figures, hung: judged.hung });
     });
     return () => {
       isNewest = false;
@@ -106,7 +106,7 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
               <p>
                 With no knob turned, from {formatSince(fromUs)} to {formatSince(us)}:{' '}
                 <b>
-                  {judgedWords({ ...goal, fromSec: 0 }, { isMet, figures, late: known.late, refusal: null })}
+                  {judgedWords({ ...goal, fromSec: 0 }, { isMet, figures, hung: known.hung, refusal: null })}
                 </b>
                 .{' '}
                 {isMet ? (
@@ -160,6 +160,7 @@ function Bound({ aim, set }: { aim: Aim; set: (aim: Aim) => void }) {
         }}
       />
       {aim.says}
+      {aim.stat === 'failed' && ' or hung'}
     </label>
   );
 }

@@ -1,7 +1,6 @@
 /** The short way to a task with a goal: a stop before the trouble, and one at which its harm can be seen. */
 import { US_PER_S } from '../../kernel/time';
 import { beatsOf } from '../../scenario/beats';
-import { inputWords } from '../../scenario/words';
 import { playBeat } from '../beats/player';
 import { beatsFor } from '../beats/store';
 import { controller } from '../run/controller';
@@ -32,7 +31,7 @@ export async function stopsForGoal(): Promise<number | undefined> {
   const us = Math.max(position.us, lastUs + Math.round(TROUBLE_SEC * lab.scenario.pace * US_PER_S));
   if (first && first.atUs > 0 && stops.length === 0) {
     await controller.seek(first.atUs - 1);
-    await addBookmark(`Watch what happens next: ${inputWords(first)}.`.slice(0, 120));
+    await addBookmark('The trouble begins here. Watch what follows.');
   }
   await controller.runUntil(us);
   await addBookmark('That was the trouble. Can you do better?');

@@ -29,7 +29,7 @@ const LEAST_ANSWERS = 0.5;
 /** A try may have so many times the events of the guide's own run, and always this many. */
 const MOST_EVENTS = { times: 20, always: 1_000_000 };
 
-interface Measured extends Pick<Judged, 'figures' | 'late'> {
+interface Measured extends Pick<Judged, 'figures' | 'hung'> {
   answers: number;
   events: number;
   /** For each input, what it has hit: which of its nodes were there, and which of them led. */
@@ -58,7 +58,7 @@ export class GoalJudge {
   /** @throws Error when the guide's own run cannot be made, or lacks what the goal names */
   *judge(knobs: KnobValues): Steps<Judged> {
     const own = (this.own ??= yield* this.ownRun());
-    const refused = (refusal: string): Judged => ({ isMet: false, figures: [], late: 0, refusal });
+    const refused = (refusal: string): Judged => ({ isMet: false, figures: [], hung: 0, refusal });
     const problem = knobsProblem(own.trouble, this.goal, knobs);
     if (problem !== null) return refused(problem);
     try {
@@ -66,10 +66,10 @@ export class GoalJudge {
       const tried =
         Object.keys(knobs).length === 0 ? own.measured : yield* this.measure(this.begin(knobs), most);
       if (!tried) return refused('With these knobs the run takes too long to compute.');
-      const { figures, late } = tried;
+      const { figures, hung } = tried;
       const refusal = unfairness(own.measured, tried, own.inputs);
       const isMet = refusal === null && this.goal.aims.every((aim, i) => isWithin(aim, figures[i]));
-      return { isMet, figures, late, refusal };
+      return { isMet, figures, hung, refusal };
     } catch (error) {
       if (error instanceof ScenarioProblem || error instanceof RunStopped) return refused(error.message);
       throw error;
@@ -107,7 +107,14 @@ export class GoalJudge {
     const lates = waiting.map((one) => one?.().lost ?? 0);
     const figures = atStop.map((figure, i) => (Number.isFinite(figure) ? rounded(figure) + lates[i] : null));
     const refused = session.refusals.take().map(({ input }) => input.id);
-    return { figures, late: Math.max(...lates), answers, events: session.sim.world.events, hit, refused };
+    return {
+      figures,
+      hung: waiting.find(Boolean)?.().open ?? 0,
+      answers,
+      events: session.sim.world.events,
+      hit,
+      refused,
+    };
   }
 }
 

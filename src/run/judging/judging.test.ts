@@ -37,8 +37,8 @@ describe('a goal', () => {
   });
 
   it.each([0, 9_000])('is not met by waiting %i ms for a dead server', async (ms) => {
-    const { isMet, late } = await judged({ 'clients.timeoutMs': ms, 'lb.serverTimeoutMs': ms });
-    expect([isMet, late > 5]).toEqual([false, true]);
+    const { isMet, figures, hung } = await judged({ 'clients.timeoutMs': ms, 'lb.serverTimeoutMs': ms });
+    expect([isMet, Number(figures[0]) > 5, hung > 5]).toEqual([false, true, ms === 0]);
   });
 
   it.each([
@@ -115,7 +115,9 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     const guide = guideOf([], { knobs: Object.keys(cure) }, beats?.opening, 4);
     const { refusal } = finish(new GoalJudge(own, guide, 1).judge(cure));
     // That lab is cured by sending its traffic the other way.
-    expect(refusal).toBe(id === 'sync-vs-async' ? 'sync.ratePerSec is part of the traffic.' : null);
+    expect(refusal).toBe(
+      id === 'sync-vs-async' ? 'Turning sync.ratePerSec is not allowed: it is part of the traffic.' : null,
+    );
   });
 });
 
