@@ -25,9 +25,16 @@ export function TopBar({ labId }: { labId: string }) {
   return (
     <header className={styles.bar}>
       <SkipLink />
-      <button type="button" className={styles.skip} onClick={focusMainButton}>
+      <a
+        href={`#/${labId}`}
+        className={styles.skip}
+        onClick={(event) => {
+          event.preventDefault();
+          focusMainButton();
+        }}
+      >
         Skip to the main button
-      </button>
+      </a>
       <Link href="/" className={styles.brand} aria-label="Faultline: all labs">
         <BrandMark />
       </Link>
