@@ -5,9 +5,9 @@ import { command, expect, openAt, seconds, test } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-async function film(page: Page, save: string, to = '6,5'): Promise<Buffer> {
+async function film(page: Page, save: string, to = '6,2'): Promise<Buffer> {
   await command(page, 'film as GIF');
-  await page.getByLabel('From (s)').fill('5.5');
+  await page.getByLabel('From (s)').fill('5.8');
   await page.getByLabel('To (s)').fill(to);
   const saved = page.waitForEvent('download');
   await button(page, save).click();
@@ -25,19 +25,19 @@ test('one stretch gives the same GIF, whatever the window and the playhead', asy
     await tracks.ready;
     return tracks.selectedTrack?.frameCount;
   }, gif.toString('base64'));
-  expect(pictures).toBe(21);
+  expect(pictures).toBe(9);
   expect(await seconds(page)).toBe(8);
   await page.setViewportSize({ width: 1000, height: 800 });
   await openAt(page, 'load-balancing', 12, [6_000_000, 'crash', 's2']);
   expect((await film(page, 'Save GIF')).equals(gif)).toBe(true);
-  expect((await film(page, 'Save video', '5.7')).subarray(0, 64).toString()).toContain('webm');
+  expect((await film(page, 'Save video', '5.9')).subarray(0, 64).toString()).toContain('webm');
 });
 
 test('a film of Raft has its ring, with what is painted and what is written, and its logs', async ({
   page,
 }) => {
   await openAt(page, 'raft', 8);
-  const gif = await film(page, 'Save GIF', '5.6');
+  const gif = await film(page, 'Save GIF', '5.9');
   const ring = page.getByRole('region', { name: 'Ring' });
   const term = await ring.evaluate((one) => getComputedStyle(one).getPropertyValue('--r1'));
   // Servers, arcs and log entries have the colour of their term, which no card has.
@@ -58,5 +58,5 @@ test('a film of Raft has its ring, with what is painted and what is written, and
   );
   expect(left).toBeGreaterThan(1_500);
   expect(right).toBeGreaterThan(300);
-  expect((await film(page, 'Save GIF', '5.6')).equals(gif)).toBe(true);
+  expect((await film(page, 'Save GIF', '5.9')).equals(gif)).toBe(true);
 });

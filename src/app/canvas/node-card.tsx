@@ -158,6 +158,7 @@ function OpenMark({ id, isOpened }: { id: string; isOpened: boolean }) {
       className={classes(isOpened ? styles.closes : styles.opens, 'nodrag')}
       aria-label={label}
       title={`${label} (O)`}
+      data-opener
       onClick={(event) => {
         event.stopPropagation();
         toggleCard(id);
