@@ -22,7 +22,7 @@ const test = base.extend<{ site: { page: Page; show: (html: string) => Promise<v
         'content-type',
         `text/${type === 'js' ? 'javascript' : type === 'css' ? 'css' : 'html'}; charset=utf-8`,
       );
-      response.end(type ? readFileSync(join(ROOT, 'node_modules', 'reveal.js', 'dist', url)) : body);
+      response.end(type ? readFileSync(new URL(`.${url}`, import.meta.resolve('reveal.js'))) : body);
     });
     await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
     const page = await browser.newPage({ viewport: { width: 1000, height: 800 } });
