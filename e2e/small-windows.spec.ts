@@ -125,7 +125,7 @@ test('no button that a key removes takes the focus with it', async ({ page }) =>
     await one.focus();
     const pressed = await one.elementHandle();
     await press(page, 'Enter');
-    await expect.poll(() => pressed?.evaluate((element) => element.isConnected)).toBe(false);
+    await expect.poll(() => pressed.evaluate((element) => element.isConnected)).toBe(false);
     await expect(page.locator('#root :focus')).toHaveCount(1);
   }
 });

@@ -32,7 +32,10 @@ export function findCommands(commands: readonly Command[], text: string): Comman
   const own = commands.map((command) => ({ command, score: scoreOf(command, wanted) }));
   // Whoever begins with the first word of a command means that command, even with a typo further on.
   const verb = `${wanted.toLowerCase().split(' ')[0] ?? ''} `;
-  const meant = own.filter(({ command, score }) => score >= CHANCE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb));
+  const meant = own.filter(
+    ({ command, score }) =>
+      score >= CHANCE && command.group !== 'Labs' && command.title.toLowerCase().startsWith(verb),
+  );
   const labs = labScores(wanted, Math.min(BEST_LAB, ...meant.map(({ score }) => score * 0.9)));
   const scored = own
     .map(({ command, score }) => ({ command, score: Math.max(score, labs.get(command.id) ?? 0) }))
