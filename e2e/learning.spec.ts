@@ -119,7 +119,8 @@ test('a round of the interview survives a reload and a visit to the lab, and ask
 test('the interview of a lab has an answer that was stored under former words, and says when it cannot store', async ({
   page,
 }) => {
-  await page.addInitScript(() => {
+  await page.goto('/#/');
+  await page.evaluate(() => {
     localStorage.setItem(
       'faultline.answers.raft',
       '{"Can there be two leaders?":"<b>Never</b>","$version":1}',

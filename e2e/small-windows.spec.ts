@@ -126,6 +126,6 @@ test('no button that a key removes takes the focus with it', async ({ page }) =>
     const pressed = await one.elementHandle();
     await press(page, 'Enter');
     await expect.poll(() => pressed.evaluate((element) => element.isConnected)).toBe(false);
-    await expect(page.locator('#root :focus')).toHaveCount(1);
+    await expect(page.locator('#root :focus:not([data-skips], [aria-label="Controls"] *)')).toHaveCount(1);
   }
 });

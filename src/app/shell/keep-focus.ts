@@ -3,6 +3,10 @@
 const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
 /** The button that leads on, whatever it says now. */
 const MAIN_BUTTON = '[data-main-button]';
+/** A screen that takes the focus itself, because its controls are meant to fade. */
+const TAKES_FOCUS = '[data-takes-focus]';
+/** These show only with the focus, and would then cover the top bar. */
+const SKIPS = '[data-skips]';
 
 interface Held {
   element: Element;
@@ -33,7 +37,11 @@ function hold(element: Element, root: Element): Held {
 /** The nearest control that is left: the one in its place or after it, or else the one before it. */
 function heirOf({ ancestors, earlier }: Held): HTMLElement | undefined {
   for (const ancestor of ancestors) {
-    const all = [...ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(isUsable);
+    const whole = ancestor.querySelector<HTMLElement>(TAKES_FOCUS);
+    if (whole) return whole;
+    const all = [...ancestor.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(
+      (one) => isUsable(one) && !one.matches(SKIPS),
+    );
     if (all.length > 0) return all.find((one) => !earlier.has(one)) ?? all.at(-1);
   }
   return undefined;

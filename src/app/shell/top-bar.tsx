@@ -27,6 +27,7 @@ export function TopBar({ labId }: { labId: string }) {
       <SkipLink />
       <a
         href={`#/${labId}`}
+        data-skips
         className={styles.skip}
         onClick={(event) => {
           event.preventDefault();
@@ -84,6 +85,7 @@ function SkipLink() {
   return (
     <button
       type="button"
+      data-skips
       className={styles.skip}
       onClick={() => {
         showCanvas();

@@ -35,7 +35,14 @@ export function Stage() {
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
   const selection = useLab((state) => state.selection);
   return (
-    <main ref={stage} className={styles.stage} aria-label="Stage" aria-busy={!isPrepared}>
+    <main
+      tabIndex={-1}
+      data-takes-focus
+      ref={stage}
+      className={styles.stage}
+      aria-label="Stage"
+      aria-busy={!isPrepared}
+    >
       {hasEnded ? (
         <End />
       ) : (
