@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { barriers, command, expect, openFile, test } from './support';
+import { barriers, command, drop, expect, test } from './support';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
@@ -38,8 +38,9 @@ test('a teacher sets a goal, a student meets it, and the table has the result', 
   expect(name).toBe('homework-3.guide.json');
 
   await page.goto('/#/');
-  await expect(page.getByRole('link', { name: /Teach a class/ })).toBeVisible();
-  await openFile(page, name, guide);
+  // Files are taken once the running system is there.
+  await expect(page.locator('.react-flow__node').first()).toBeVisible();
+  await drop(page, guide);
   await card.getByRole('button', { name: 'Healthy', exact: true }).click();
   await button(page, 'Skip ahead').click();
   await expect(card).toContainText('2 of 2');

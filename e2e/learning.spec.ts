@@ -1,21 +1,12 @@
 /** The map, its search, the progress that the browser keeps, and the interview. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { barriers, expect, MAIN, openLab, openLabs, test } from './support';
+import { barriers, drop, expect, MAIN, openLab, openLabs, test } from './support';
 
 const map = (page: Page) => page.getByRole('navigation', { name: 'All labs' });
 const lab = (page: Page, id: string) => map(page).locator(`li a[href="#/${id}"]`);
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const told = (page: Page, words: string) => page.getByRole('status').filter({ hasText: words });
-
-async function drop(page: Page, text: string): Promise<void> {
-  const dataTransfer = await page.evaluateHandle((content) => {
-    const data = new DataTransfer();
-    data.items.add(new File([content], 'mine.json'));
-    return data;
-  }, text);
-  await page.dispatchEvent('main', 'drop', { dataTransfer });
-}
 
 test('a search dims the map, opens a folded route, and Enter opens the best lab', MAIN, async ({ page }) => {
   await page.goto('/#/');

@@ -312,6 +312,16 @@ export async function openFile(page: Page, name: string, content: string | Buffe
   await (await chooser).setFiles({ name, mimeType: 'application/json', buffer });
 }
 
+/** Drops a file on the page. */
+export async function drop(page: Page, text: string): Promise<void> {
+  const dataTransfer = await page.evaluateHandle((content) => {
+    const data = new DataTransfer();
+    data.items.add(new File([content], 'mine.json'));
+    return data;
+  }, text);
+  await page.dispatchEvent('main', 'drop', { dataTransfer });
+}
+
 /** The visible words on cards that leave their card, run into other words, or are under 12 px. */
 export function spoiltWords(page: Page): Promise<string[]> {
   return page.locator('.react-flow__node').evaluateAll((cards) =>
