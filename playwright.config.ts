@@ -38,7 +38,7 @@ export default defineConfig({
   expect: { timeout: 60_000 },
   reporter: 'list',
   use: {
-    baseURL: `http://127.0.0.1:${String(PORT)}`,
+    baseURL: `http://127.0.0.1:${PORT}`,
     trace: 'on-first-retry',
     screenshot: 'only-on-failure',
     video: 'off',
@@ -49,8 +49,8 @@ export default defineConfig({
   },
   projects: [{ name: 'chromium', use: { browserName: 'chromium' } }],
   webServer: {
-    command: `${BUILD}npx vite preview --host 127.0.0.1 --port ${String(PORT)} --strictPort`,
-    url: `http://127.0.0.1:${String(PORT)}`,
+    command: `${BUILD}npx vite preview --host 127.0.0.1 --port ${PORT} --strictPort`,
+    url: `http://127.0.0.1:${PORT}`,
     reuseExistingServer: false,
     timeout: 120_000,
   },

@@ -34,7 +34,7 @@ test(
     await expect(page.getByRole('toolbar', { name: 'api' })).toBeHidden();
     const harm = page.getByRole('group', { name: 'Harm' });
     const failed = Number(await harm.locator('b').innerText());
-    await expect(line(page)).toContainText(`${String(failed)} requests failed`);
+    await expect(line(page)).toContainText(`${failed} requests failed`);
 
     await button(page, 'Same moment, with a budget').click();
     await expect(line(page)).toContainText(/has caught up.*\d+ and rising without a budget, \d+ with it/);

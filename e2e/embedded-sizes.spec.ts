@@ -80,7 +80,7 @@ for (const id of testedLabs) {
           intervals: [100],
         })
         .toEqual([])
-        .catch(() => all.push(`${String(width)}: ${found.slice(0, 6).join(' | ')}`));
+        .catch(() => all.push(`${width}: ${found.slice(0, 6).join(' | ')}`));
       if (process.env.EMBED_SHOTS)
         await page
           .locator('iframe')

@@ -30,7 +30,7 @@ const test = base.extend<{ site: { page: Page; show: (html: string) => Promise<v
     page.on('pageerror', ({ message }) => errors.push(message));
     const show = async (html: string): Promise<void> => {
       body = `<!doctype html><script>addEventListener('message', ({ data }) => data.faultline === 'ready' && (document.title += 'ready'))</script>${html}`;
-      await page.goto(`http://127.0.0.1:${String((server.address() as AddressInfo).port)}/`, {
+      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, {
         waitUntil: 'domcontentloaded',
       });
     };
@@ -160,7 +160,7 @@ test('in the deck of the docs the remote works after a click, and fragments and 
     for (let i = 0; i < times; i++) await page.keyboard.press(key);
   };
   const standsAt = async (stop: number): Promise<void> => {
-    await expect(frame.getByText(`${String(stop)} of ${String(length)}`, { exact: true })).toBeVisible();
+    await expect(frame.getByText(`${stop} of ${length}`, { exact: true })).toBeVisible();
     await expect(frame.getByRole('heading', { level: 1 })).toHaveText(tour.stops[stop - 1].caption);
     await expect(page.locator('.fragment.visible')).toHaveCount(stop - 1);
     expect(await onSlide()).toBe(1);

@@ -14,7 +14,7 @@ function smallWords(page: Page): Promise<string[]> {
       if (!element || !box || text === '' || box.width < 2 || box.height < 2 || !element.checkVisibility())
         continue;
       const size = parseFloat(getComputedStyle(element).fontSize);
-      if (size < 12) found.push(`${String(size)} px: ${text}`);
+      if (size < 12) found.push(`${size} px: ${text}`);
     }
     return found;
   });
@@ -29,9 +29,7 @@ for (const [width, height] of [
   [1280, 720],
   [375, 812],
 ] as const) {
-  test(`at ${String(width)} × ${String(height)}: an invitation, a crash, what followed, and the cure`, async ({
-    page,
-  }) => {
+  test(`at ${width} × ${height}: an invitation, a crash, what followed, and the cure`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openReleased(page, 'load-balancing');
     await expect(line(page)).toContainText('Crash one');

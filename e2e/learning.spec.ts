@@ -126,7 +126,7 @@ test('the interview of a lab has an answer that was stored under former words, a
   for (let at = 1; at < 5 && !/two leaders/.test(await question.innerText()); at++) {
     await expect(tool.getByRole('textbox')).toHaveValue('');
     await button(page, 'Next question').click();
-    await expect(tool).toContainText(`Question ${String(at + 1)} of`);
+    await expect(tool).toContainText(`Question ${at + 1} of`);
   }
   await expect(tool.getByRole('textbox')).toHaveValue('<b>Never</b>');
   await expect(tool).not.toContainText('different terms');

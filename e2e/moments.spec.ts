@@ -189,7 +189,7 @@ test('a run of many inputs is offered as a file, with the reason', async ({ page
   const inputs = Array.from({ length: 400 }, (_, i) => [
     (i * i * 7919) % 9_999_991,
     'crash',
-    `s${String(1 + (i % 4))}`,
+    `s${1 + (i % 4)}`,
   ]);
   await page.goto(momentLink('load-balancing', { i: inputs, b: [[[0, 400], 0]], t: [0, 0] }));
   await expect(page.getByText('400 inputs')).toBeVisible();

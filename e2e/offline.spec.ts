@@ -48,7 +48,7 @@ test('a new release takes over with all its files, or not at all', async ({ brow
   const server = pageServer(folder);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
-  const context = await browser.newContext({ baseURL: `http://faultline.localhost:${String(port)}` });
+  const context = await browser.newContext({ baseURL: `http://faultline.localhost:${port}` });
   const page = await context.newPage();
   await page.goto('/');
   await page.evaluate(async () => (await navigator.serviceWorker.ready).active?.postMessage('keep all'));

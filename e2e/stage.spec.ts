@@ -20,7 +20,7 @@ const runOf = (page: Page) => page.evaluate(() => window.faultline?.run());
 async function isAt(page: Page, stop: number, phase = 'standing'): Promise<void> {
   await page.waitForFunction(
     (selector) => document.querySelector(selector) !== null && !document.querySelector('[aria-busy="true"]'),
-    `[aria-label^="Stop ${String(stop)} of"][data-phase="${phase}"]`,
+    `[aria-label^="Stop ${stop} of"][data-phase="${phase}"]`,
     { timeout: 60_000, polling: 50 },
   );
 }
@@ -66,7 +66,7 @@ const BEATS: Visit[] = ['opening', 'break', 'cure', 'price'].map((name, i) => ({
 
 function visitsOf(guide: Guide | null): Visit[] {
   return (guide?.stops ?? []).map((stop, i) => ({
-    name: `${guide?.id ?? ''} ${String(i + 1)}`,
+    name: `${guide?.id ?? ''} ${i + 1}`,
     plays: i > 0 && !stop.run,
     stop,
   }));

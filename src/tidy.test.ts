@@ -333,7 +333,7 @@ describe('determinism', () => {
       if (source.isTest || !PURE.includes(source.layer)) continue;
       const say = (node: ts.Node, what: string): void => {
         const { line } = source.tree.getLineAndCharacterOfPosition(node.getStart(source.tree));
-        wrong.push(`${source.path}:${String(line + 1)} ${what}`);
+        wrong.push(`${source.path}:${line + 1} ${what}`);
       };
       const visit = (node: ts.Node): void => {
         if (ts.isPropertyAccessExpression(node) && node.expression.getText(source.tree) === 'Math') {
@@ -372,7 +372,7 @@ describe('size', () => {
         const length = lengthOf(source, node);
         const limit = isComponent(source, node) ? LIMITS.componentLines : LIMITS.functionLines;
         if (length > limit && !isTestBlock(source))
-          long.push(`${source.path} ${nameOf(node)}: ${String(length)} lines`);
+          long.push(`${source.path} ${nameOf(node)}: ${length} lines`);
         ts.forEachChild(node, visit);
       };
       visit(source.tree);
@@ -384,7 +384,7 @@ describe('size', () => {
     const long = sources.filter(({ text, isTest }) => {
       return text.split('\n').length - 1 > (isTest ? LIMITS.testFileLines : LIMITS.fileLines);
     });
-    expect(long.map(({ path, text }) => `${path}: ${String(text.split('\n').length - 1)} lines`)).toEqual([]);
+    expect(long.map(({ path, text }) => `${path}: ${text.split('\n').length - 1} lines`)).toEqual([]);
   });
 });
 

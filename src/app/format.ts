@@ -46,7 +46,7 @@ export function formatSince(us: number): string {
 /** A duration in the unit that gives the shortest text. */
 export function formatSpan(us: number): string {
   const size = Math.abs(us);
-  if (size < 999.5) return `${String(Math.round(us))} µs`;
+  if (size < 999.5) return `${Math.round(us)} µs`;
   if (size < 999_950) return `${trim(us / 1_000, size < 10_000 ? 2 : 1)} ms`;
   return `${trim(us / 1_000_000, 2)} s`;
 }

@@ -63,7 +63,7 @@ async function measurePairs(rows: readonly PairRow[]): Promise<Line[]> {
   for (let round = 1; round <= most; round++) {
     for (const [i, { name, ours, peer, rounds }] of rows.entries()) {
       if (round > rounds) continue;
-      tell(`round ${String(round)} of ${String(rounds)}: ${name}`);
+      tell(`round ${round} of ${rounds}: ${name}`);
       // The two take turns, so that neither is always the first.
       const first = round % 2 === 0 ? await ours() : 0;
       const theirs = await peer();
@@ -81,7 +81,7 @@ async function measurePairs(rows: readonly PairRow[]): Promise<Line[]> {
       ours: perSecond(median(ours)),
       peer: perSecond(median(peer)),
       ratio: ratio.toFixed(2),
-      goal: `≥ ${String(atLeast)}`,
+      goal: `≥ ${atLeast}`,
       met: ratio >= atLeast,
     };
   });
@@ -120,10 +120,10 @@ function print(lines: readonly Line[]): void {
   const met = lines.filter((line) => line.met).length;
   const [load] = loadavg();
   const cores = availableParallelism();
-  console.log(`\n${String(met)} of ${String(lines.length)} goals met.`);
+  console.log(`\n${met} of ${lines.length} goals met.`);
   if (load > cores * 1.5) {
     console.log(
-      `The machine was busy with other work (load ${load.toFixed(1)} on ${String(cores)} cores): measure again when it is quiet.`,
+      `The machine was busy with other work (load ${load.toFixed(1)} on ${cores} cores): measure again when it is quiet.`,
     );
   }
 }

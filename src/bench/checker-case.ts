@@ -36,7 +36,7 @@ function historyOf(seed: number): Operation<KeyValueCommand>[] {
   return asked
     .sort((a, b) => a.effectAt - b.effectAt)
     .map(({ i, key, calledAt, returnedAt, doesWrite }) => {
-      const instants = { client: `c${String(i % CLIENTS)}`, calledAt, returnedAt };
+      const instants = { client: `c${i % CLIENTS}`, calledAt, returnedAt };
       if (doesWrite) {
         held.set(key, i);
         return { ...instants, command: { do: 'put', key, value: i } };

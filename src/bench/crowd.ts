@@ -16,18 +16,18 @@ export function crowd(): Scenario {
   const links: ScenarioLink[] = [];
   for (let group = 1; group <= GROUPS; group++) {
     const x = (group - 1) * 3 * COLUMN;
-    const lb = `lb${String(group)}`;
-    const servers = `servers${String(group)}`;
+    const lb = `lb${group}`;
+    const servers = `servers${group}`;
     const join = (id: string): number => links.push({ between: [id, lb], latencyMs: LATENCY_MS });
     nodes.push({ id: lb, kind: 'balancer', at: [x + COLUMN, 3 * ROW], params: { servers, probes: false } });
     for (const name of ['a', 'b']) {
-      const id = `clients${String(group)}${name}`;
+      const id = `clients${group}${name}`;
       const at: [number, number] = [x, (name === 'a' ? 1 : 5) * ROW];
       nodes.push({ id, kind: 'traffic-source', at, params: { to: lb, ratePerSec: RATE, timeoutMs: 0 } });
       join(id);
     }
     for (let server = 1; server <= SERVERS; server++) {
-      const id = `s${String(group)}-${String(server)}`;
+      const id = `s${group}-${server}`;
       const at: [number, number] = [x + 2 * COLUMN, (server - 1) * ROW];
       const params = { workers: 2, serviceTimeMs: 50, queueCapacity: 100 };
       nodes.push({ id, kind: 'service', group: servers, at, params });

@@ -97,7 +97,7 @@ const FACE: Face = { headline: { value: '', unit: '', help: '' }, meters: [] };
 /** Eight node kinds that only differ in their names. Each event schedules the next one of its node. */
 const kinds: AnyNodeKind[] = Array.from({ length: 8 }, (_, kind) =>
   defineNodeKind({
-    kind: `kind-${String(kind)}`,
+    kind: `kind-${kind}`,
     title: '',
     glyph: 'server',
     params: {},
@@ -121,9 +121,9 @@ export function holdKinds(): number {
   const model = createModel({
     seed: 7,
     nodes: Array.from({ length: PENDING }, (_, i) => ({
-      id: `n${String(i)}`,
+      id: `n${i}`,
       kind: kinds[i % kinds.length],
-      group: `n${String(i)}`,
+      group: `n${i}`,
       present: true,
       params: {},
       memoryLimitBytes: Infinity,

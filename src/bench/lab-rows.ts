@@ -28,8 +28,8 @@ export function labRows(stage: Stage): SingleRow[] {
   const usual = once(() => pacesOf(stage, 1));
   const crowded = once(() => pacesOf(stage, CROWDED.times));
   const row = (name: string, measure: () => Promise<Paces>, atLeast: number): SingleRow => ({
-    name: `labs, ${name}: simulated s while simjs does ${String(SIMJS_M)} M events`,
-    goal: `≥ ${String(atLeast)}`,
+    name: `labs, ${name}: simulated s while simjs does ${SIMJS_M} M events`,
+    goal: `≥ ${atLeast}`,
     measure: async () => {
       const { labs, simjs } = await measure();
       return findingOf(labs, ({ pace }) => (pace * SIMJS_M) / simjs, atLeast, simjs);
@@ -37,10 +37,10 @@ export function labRows(stage: Stage): SingleRow[] {
   });
   return [
     row('defaults', usual, PACE),
-    row(`${String(CROWDED.times)} × traffic`, crowded, CROWDED.pace),
+    row(`${CROWDED.times} × traffic`, crowded, CROWDED.pace),
     {
-      name: `labs, ${String(CROWDED.times)} × traffic: pace of the last quarter ÷ the second`,
-      goal: `≥ ${String(LASTING)}`,
+      name: `labs, ${CROWDED.times} × traffic: pace of the last quarter ÷ the second`,
+      goal: `≥ ${LASTING}`,
       measure: async () => findingOf((await crowded()).labs, ({ lasting }) => lasting, LASTING),
     },
   ];

@@ -34,7 +34,7 @@ export function smoothness(stage: Stage): SingleRow {
   return {
     name: 'page: 50 nodes and 500 messages in flight',
     // The goal on a screen is 60. Here there is no screen, and the machine also runs the measurement.
-    goal: `≥ ${String(FRAMES_PER_SEC)} frames/s`,
+    goal: `≥ ${FRAMES_PER_SEC} frames/s`,
     measure: async () => {
       const page = await openLab(stage, 'load-balancing');
       const text = JSON.stringify(crowd());
@@ -50,7 +50,7 @@ export function smoothness(stage: Stage): SingleRow {
       const rate = (gaps.length * 1000) / totalMs;
       const late = gaps.filter((ms) => ms > LATE_MS).length / gaps.length;
       const fresh = (pictures * 1000) / totalMs;
-      const says = `${rate.toFixed(1)} frames/s (${fresh.toFixed(1)} with news), ${(late * 100).toFixed(1)} % over ${String(LATE_MS)} ms, ${String(inFlight)} messages`;
+      const says = `${rate.toFixed(1)} frames/s (${fresh.toFixed(1)} with news), ${(late * 100).toFixed(1)} % over ${LATE_MS} ms, ${inFlight} messages`;
       return { says, met: rate >= FRAMES_PER_SEC };
     },
   };
@@ -76,7 +76,7 @@ async function framesAtRealTime(page: Page, ms: number): Promise<{ says: string;
 export function beliefMatrix(stage: Stage): SingleRow {
   return {
     name: 'page: 50 gossiping members with their belief matrix',
-    goal: `≥ ${String(FRAMES_PER_SEC)} frames/s at real time`,
+    goal: `≥ ${FRAMES_PER_SEC} frames/s at real time`,
     measure: async () => {
       const page = await openLab(stage, 'gossip');
       const knobs = page.getByRole('button', { name: 'Knobs', exact: true });
@@ -101,7 +101,7 @@ const BEAT_MS = 2_000;
 export function openedCards(stage: Stage): SingleRow[] {
   return OPENED.map((lab) => ({
     name: `page: opened cards of ${lab}`,
-    goal: `≥ ${String(FRAMES_PER_SEC)} frames/s at real time`,
+    goal: `≥ ${FRAMES_PER_SEC} frames/s at real time`,
     measure: async () => {
       const page = await openLab(stage, lab);
       await page.locator('[data-inside]').first().waitFor();
@@ -124,7 +124,7 @@ export function longTasks(stage: Stage): SingleRow {
       const { longTasks: found } = await page.evaluate(takeDoings);
       await page.context().close();
       const longest = found.length > 0 ? `, longest ${Math.max(...found).toFixed(0)} ms` : '';
-      return { says: `${String(found.length)}${longest}`, met: found.length === 0 };
+      return { says: `${found.length}${longest}`, met: found.length === 0 };
     },
   };
 }
@@ -146,7 +146,7 @@ export function workWhilePaused(stage: Stage): SingleRow {
       const script = (await spentMs(devTools, 'ScriptDuration')) - before;
       const { frames, messages } = await page.evaluate(takeDoings);
       await page.context().close();
-      const says = `${String(frames)} frames, ${String(messages)} messages, ${script.toFixed(1)} ms of script`;
+      const says = `${frames} frames, ${messages} messages, ${script.toFixed(1)} ms of script`;
       return { says, met: frames === 0 && messages === 0 && script < SCRIPT_MS };
     },
   };

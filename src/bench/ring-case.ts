@@ -6,7 +6,7 @@ const LOOKUPS = 3_000_000;
 
 /** Million lookups per second. */
 export function ringLookups(): number {
-  const members = Array.from({ length: 10 }, (_, i) => ({ id: `node-${String(i)}`, weight: 1 }));
+  const members = Array.from({ length: 10 }, (_, i) => ({ id: `node-${i}`, weight: 1 }));
   const { table } = createPlacement(members, {
     scheme: 'ring',
     hash: 'murmur3',

@@ -108,7 +108,7 @@ export function singleRows(stage: Stage): SingleRow[] {
   });
   const sweep: SingleRow = {
     name: 'sweep of 20 points × 20 seeds of 60 s, 2 cores, Node',
-    goal: `< ${String(SWEEP_SEC)} s`,
+    goal: `< ${SWEEP_SEC} s`,
     measure: async () => {
       const seconds = (await inNode(stage.setting)('sweep')) / SWEEP_CORES;
       return { says: `${seconds.toFixed(1)} s`, met: seconds < SWEEP_SEC };
@@ -116,7 +116,7 @@ export function singleRows(stage: Stage): SingleRow[] {
   };
   const atPace = (name: string, one: string): SingleRow => ({
     name: `${name}, Node`,
-    goal: `≥ ${String(REAL_PACE)} × real time`,
+    goal: `≥ ${REAL_PACE} × real time`,
     measure: async () => {
       const pace = await inNode(stage.setting)(one);
       return { says: `${pace.toFixed(2)} ×`, met: pace >= REAL_PACE };
@@ -169,7 +169,7 @@ function lookups({ setting }: Stage): SingleRow {
 function evictions({ setting }: Stage): SingleRow {
   return {
     name: 'all evictions, 1,000,000 reads each, one core, Node',
-    goal: `< ${String(RACE_SEC)} s`,
+    goal: `< ${RACE_SEC} s`,
     measure: async () => {
       const seconds = await inNode(setting)('evictions');
       return { says: `${seconds.toFixed(2)} s`, met: seconds < RACE_SEC };
@@ -180,7 +180,7 @@ function evictions({ setting }: Stage): SingleRow {
 function rebuild({ setting }: Stage): SingleRow {
   return {
     name: 'projection built again from 1,000,000 events, Node',
-    goal: `< ${String(REBUILD_SEC)} s`,
+    goal: `< ${REBUILD_SEC} s`,
     measure: async () => {
       const seconds = await inNode(setting)('rebuild');
       return { says: `${seconds.toFixed(2)} s`, met: seconds < REBUILD_SEC };

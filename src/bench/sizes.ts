@@ -29,7 +29,7 @@ export function sizes(stage: Stage): SingleRow[] {
   let visits: Promise<Visit[]> | null = null;
   const row = (name: string, limitKib: number, of: 'page' | 'worker'): SingleRow => ({
     name,
-    goal: `≤ ${String(limitKib)} KiB`,
+    goal: `≤ ${limitKib} KiB`,
     measure: async () => {
       visits ??= visitAll(stage);
       const { folder } = await stage.builtApp();
@@ -84,5 +84,5 @@ function largest(folder: string, visits: readonly Visit[], of: 'page' | 'worker'
     return { lab, files, kib: bytes.reduce((sum, size) => sum + size, 0) / BYTES_PER_KIB };
   });
   const { lab, files, kib } = sized.reduce((most, one) => (one.kib > most.kib ? one : most));
-  return { says: `${kib.toFixed(1)} KiB in ${String(files.length)} files (${lab})`, met: kib <= limitKib };
+  return { says: `${kib.toFixed(1)} KiB in ${files.length} files (${lab})`, met: kib <= limitKib };
 }

@@ -50,7 +50,7 @@ function rangeOf(spec: ParamSpec): string {
   switch (spec.type) {
     case 'number': {
       const unit = spec.unit === '' ? '' : ` ${spec.unit}`;
-      return `${String(spec.min)} to ${String(spec.max)}${unit}, default ${String(spec.default)}`;
+      return `${spec.min} to ${spec.max}${unit}, default ${spec.default}`;
     }
     case 'choice':
       return `${spec.options.map((option) => option.value).join(' | ')}, default ${spec.default}`;

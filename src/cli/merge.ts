@@ -62,7 +62,7 @@ function* linesOf(path: string): Generator<{ text: string; place: Place }> {
   let at = 0;
   let rest = Buffer.alloc(0);
   const lineUpTo = (end: number): { text: string; place: Place } => {
-    const place = { name: `line ${String(++number)} of ${path}`, file, at, bytes: end };
+    const place = { name: `line ${++number} of ${path}`, file, at, bytes: end };
     return { text: textOf(file, rest.subarray(0, end)), place };
   };
   for (;;) {
@@ -77,7 +77,7 @@ function* linesOf(path: string): Generator<{ text: string; place: Place }> {
     }
     if (rest.length > LONGEST_LINE_MIB * CHUNK_BYTES) {
       throw new UsageError(
-        `Line ${String(number + 1)} of ${path} is longer than ${String(LONGEST_LINE_MIB)} MiB: merge needs the lines of sweep --json.`,
+        `Line ${number + 1} of ${path} is longer than ${LONGEST_LINE_MIB} MiB: merge needs the lines of sweep --json.`,
       );
     }
     if (got > 0) continue;

@@ -9,9 +9,7 @@ const MOST_SEED = 4294967295;
 export function readCount(name: string, text: string, least: number, most: number): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && count >= least && count <= most) return count;
-  throw new UsageError(
-    `${name} must be a whole number from ${String(least)} to ${String(most)}, not "${text}".`,
-  );
+  throw new UsageError(`${name} must be a whole number from ${least} to ${most}, not "${text}".`);
 }
 
 /** The number of threads; by default the number of cores. */
@@ -23,9 +21,7 @@ export function readWorkers(text = String(availableParallelism())): number {
 export function readSeeds(range: string): [from: number, to: number] {
   const [, from = NaN, to = NaN] = (/^(\d+)\.\.(\d+)$/.exec(range) ?? []).map(Number);
   if (from <= to && to <= MOST_SEED) return [from, to];
-  throw new UsageError(
-    `--seeds must be a range such as 1..1000, up to ${String(MOST_SEED)}, not "${range}".`,
-  );
+  throw new UsageError(`--seeds must be a range such as 1..1000, up to ${MOST_SEED}, not "${range}".`);
 }
 
 export function readShard(text: string): Shard {

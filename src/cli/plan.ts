@@ -68,7 +68,7 @@ function readInputs({ scenario, recorded }: Subject, texts: readonly string[]): 
   // No input of a recording has such an id.
   const prefix = recorded ? 'typed' : 'i';
   return texts.map((text, index) => {
-    const read = readInput(model, text, `${prefix}${String(index + 1)}`, valueOf);
+    const read = readInput(model, text, `${prefix}${index + 1}`, valueOf);
     if (!read.ok) throw new UsageError(read.problem);
     return read.value;
   });

@@ -57,13 +57,13 @@ function tableText({ title, columns, rows, students, findings, remarks }: ClassT
     ...rows.map(({ name, atSec, place, points, cells, isReplaced }) => [
       name || `No name (${/line \d+/.exec(place)?.[0] ?? ''})`,
       atSec === null ? '' : dateWords(atSec),
-      isReplaced ? 'replaced' : `${String(points)} of ${String(cells.length)}`,
+      isReplaced ? 'replaced' : `${points} of ${cells.length}`,
       ...cells.map(
         ({ outcome, says, knobs }) =>
           `${{ good: '+', bad: '-', skipped: ' ' }[outcome]} ${says}${knobs && ` (${knobs})`}`,
       ),
     ]),
-    ['Whole class', '', '', ...columns.map(({ good }) => `${String(good)} of ${String(students)}`)],
+    ['Whole class', '', '', ...columns.map(({ good }) => `${good} of ${students}`)],
   ];
   const widths = lines[0].map((_, i) => Math.max(...lines.map((line) => widthOf(line[i]))));
   return [
@@ -97,7 +97,7 @@ export async function guideKey(lab: GuideLab, guide: Guide, knobs: KnobValues): 
         task && `Task: ${task.says}`,
         goal && `Goal: ${goal.says} ${allowedWords(goal)} ${verdict ?? ''}`,
       ];
-      lines.push(`Stop ${String(i + 1)} at ${String(atSec)} s: ${oneLine(caption)}`);
+      lines.push(`Stop ${i + 1} at ${atSec} s: ${oneLine(caption)}`);
       lines.push(...asked.flatMap((one) => (one === undefined ? [] : `  ${oneLine(one)}`)));
     }
   } catch (error) {

@@ -39,9 +39,7 @@ describe('search', () => {
     const range = ['--seeds', '28..40'];
     const alone = search(...range, '--workers', '1');
     expect(search(...range, '--workers', '3')).toEqual(alone);
-    const shards = [1, 2, 3].map((part) =>
-      search(...range, '--workers', '2', '--shard', `${String(part)}/3`),
-    );
+    const shards = [1, 2, 3].map((part) => search(...range, '--workers', '2', '--shard', `${part}/3`));
     const seeds = shards.flatMap(({ found: { seed } }) => seed ?? []);
     expect(Math.min(...seeds)).toBe(alone.found.seed);
     const winner = shards.find(({ found }) => found.seed === alone.found.seed)?.found;

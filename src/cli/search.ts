@@ -75,8 +75,8 @@ function asJson({ id }: Outcome, hit: Hit | null, tried: number): string {
 function asText(subject: string, { outcome, knobs }: SearchPlan, hit: Hit | null, tried: number): string {
   if (!hit) return `${notFoundSentence(outcome, tried)}\n`;
   const words = [
-    `--seed ${String(hit.seed)}`,
-    `--until ${String(Math.ceil(hit.atUs / 1000) + 1)}ms`,
+    `--seed ${hit.seed}`,
+    `--until ${Math.ceil(hit.atUs / 1000) + 1}ms`,
     ...Object.entries(knobs).map(([knob, value]) => `--set ${quoted(`${knob}=${String(value)}`)}`),
     ...hit.inputs.map((input) => `--input ${quoted(formatInput(input))}`),
   ];

@@ -14,7 +14,7 @@ it('goes on when files are gone or new, and whatever range is asked for', async 
   onTestFinished(() => void server.close());
   const get = async (path: string, headers = {}): Promise<[number, string]> => {
     const { port } = server.address() as AddressInfo;
-    const response = await fetch(`http://127.0.0.1:${String(port)}/${path}`, { headers });
+    const response = await fetch(`http://127.0.0.1:${port}/${path}`, { headers });
     return [response.status, await response.text()];
   };
   rmSync(join(folder, 'old.js'));

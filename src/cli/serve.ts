@@ -61,7 +61,7 @@ export async function servePage(folder: string, { port, open }: ServeOptions): P
   const server = pageServer(folder);
   const tried = port === undefined ? PORT : port;
   await listen(server, tried, port === undefined ? PORTS_TRIED : 1);
-  const address = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/`;
+  const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   process.stdout.write(`Faultline is at ${address}\nStop it with Ctrl+C.\n`);
   if (open) openBrowser(address);
 }
@@ -77,7 +77,7 @@ async function listen(server: Server, port: number, tries: number): Promise<void
     if (code !== 'EADDRINUSE' && code !== 'EACCES') throw error;
     if (tries > 1) return listen(server, port + 1, tries - 1);
     const why = code === 'EACCES' ? 'may not be used' : 'is taken';
-    throw new Error(`Port ${String(port)} ${why}: choose another with --port.`, { cause: error });
+    throw new Error(`Port ${port} ${why}: choose another with --port.`, { cause: error });
   }
 }
 

@@ -53,7 +53,7 @@ export class SweepTable {
     if (count === 0) return 'unknown';
     const interval = Number.isNaN(margin) ? '' : ` ±${short(margin, 2)}`;
     // Some runs had nothing to measure.
-    const few = count < seedCount(this.plan) ? ` n ${String(count)}` : '';
+    const few = count < seedCount(this.plan) ? ` n ${count}` : '';
     return `${short(mean, 4)}${interval}${few}`;
   }
 }

@@ -67,8 +67,8 @@ describe('sweep --json', () => {
 
 describe('merge', () => {
   const shards = [1, 2, 3].map((part) => {
-    const { out } = sweep('--json', '--shard', `${String(part)}/3`, '--workers', String(part));
-    return fileOf(`shard-${String(part)}.jsonl`, out);
+    const { out } = sweep('--json', '--shard', `${part}/3`, '--workers', String(part));
+    return fileOf(`shard-${part}.jsonl`, out);
   });
 
   it('joins shards into what one machine prints, in whatever order they are given', () => {
@@ -93,9 +93,9 @@ describe('merge', () => {
       '--json',
     ];
     const files = [1, 2, 3].map((part) => {
-      const { code, out } = sim(...few, '--shard', `${String(part)}/3`);
+      const { code, out } = sim(...few, '--shard', `${part}/3`);
       expect(code).toBe(0);
-      return fileOf(`few-${String(part)}.jsonl`, out.replaceAll('\n', '\r\n'));
+      return fileOf(`few-${part}.jsonl`, out.replaceAll('\n', '\r\n'));
     });
     expect(sim('merge', ...files).out).toBe(sim(...few).out);
   });
@@ -165,9 +165,7 @@ describe('sweep in words', () => {
       return 'rate' in ok ? ok.rate : NaN;
     });
     const { mean, margin } = spreadOf(rates);
-    expect(lines[7]).toContain(
-      ` ${String(Number(mean.toPrecision(4)))} ±${String(Number(margin.toPrecision(2)))} `,
-    );
+    expect(lines[7]).toContain(` ${Number(mean.toPrecision(4))} ±${Number(margin.toPrecision(2))} `);
   });
 
   it('needs no knob to vary: then it runs the lab as it is with each seed', () => {

@@ -73,7 +73,7 @@ export async function sweepLab(subject: string, options: SweepOptions, bundle: U
 function readSweep(subject: string, found: Subject, options: SweepOptions): SweepPlan {
   const { vary = [] } = options;
   if (vary.length > 2)
-    throw new UsageError(`A sweep varies at most two knobs with --vary, not ${String(vary.length)}.`);
+    throw new UsageError(`A sweep varies at most two knobs with --vary, not ${vary.length}.`);
   const axes = vary.map((text) => {
     const read = parseAxis(text, valueIn(found.scenario));
     if (!read.ok) throw new UsageError(read.problem);

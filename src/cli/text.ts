@@ -17,7 +17,7 @@ function number(value: number): string {
 function metricText(metric: MetricSummary): string {
   if ('p50' in metric) {
     const { count, mean, p50, p95, p99 } = metric;
-    return `mean ${number(mean)}  p50 ${number(p50)}  p95 ${number(p95)}  p99 ${number(p99)}  n ${String(count)}`;
+    return `mean ${number(mean)}  p50 ${number(p50)}  p95 ${number(p95)}  p99 ${number(p99)}  n ${count}`;
   }
   if ('count' in metric) return `${number(metric.count)}  (${number(metric.rate)} /s)`;
   const { mean, last, unknownSec } = metric;
@@ -29,7 +29,7 @@ function metricText(metric: MetricSummary): string {
 /** The summary of a run as text for users. */
 export function summaryText(summary: RunSummary): string {
   const lines = [
-    `${summary.lab}  seed ${String(summary.seed)}  ${formatDuration(summary.untilUs)}  ${String(summary.events)} events`,
+    `${summary.lab}  seed ${summary.seed}  ${formatDuration(summary.untilUs)}  ${summary.events} events`,
     `hash ${summary.traceHash}`,
     '',
     ...Object.entries(summary.metrics)

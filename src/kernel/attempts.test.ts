@@ -88,9 +88,8 @@ describe('attempts', () => {
   it('[K-C12] copies go in turn to those who could answer as well, and so does what is told of them', () => {
     const got: string[] = [];
     const mute = tinyKind({
-      onMessage: ({ id, nowUs }) => got.push(`${String(nowUs / MS)} ${id}`),
-      onCancel: ({ id, nowUs }, _state, { attempt }) =>
-        got.push(`${String(nowUs / MS)} ${id} given up ${String(attempt)}`),
+      onMessage: ({ id, nowUs }) => got.push(`${nowUs / MS} ${id}`),
+      onCancel: ({ id, nowUs }, _state, { attempt }) => got.push(`${nowUs / MS} ${id} given up ${attempt}`),
     });
     const list: string[] = [];
     const hedge = scripted('hedge', list, {

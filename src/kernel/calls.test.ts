@@ -221,10 +221,7 @@ describe('the order of policies', () => {
         scripted('bulkhead', list, { before: () => (waits-- > 0 ? { do: 'wait', forUs: 10 * MS } : PASS) }),
       ],
     );
-    const asked = (ms: number): string[] => [
-      `${String(ms)} retry before 1`,
-      `${String(ms)} bulkhead before 1`,
-    ];
+    const asked = (ms: number): string[] => [`${ms} retry before 1`, `${ms} bulkhead before 1`];
     expect(notes).toEqual([
       ...asked(0),
       '0 retry after 1 cancelled',
@@ -333,7 +330,7 @@ describe('change and crash', () => {
     const ringing = (id: PolicyStage, list: string[]) =>
       scripted(id, list, {
         init: (ctx) => ({ bell: ctx.setTimer('bell', 20 * MS) }),
-        onTimer: (ctx, _state, name) => rings.push(`${String(ctx.nowUs / MS)} ${id} ${name}`),
+        onTimer: (ctx, _state, name) => rings.push(`${ctx.nowUs / MS} ${id} ${name}`),
       });
     const plan: Moment[] = [
       [

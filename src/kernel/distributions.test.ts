@@ -14,7 +14,7 @@ const COUNT = 200_000;
 /** Samples from a stream of their own, the same in every run. */
 function draw(distribution: Distribution, count = COUNT): Float64Array {
   const streams = createStreams();
-  const offset = streamOffset(streams, 42, `${distribution.name} ${String(distribution.cv)}`);
+  const offset = streamOffset(streams, 42, `${distribution.name} ${distribution.cv}`);
   return Float64Array.from({ length: count }, () => sample(streams.words, offset, distribution));
 }
 

@@ -102,7 +102,7 @@ const ZIPF_TABLES_KEPT = 16;
 
 /** The table of Zipf(α) over ranks 0 … n−1; rank k has weight (k + 1)^−α. α = 0 is uniform. */
 export function zipfTable(n: number, alpha: number): ZipfTable {
-  const key = `${String(n)}/${String(alpha)}`;
+  const key = `${n}/${alpha}`;
   let table = zipfTables.get(key);
   if (!table) {
     table = buildZipf(n, alpha);

@@ -27,7 +27,7 @@ function world(notes: string[] = []): TinyParts {
       ctx.allocate(600);
       return {};
     },
-    onParams: (ctx) => notes.push(`${ctx.id} has ${String(ctx.params.size)} × ${String(ctx.trafficFactor)}`),
+    onParams: (ctx) => notes.push(`${ctx.id} has ${ctx.params.size} × ${ctx.trafficFactor}`),
     actions: {
       grow: {
         title: 'Grow',
@@ -54,9 +54,7 @@ function world(notes: string[] = []): TinyParts {
 const cuts = (sim: Simulation): string[] => sim.world.links.filter(isCut).map((link) => linkName(sim, link));
 const rules = (sim: Simulation): string[] =>
   sim.world.links.flatMap((link) =>
-    link.rules.map(
-      (rule) => `${linkName(sim, link)} ${rule.kind} ${String(rule.value)} ${String(rule.windowUs)}`,
-    ),
+    link.rules.map((rule) => `${linkName(sim, link)} ${rule.kind} ${rule.value} ${rule.windowUs}`),
   );
 
 /**
@@ -179,7 +177,7 @@ describe('clips of one target', () => {
         const inputs = clips
           .map(([fromMs, lasts, value], i) => ({
             ...during(fromMs, fromMs + lasts, action, target, value),
-            id: `i${String(i)}`,
+            id: `i${i}`,
           }))
           .sort((one, other) => one.atUs - other.atUs);
         const { sim } = tinyRun(world(), inputs);

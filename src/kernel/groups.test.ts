@@ -17,7 +17,7 @@ describe('groups', () => {
             if (ctx.id === 'a') {
               ctx.join('c');
               ctx.join('c');
-              notes.push(`asked at ${String(ctx.members('g').length)}`);
+              notes.push(`asked at ${ctx.members('g').length}`);
             }
           },
         ],

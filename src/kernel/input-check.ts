@@ -83,9 +83,7 @@ function actionProblem({ nodes, nodeIndex }: Model, { target, args }: Input): st
   const name = String(args.at(0) ?? '');
   if (!Object.hasOwn(actions, name)) return `${target} has no action called ${name}.`;
   const { length } = String(args.at(1) ?? '');
-  return length <= LONGEST_TEXT
-    ? null
-    : `A text has at most ${String(LONGEST_TEXT)} characters, not ${String(length)}.`;
+  return length <= LONGEST_TEXT ? null : `A text has at most ${LONGEST_TEXT} characters, not ${length}.`;
 }
 
 /** As `inputProblem`, for an input that a user types. A word that the action would ignore is also a problem. */

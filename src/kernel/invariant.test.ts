@@ -15,10 +15,10 @@ const nothingBad = (asked: string[] = []) =>
     init: () => ({ said: [] }),
     observe: (memo, entry) => memo.said.push((entry.subject as Note).text),
     check: (memo, world) => {
-      asked.push(`${String(world.nowUs / MS)}: ${memo.said.join(' ')}`);
+      asked.push(`${world.nowUs / MS}: ${memo.said.join(' ')}`);
       return !memo.said.at(-1)?.startsWith('bad');
     },
-    says: (memo) => `${String(memo.said.length)} words`,
+    says: (memo) => `${memo.said.length} words`,
   });
 
 const speaker = plannedKind([
@@ -93,7 +93,7 @@ describe('invariants', () => {
         memo.up++;
       },
       check: (memo) => memo.up <= 1,
-      says: (memo) => `${String(memo.up)} up`,
+      says: (memo) => `${memo.up} up`,
     });
     const { sim } = tinyRun({ nodes: { a: tinyKind(), b: tinyKind() }, invariants: [alone] });
     expect(sim.world.invariants[0]).toMatchObject({ brokenAtUs: 0, brokenAtEvent: 0 });

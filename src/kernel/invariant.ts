@@ -74,7 +74,7 @@ const MOST = 32;
  * @throws Error when there are more than 32 invariants
  */
 export function waitingFor(invariants: readonly AnyInvariant[]): Waiting[] {
-  if (invariants.length > MOST) throw new Error(`A run keeps at most ${String(MOST)} promises.`);
+  if (invariants.length > MOST) throw new Error(`A run keeps at most ${MOST} promises.`);
   return OCCASIONS.map((occasion) => {
     const waiting = invariants.flatMap(({ on }, index) => (on.includes(occasion) ? [index] : []));
     return {

@@ -76,8 +76,8 @@ describe('a killed process', () => {
         ],
       ],
       {
-        onMessage: (ctx, _state, { type }) => heard.push(`${String(ctx.nowUs / MS)} ${type}`),
-        onOutcome: (ctx, _state, { type, by }) => heard.push(`${String(ctx.nowUs / MS)} ${type} ${by}`),
+        onMessage: (ctx, _state, { type }) => heard.push(`${ctx.nowUs / MS} ${type}`),
+        onOutcome: (ctx, _state, { type, by }) => heard.push(`${ctx.nowUs / MS} ${type} ${by}`),
       },
     );
     const b = tinyKind({

@@ -37,17 +37,17 @@ function ticker(notes: Note[], durable = true) {
     },
     restart: (ctx, kept) => {
       const { ticks } = kept as { ticks: number };
-      note(ctx, `restarts after ${String(ticks)}`);
+      note(ctx, `restarts after ${ticks}`);
       return start(ctx, ticks);
     },
     onTimer: (ctx, state, timer) => {
       state.ticks++;
       if (state.durable) state.durable.ticks++;
-      note(ctx, `tick ${String(state.ticks)}`);
+      note(ctx, `tick ${state.ticks}`);
       ctx.repeatTimer(timer, 10 * MS);
     },
     onMessage: (ctx, _state, message) => {
-      note(ctx, `gets ${String(message.number)}`);
+      note(ctx, `gets ${message.number}`);
       if (message.role === 'request') ctx.work('serve', 4 * MS);
     },
     onWork: (ctx) => {
@@ -298,7 +298,7 @@ describe('memory', () => {
         ],
         [3, () => seen.push('never')],
       ],
-      { boot: (ctx) => seen.push(`boots at ${String(ctx.nowUs / MS)}`) },
+      { boot: (ctx) => seen.push(`boots at ${ctx.nowUs / MS}`) },
     );
     const { sim } = tinyRun(
       { nodes: { a: { kind, memoryLimitBytes: 1_000 } } },

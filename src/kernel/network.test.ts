@@ -58,7 +58,7 @@ function flights(sim: Simulation): Arrival[] {
 function drops(sim: Simulation): string[] {
   return entriesOf(sim, 'drop').map(({ subject }) => {
     const { message, why } = subject as { message: Message; why: string };
-    return `${String(message.number)} ${why}`;
+    return `${message.number} ${why}`;
   });
 }
 

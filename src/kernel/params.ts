@@ -196,7 +196,7 @@ export function heldValue<T>(spec: ParamSpec, value: T): T | string {
 
 function numberProblem(name: string, spec: NumberSpec, value: unknown): string | null {
   const unit = spec.unit === '' ? '' : ` ${spec.unit}`;
-  const range = `from ${String(spec.min)} to ${String(spec.max)}${unit}`;
+  const range = `from ${spec.min} to ${spec.max}${unit}`;
   if (typeof value !== 'number' || !Number.isFinite(value)) {
     return `${name} must be a number ${range}, not ${show(value)}.`;
   }
@@ -253,7 +253,7 @@ function boundProblem(
 }
 
 function withUnit(value: number, { unit }: NumberSpec): string {
-  return unit === '' ? String(value) : `${String(value)} ${unit}`;
+  return unit === '' ? String(value) : `${value} ${unit}`;
 }
 
 /** Advice on a value that is allowed, given the other values. */

@@ -131,7 +131,7 @@ describe('event queue', () => {
     for (let i = 0; i < 100; i++) pushEvent(q, 1_000_000 + i * 5000, 1, 0, 0, i);
     earliest(q);
     pushEvent(q, 3, 1, 0, 0, 'early');
-    for (let i = 0; i < 200; i++) pushEvent(q, 500 + i, 1, 0, 0, `e${String(i)}`);
+    for (let i = 0; i < 200; i++) pushEvent(q, 500 + i, 1, 0, 0, `e${i}`);
     expect(drain(q).slice(0, 3)).toEqual(['early', 'e0', 'e1']);
   });
 

@@ -176,7 +176,7 @@ function releaseSlot(q: EventQueue, slot: number): void {
 function growSlots(q: EventQueue): void {
   const size = q.free.length * 2;
   if (size > MAX_SLOTS)
-    throw new TooMuch(`More than ${String(MAX_SLOTS)} events are pending at once. Send less traffic.`);
+    throw new TooMuch(`More than ${MAX_SLOTS} events are pending at once. Send less traffic.`);
   const records = new Float64Array(size * STRIDE);
   records.set(q.records);
   q.records = records;

@@ -105,7 +105,7 @@ describe('streams', () => {
     const expected = take(alone, 'clients/arrivals', 300);
     const seen: number[] = [];
     for (let i = 0; i < 100; i++) {
-      take(among, `s${String(i)}/service`, (i % 3) + 1);
+      take(among, `s${i}/service`, (i % 3) + 1);
       seen.push(...take(among, 'clients/arrivals', 3));
     }
     expect(seen).toEqual(expected);
@@ -170,8 +170,7 @@ describe('nextBelow', () => {
   it.each([2, 3, 10, 100])('gives all of %d numbers the same chance', (n) => {
     const counts = new Float64Array(n);
     const draws = 200_000;
-    for (const value of draw(`below ${String(n)}`, draws, (words, at) => nextBelow(words, at, n)))
-      counts[value]++;
+    for (const value of draw(`below ${n}`, draws, (words, at) => nextBelow(words, at, n))) counts[value]++;
     const expected = draws / n;
     const chiSquare = counts.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
     expect(counts.reduce((sum, count) => sum + count)).toBe(draws);

@@ -148,7 +148,7 @@ describe('time and order', () => {
       [5, 10].map((ms): Moment => [
         ms,
         (ctx) => {
-          ctx.log(`timer ${String(ms)}`);
+          ctx.log(`timer ${ms}`);
         },
       ]),
     );
@@ -165,7 +165,7 @@ describe('time and order', () => {
         entry === 'log'
           ? (subject as Note).text
           : `${edge.input.action} ${edge.input.target} ${edge.ends ? 'ends' : ''}`;
-      return `${String(atUs / MS)} ${words.trim()}`;
+      return `${atUs / MS} ${words.trim()}`;
     });
     expect(said).toEqual([
       '2 pause c',
@@ -207,7 +207,7 @@ describe('time and order', () => {
       const before = [sim.hashHex(), sim.world.events, sim.nextUs()];
       sim.peek();
       expect([sim.hashHex(), sim.world.events, sim.nextUs()]).toEqual(before);
-      seen.push(`${String(next.atUs)} ${next.kind}`);
+      seen.push(`${next.atUs} ${next.kind}`);
       expect(sim.step()).toBe(true);
       expect(sim.world.nowUs).toBe(next.atUs);
     }

@@ -26,7 +26,7 @@ const clips = (...actions: [string, number][]) =>
       list
         .map(([fromMs, lasts, [action, value]], i) => ({
           ...during(fromMs, fromMs + lasts, action, 'a', value),
-          id: `i${String(i)}`,
+          id: `i${i}`,
         }))
         .sort((one, other) => one.atUs - other.atUs),
     );

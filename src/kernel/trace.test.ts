@@ -82,7 +82,7 @@ function why(sim: Simulation, entry: TraceEntry): string[] {
   for (let event = entry.event; event > 0;) {
     const start = all.find((one) => one.event === event);
     if (!start) break;
-    chain.push(`${start.kind} ${String(start.atUs / MS)}`);
+    chain.push(`${start.kind} ${start.atUs / MS}`);
     event = start.cause;
   }
   return chain;
@@ -111,12 +111,7 @@ describe('cause', () => {
     const { sim } = tinyRun({ nodes: { a: source, b: service }, links }, [], 60);
     notes.push(...entriesOf(sim, 'log'));
     expect(notes.map((note) => why(sim, note))).toEqual(
-      [10, 20, 30].map((ms) => [
-        `deliver ${String(ms + 4)}`,
-        `work ${String(ms + 3)}`,
-        `deliver ${String(ms + 1)}`,
-        `timer ${String(ms)}`,
-      ]),
+      [10, 20, 30].map((ms) => [`deliver ${ms + 4}`, `work ${ms + 3}`, `deliver ${ms + 1}`, `timer ${ms}`]),
     );
     expect(entriesOf(sim, 'timer').map(({ cause }) => cause)).toEqual([0, 0, 0]);
   });

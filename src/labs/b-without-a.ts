@@ -15,11 +15,11 @@ export const bWithoutA = (healsSec: number) => ({
     'c2.giveUpAfterMs': 0,
   },
   inputs: [
-    `1s..${String(healsSec)}s partition s3,c1 | s1,s2,c2`,
+    `1s..${healsSec}s partition s3,c1 | s1,s2,c2`,
     '1.1s do c1 write',
     '1.3s do c1 write',
     '1.5s do c2 write',
-    `${String(healsSec)}s..${String(healsSec + 0.1)}s crash s1`,
-    `${String(healsSec)}s crash s2`,
+    `${healsSec}s..${healsSec + 0.1}s crash s1`,
+    `${healsSec}s crash s2`,
   ],
 });

@@ -33,7 +33,7 @@ it.each(labs)(
     const broken = pressesOf(lab.scenario.seed, lab.opensAtSec).flatMap((press) =>
       judgeBeats(lab, beats, press)
         .filter(({ held }) => !held)
-        .map(({ id, says }) => `seed ${String(press.seed)} at ${String(press.atSec)} s, ${id}: ${says}`),
+        .map(({ id, says }) => `seed ${press.seed} at ${press.atSec} s, ${id}: ${says}`),
     );
     expect(broken).toEqual([]);
   },

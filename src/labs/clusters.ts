@@ -35,7 +35,7 @@ export function clusterOf(
   });
   const clients = [-155, 155].map((x, index): ScenarioNode => {
     const params = { to: group, ...client.params };
-    return { id: `c${String(index + 1)}`, kind: client.kind, group: 'clients', at: [x, 450], params };
+    return { id: `c${index + 1}`, kind: client.kind, group: 'clients', at: [x, 450], params };
   });
   const links = ids.flatMap((id, index): ScenarioLink[] => [
     ...ids.slice(index + 1).map((other) => ({ between: [id, other] as const, latencyMs: server.latencyMs })),

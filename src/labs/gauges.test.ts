@@ -58,7 +58,7 @@ function gaugesOf({ model }: Session, { index: node, kind, params }: SimNode): G
 
 /** What is wrong with the gauges of a node under a fault. */
 function liesUnder(lab: Lab, fault: string, id: string, gauges: readonly Gauge[]): string[] {
-  const session = sessionOf(lab, { inputs: [`${String(FROM_SEC)}s..${String(UNTIL_SEC)}s ${fault} ${id}`] });
+  const session = sessionOf(lab, { inputs: [`${FROM_SEC}s..${UNTIL_SEC}s ${fault} ${id}`] });
   const [before, during, restarted, back] = [
     FROM_SEC - 1e-6,
     UNTIL_SEC - 1e-6,
@@ -76,13 +76,11 @@ function liesUnder(lab: Lab, fault: string, id: string, gauges: readonly Gauge[]
     if (Number.isNaN(value)) return [];
     if (fault === 'crash') {
       const isTrue = value === restarted[index] || name in CHANGED_BY_RESTART;
-      return isTrue && of !== 'knowledge' && of !== 'measurement'
-        ? []
-        : say(`is ${String(value)} while it is down`);
+      return isTrue && of !== 'knowledge' && of !== 'measurement' ? [] : say(`is ${value} while it is down`);
     }
     if (of !== 'measurement') return [];
     const isStill = fault === 'pause' || (value === before[index] && !(name in STILL_TRUE));
-    return isStill ? say(`stands still at ${String(value)}`) : [];
+    return isStill ? say(`stands still at ${value}`) : [];
   });
 }
 

@@ -38,7 +38,7 @@ it('a request fails after three tries without a budget, and sooner only for want
       .flatMap((one) => (one.form ? [] : one.rows))
       .filter(({ end }) => end === 'failed');
   const [without, within] = [await failedIn(0), await failedIn(1)];
-  expect(new Set(without.map(({ bars, why }) => `${String(bars.length)} ${String(why)}`))).toEqual(
+  expect(new Set(without.map(({ bars, why }) => `${bars.length} ${String(why)}`))).toEqual(
     new Set(['3 undefined']),
   );
   expect(within.length).toBeGreaterThan(0);

@@ -27,7 +27,7 @@ function arrivals({ sim }: Session, { link, number }: ShownLetter): number[] {
 }
 
 function targetOf({ from, to, number }: ShownLetter): string {
-  return `${from}->${to}#${String(number)}`;
+  return `${from}->${to}#${number}`;
 }
 
 function hasProtocol({ model }: Session): boolean {

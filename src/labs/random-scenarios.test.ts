@@ -55,7 +55,7 @@ it.each(Array.from({ length: CASES / EACH_TEST }, (_, i) => i * EACH_TEST))(
       } catch (error) {
         // A limit of the simulator is no error: its sentence says what to change.
         if (error instanceof RunStopped && error.cause instanceof TooMuch) continue;
-        errors.push(`seed ${String(seed)}: ${String(error)}`);
+        errors.push(`seed ${seed}: ${String(error)}`);
       }
     }
     expect(errors).toEqual([]);

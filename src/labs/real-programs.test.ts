@@ -33,7 +33,7 @@ function medianOf(name: string, values: readonly number[]): number {
   const [least, p10, median, p90, most] = [0, 0.1, 0.5, 0.9, 1].map(
     (share) => sorted[Math.round(share * (sorted.length - 1))],
   );
-  if (IS_LONG) console.info(`${name}: ${String(median)} (${[least, p10, p90, most].join(', ')})`);
+  if (IS_LONG) console.info(`${name}: ${median} (${[least, p10, p90, most].join(', ')})`);
   return median;
 }
 
@@ -55,7 +55,7 @@ describe('etcd', PATIENT, () => {
         .goTo(0)
         .until(() => run.inMode('leader').length > 0),
     );
-    expectWithin(`etcd ${String(members)}`, secs, p10, p90);
+    expectWithin(`etcd ${members}`, secs, p10, p90);
   });
 });
 
@@ -115,10 +115,10 @@ describe('Serf', PATIENT, () => {
   it('a pause of 3 s is never death, and one of 9 s nearly always', () => {
     const shares = (IS_LONG ? [3, 5, 6, 7, 9] : [3, 9]).map((sec) => {
       const runs = Array.from(runsOf(gossip, knobs, SEEDS, 10, 10), (run) =>
-        run.give(`0s..${String(sec)}s pause m7`).goTo(sec + 6),
+        run.give(`0s..${sec}s pause m7`).goTo(sec + 6),
       );
       const share = runs.filter((run) => run.count('turnedDead') > 0).length / SEEDS;
-      return medianOf(`Serf, dead after a pause of ${String(sec)} s`, [share]);
+      return medianOf(`Serf, dead after a pause of ${sec} s`, [share]);
     });
     expect(shares[0]).toBe(0);
     expect(shares.at(-1)).toBeGreaterThan(0.9);
@@ -205,7 +205,7 @@ describe('PostgreSQL', PATIENT, () => {
             from === 'db1' && type === 'read' && status === 'completed' && sentAtUs > 8e6,
         );
       expect(reads.length).toBeGreaterThan(100);
-      return medianOf(`PostgreSQL, of ${String(reads.length)} reads`, [
+      return medianOf(`PostgreSQL, of ${reads.length} reads`, [
         reads.filter(({ body }) => (body as unknown as ReplicaAnswer).index > acknowledged).length,
       ]);
     });

@@ -55,9 +55,7 @@ it(
   'the clients of a chat spread over the gateways when they start again and are refused',
   { timeout: 60_000 },
   () => {
-    const run = viewOf(
-      runFor(chat, 35, { inputs: [1, 2, 3, 4, 5].map((i) => `1s..7s crash crowd${String(i)}`) }),
-    );
+    const run = viewOf(runFor(chat, 35, { inputs: [1, 2, 3, 4, 5].map((i) => `1s..7s crash crowd${i}`) }));
     for (const gateway of ['gateway1', 'gateway2'])
       expect(run.mean(`${gateway}.connections`, 34) / 20_000).toBeCloseTo(0.5, 1);
   },

@@ -18,4 +18,4 @@ export const GOODS = [
 ];
 
 /** All whole prices from $10 to $98, mixed. */
-export const PRICES = Array.from({ length: 89 }, (_, i) => `$${String(10 + ((30 + i * 37) % 89))}`);
+export const PRICES = Array.from({ length: 89 }, (_, i) => `$${10 + ((30 + i * 37) % 89)}`);

@@ -51,7 +51,7 @@ function pairsOf(id: string, { scenario }: Lab): string[][] {
 }
 
 function during({ atSec, untilSec }: typeof FIRST, fault: string): string {
-  return `${String(atSec)}s..${String(untilSec)}s ${fault}`;
+  return `${atSec}s..${untilSec}s ${fault}`;
 }
 
 function runWith(session: Session, inputs: readonly string[]): void {
@@ -76,7 +76,7 @@ function wrongBlame(session: Session, text: string, alone: ReturnType<typeof sin
     !text.includes('because of this') &&
     failed > 1.3 * alone.failed + 3
   )
-    return [`with the first fault alone only ${String(alone.failed)} of ${String(failed)} fail`];
+    return [`with the first fault alone only ${alone.failed} of ${failed} fail`];
   const addsNothing = failed >= 10 && failed === alone.failed && answered === alone.answered;
   const tellsLosses = /\d requests (from .* )?(failed|got|were)/.test(text);
   return addsNothing && tellsLosses && !blamesFirst ? ['the second fault has caused none of it'] : [];
@@ -108,7 +108,7 @@ describe('the line with two faults', { timeout: LONG ? 1_800_000 : 60_000 }, () 
         const text = textOf(told.parts);
         const blame = i < alone.length ? wrongBlame(session, text, alone[i]) : [];
         return [...falsehoodsOf(session, told), ...blame].map(
-          (problem) => `${first}, ${second}, at ${String(sec)} s: “${text}” But: ${problem}`,
+          (problem) => `${first}, ${second}, at ${sec} s: “${text}” But: ${problem}`,
         );
       });
     });

@@ -35,7 +35,7 @@ async function livedIn(id: string): Promise<{ lab: Lab; session: Session }> {
 function breakIt(session: Session, deed: string, untilSec = ''): void {
   adopt(session, createLog());
   session.refusals.take();
-  adopt(session, createLog(inputsOf([`${String(AT_SEC)}s${untilSec} ${deed}`])));
+  adopt(session, createLog(inputsOf([`${AT_SEC}s${untilSec} ${deed}`])));
 }
 
 /** The line so many seconds after the deed. */
@@ -128,10 +128,10 @@ describe.each(testedLabs.map(({ id }) => id))('%s', { timeout: LONG ? 600_000 : 
     });
     session.seek(AT_SEC * US_PER_S - 1);
     for (const fault of faultsOf(lab)) {
-      breakIt(session, fault, `..${String(AT_SEC + 8)}s`);
+      breakIt(session, fault, `..${AT_SEC + 8}s`);
       const lines = times.map((sec, i) => {
         const told = lineAt(session, sec);
-        const text = `${fault}, ${String(sec)} s later: ${textOf(told.parts)}`;
+        const text = `${fault}, ${sec} s later: ${textOf(told.parts)}`;
         expect(untouched(session, told, calm[i]), text).toEqual([]);
         expect(falsehoodsOf(session, told), text).toEqual([]);
         expect(deniesLoss(session, told), text).toBe(false);

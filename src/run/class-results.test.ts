@@ -58,7 +58,7 @@ async function tableFor(text: string) {
 }
 
 const wrap = (text: string, width: number, between: string): string =>
-  (text.match(new RegExp(`.{1,${String(width)}}`, 'gs')) ?? []).join(between);
+  (text.match(new RegExp(`.{1,${width}}`, 'gs')) ?? []).join(between);
 
 const FORMS: Record<string, (link: string) => string> = {
   'a sentence': (link) => `Here (${link}), thanks.`,

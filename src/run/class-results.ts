@@ -102,7 +102,7 @@ function unreadWords({ place, near }: Sighted, problem: string, names: readonly 
 }
 
 function placeOf({ name }: Source, { line, near }: Pick<FoundLink, 'line' | 'near'>): string {
-  return `${oneLine(name)}, line ${String(line)}${near === '' ? '' : `, at “${near}”`}`;
+  return `${oneLine(name)}, line ${line}${near === '' ? '' : `, at “${near}”`}`;
 }
 
 function textOf(source: Source): Checked<string> {
@@ -113,7 +113,7 @@ function textOf(source: Source): Checked<string> {
   return read.ok ? { ok: true, value: read.value.text } : read;
 }
 
-export const TOO_LARGE = `it has more than ${String(CLASS_LIMITS.bytes / 1e6)} MB`;
+export const TOO_LARGE = `it has more than ${CLASS_LIMITS.bytes / 1e6} MB`;
 
 function linksIn(source: Source, files: Known[], unread: string[]): Sighted[] {
   const name = oneLine(source.name);
@@ -160,8 +160,7 @@ async function ownGuideOf({ version, packed }: Packed): Promise<Checked<Known>> 
   try {
     const own = text.ok ? checkGuide(JSON.parse(text.value)) : null;
     if (own?.ok === false) return refused(`its guide cannot be read. ${own.problem}`);
-    if (own)
-      return { ok: true, value: ownKnown(own.value, `/${own.value.lab}/g/${String(version)}.${packed}.e`) };
+    if (own) return { ok: true, value: ownKnown(own.value, `/${own.value.lab}/g/${version}.${packed}.e`) };
   } catch {
     // It is no JSON.
   }
@@ -214,7 +213,7 @@ class Piles {
     const fits = ({ mark }: Known): boolean => mark === read.value.mark;
     // A link whose first part is damaged finds its guide among those of the others.
     const guide = known?.ok && fits(known.value) ? known.value : this.known.find(fits);
-    if (guide) return this.put(link, guide, read.value, `${String(version)}.${packed}.e`);
+    if (guide) return this.put(link, guide, read.value, `${version}.${packed}.e`);
     const who = `the result of “${read.value.name}”`;
     if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER}`;
     return `${who} has no whole guide in its link. Add the file of its guide, or the link to it.`;

@@ -115,7 +115,7 @@ function copied(input: Input, id: string, atUs: number): Input {
 }
 
 function wholeTime(us: number): number {
-  if (!Number.isFinite(us) || us < 0) throw new EditProblem(`There is no moment ${String(us)}.`);
+  if (!Number.isFinite(us) || us < 0) throw new EditProblem(`There is no moment ${us}.`);
   return Math.round(us);
 }
 

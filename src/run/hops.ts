@@ -133,7 +133,7 @@ class Reader {
 }
 
 function keyOf(caller: string, { call, attempt }: Message): string {
-  return `${caller} ${String(call)} ${String(attempt)}`;
+  return `${caller} ${call} ${attempt}`;
 }
 
 /** Sets the end of calls without an answer. They reached their limit, or another copy was faster. */

@@ -36,7 +36,7 @@ function join(...files: string[][]): string | string[] {
   const joining = new Joining<Place>();
   for (const [file, lines] of files.entries()) {
     for (const [line, text] of lines.entries()) {
-      const name = `line ${String(line + 1)} of file ${String(file + 1)}`;
+      const name = `line ${line + 1} of file ${file + 1}`;
       const problem = joining.note(parseShardLine(text), { name, text });
       if (problem !== null) return problem;
     }
@@ -48,7 +48,7 @@ function join(...files: string[][]): string | string[] {
 
 describe('shards of a sweep', () => {
   it('come together in the order of the whole, however they are cut and given', () => {
-    const whole = Array.from({ length: 12 }, (_, run) => `{"seed":${String(run)}}`);
+    const whole = Array.from({ length: 12 }, (_, run) => `{"seed":${run}}`);
     for (const of of [1, 2, 3, 5, 12, 20]) {
       const files = Array.from({ length: of }, (_, i) => linesOf(i + 1, of));
       expect(join(...files)).toEqual(whole);

@@ -29,7 +29,7 @@ export function markOf(plan: SweepPlan, { part, of }: Shard): (run: number) => S
   const text = JSON.stringify([ENGINE_REVISION, plan]);
   const id = [1, 2].map((seed) => murmur3(text, seed).toString(16).padStart(8, '0')).join('');
   const runs = runCount(plan);
-  return (run) => ({ id, run: run + 1, runs, shard: `${String(part)}/${String(of)}` });
+  return (run) => ({ id, run: run + 1, runs, shard: `${part}/${of}` });
 }
 
 /** Reads a line; null when it is not a line of a shard. */
@@ -93,9 +93,9 @@ export class Joining<P extends { name: string }> {
     const named = [...parts]
       .sort((a, b) => a - b)
       .slice(0, 5)
-      .map((part) => `${String(part)}/${String(of)}`);
-    const others = parts.size > named.length ? [`${String(parts.size - named.length)} more`] : [];
-    return `Of ${String(runs)} runs ${String(missing)} are missing, all from shard ${[...named, ...others].join(', ')}.`;
+      .map((part) => `${part}/${of}`);
+    const others = parts.size > named.length ? [`${parts.size - named.length} more`] : [];
+    return `Of ${runs} runs ${missing} are missing, all from shard ${[...named, ...others].join(', ')}.`;
   }
 
   /** The positions of the lines, in the order of the whole sweep. */

@@ -13,7 +13,7 @@ const BUSY = { timeout: 60_000 };
 
 function journeyOf(session: Session, request: number): Journey {
   const { journey } = showJourneys(session, { which: 'request', request });
-  if (journey === null) throw new Error(`There is no request ${String(request)}.`);
+  if (journey === null) throw new Error(`There is no request ${request}.`);
   return journey;
 }
 
@@ -43,10 +43,10 @@ describe('the critical path', BUSY, () => {
       if (!good) continue;
       let atUs = startedUs;
       for (const { fromUs, toUs } of criticalOf(journeyOf(session, request))) {
-        expect(fromUs, `request ${String(request)}`).toBe(atUs);
+        expect(fromUs, `request ${request}`).toBe(atUs);
         atUs = toUs;
       }
-      expect(atUs, `request ${String(request)}`).toBe(endedUs);
+      expect(atUs, `request ${request}`).toBe(endedUs);
     }
   });
 });

@@ -98,7 +98,7 @@ export function findKeys(form: Form): Found {
   const lines = body.map(({ row }) => row.text);
   const keys = form.kind === 'counted' ? 1 : placeOfKeys(form, lines, columns, kinds, titles);
   const all = columns.map((values, place) => ({
-    title: titles?.[place] || `column ${String(place + 1)}`,
+    title: titles?.[place] || `column ${place + 1}`,
     values: [...new Set(values)].filter((value) => value !== '').slice(0, VALUES_SHOWN),
   }));
   return { ...found, columns: { all, keys } };

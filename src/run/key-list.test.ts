@@ -180,12 +180,12 @@ describe('the column with the keys is found', () => {
     const arc = '10 4 0 1\n20 1 0 2\n10 4 0 3';
     const lrb = '1 10 120\n2 20 64\n3 10 120';
     expect([spc, cambridge, arc, lrb].map((text) => found(text))).toEqual(
-      [2, 5, 1, 2].map((column) => [`column ${String(column)}`, '10', '20', '10']),
+      [2, 5, 1, 2].map((column) => [`column ${column}`, '10', '20', '10']),
     );
   });
 
   it('though a cell here and there is a misprint, or what a spreadsheet could not compute', () => {
-    const rows = Array.from({ length: 12 }, (_, i) => `${String(i)}\tkey ${String(i % 5)}`);
+    const rows = Array.from({ length: 12 }, (_, i) => `${i}\tkey ${i % 5}`);
     for (const odd of ['#DIV/0!', 'about 3', 'n/a', '']) {
       const text = rows.map((row, i) => (i === 3 ? row.replace(/^\d+/, odd) : row)).join('\n');
       expect(found(text)).toEqual(found(rows.join('\n')));

@@ -257,7 +257,7 @@ function numberedForm(text: string): 'table' | 'counted' | null {
     .split(/[\r\n]+/)
     .filter((line) => line.trim() !== '');
   if (text.length > HEAD_CHARS) lines.pop();
-  if (lines.length > 1 && lines.every((line, i) => new RegExp(`^ *${String(i + 1)}[.):] +\\S`).test(line)))
+  if (lines.length > 1 && lines.every((line, i) => new RegExp(`^ *${i + 1}[.):] +\\S`).test(line)))
     return 'table';
   const counts: number[] = [];
   const ends = new Set<number>();

@@ -8,7 +8,7 @@ const LONGEST = 250;
 /** The number of lines that are named for each kind of problem. */
 const LINES_NAMED = 5;
 
-const LONG = `longer than ${String(LONGEST)} characters`;
+const LONG = `longer than ${LONGEST} characters`;
 const CONTROL = 'no text: it holds characters that cannot be shown';
 /** The reasons why a line is not a key, for one line and for several. */
 const REASONS = {

@@ -9,7 +9,7 @@ import { balancing } from './testing/sessions';
 
 const inputs = (...texts: string[]): Input[] =>
   texts.map((text, index) => {
-    const parsed = parseInput(text, `i${String(index + 1)}`);
+    const parsed = parseInput(text, `i${index + 1}`);
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });
@@ -75,7 +75,7 @@ describe('clips', () => {
 
   const shown = (...texts: string[]): string[] =>
     lasting(clipsOf(inputs(...texts))).map(({ input, endsAtUs, closedEarly }) => {
-      const end = endsAtUs === null ? 'open' : `${String(endsAtUs / 1e6)}${closedEarly ? ' early' : ''}`;
+      const end = endsAtUs === null ? 'open' : `${endsAtUs / 1e6}${closedEarly ? ' early' : ''}`;
       return `${input.action} ${input.target}: ${end}`;
     });
 

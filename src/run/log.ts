@@ -86,15 +86,15 @@ export function addInput(
 
 function freshBranchId(log: InputLog): string {
   const numbers = log.branches.map(({ id }) => Number(/^b(\d+)$/.exec(id)?.[1] ?? 0));
-  return `b${String(Math.max(...numbers) + 1)}`;
+  return `b${Math.max(...numbers) + 1}`;
 }
 
 /** A title that no other branch has. A number is added when the title exists. */
 function freshTitle(log: InputLog, title: string): string {
   const taken = new Set(log.branches.map((branch) => branch.title));
   let number = 1;
-  while (taken.has(number === 1 ? title : `${title} (${String(number)})`)) number++;
-  return number === 1 ? title : `${title} (${String(number)})`;
+  while (taken.has(number === 1 ? title : `${title} (${number})`)) number++;
+  return number === 1 ? title : `${title} (${number})`;
 }
 
 /** The time up to which two branches are the same. */
@@ -125,8 +125,8 @@ function limitsOf(log: InputLog, id: string): Map<string, number> {
 export function freshInputId(log: InputLog): string {
   const used = new Set(log.branches.flatMap((branch) => branch.inputs.map((input) => input.id)));
   let number = used.size + 1;
-  while (used.has(`i${String(number)}`)) number++;
-  return `i${String(number)}`;
+  while (used.has(`i${number}`)) number++;
+  return `i${number}`;
 }
 
 /** An input as the timeline draws it, with its actual end. */

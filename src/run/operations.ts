@@ -148,13 +148,13 @@ function judge(recorded: readonly Recorded[]): Judged {
   for (const { command } of operations) byKey.set(command.key, (byKey.get(command.key) ?? 0) + 1);
   const none = { flaw: null, effects: new Map(), failing: new Set<never>(), misfit: null };
   if ([...byKey.values()].some((count) => count > MOST_OPERATIONS)) {
-    const says = `A key has more than ${String(MOST_OPERATIONS)} operations: they are not checked any more.`;
+    const says = `A key has more than ${MOST_OPERATIONS} operations: they are not checked any more.`;
     return { ...none, verdict: 'unknown', says };
   }
   const verdict = checkHistory(keyValueModel(), operations, MOST_CONFIGURATIONS);
   if (verdict.verdict === 'notLinearizable') return judgedBy(flawOf(recorded, verdict));
   if (verdict.verdict === 'unknown') return { ...none, verdict: 'unknown', says: verdict.sentence };
-  const says = `One order explains all ${String(operations.length)} operations.`;
+  const says = `One order explains all ${operations.length} operations.`;
   const effects = effectsOf(verdict.order.map((index) => recorded[index]));
   return { ...none, verdict: 'linearizable', says, effects };
 }

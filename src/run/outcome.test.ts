@@ -86,9 +86,7 @@ describe('a promise', () => {
 describe('a mode', () => {
   const two: OutcomeCondition = { mode: 'leader', of: 'g', atLeast: 2 };
   const group = (...plans: Moment[][]) => ({
-    nodes: Object.fromEntries(
-      plans.map((plan, index) => [`n${String(index)}`, { kind: node(...plan), group: 'g' }]),
-    ),
+    nodes: Object.fromEntries(plans.map((plan, index) => [`n${index}`, { kind: node(...plan), group: 'g' }])),
   });
 
   it('is found when so many are in it at the same instant', () => {

@@ -53,7 +53,7 @@ export function outcomeProblem(
     const size = model.groups.get(when.of)?.length ?? 0;
     if (size === 0) return say(`is about ${when.of}, which is no node or group`);
     const fits = Number.isInteger(when.atLeast) && when.atLeast >= 1 && when.atLeast <= size;
-    return fits ? null : say(`needs a whole number from 1 to ${String(size)} of ${when.of}`);
+    return fits ? null : say(`needs a whole number from 1 to ${size} of ${when.of}`);
   }
   const wrong = metricProblem(when, model);
   return wrong === null ? null : say(wrong);

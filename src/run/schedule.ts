@@ -103,9 +103,7 @@ export function drawSchedule(menu: FaultMenu, rules: ScheduleRules, seed: number
   const below = (n: number): number => nextBelow(streams.words, offset, n);
   const count = menu.length === 0 ? 0 : below(rules.maxFaults + 1);
   const drawn = Array.from({ length: count }, () => drawFault(menu, rules, below));
-  return drawn
-    .sort((a, b) => a.atUs - b.atUs)
-    .map((input, index) => ({ ...input, id: `f${String(index + 1)}` }));
+  return drawn.sort((a, b) => a.atUs - b.atUs).map((input, index) => ({ ...input, id: `f${index + 1}` }));
 }
 
 type Below = (n: number) => number;

@@ -172,7 +172,7 @@ function make(session: Session, move: Move): void {
     for (let i = 0; i < Math.abs(move.steps); i++)
       if (move.steps > 0) session.stepEvent();
       else session.stepEventBack();
-  } else session.switchBranch(`b${String(move.branch % session.log.branches.length)}`);
+  } else session.switchBranch(`b${move.branch % session.log.branches.length}`);
 }
 
 describe('acting', () => {

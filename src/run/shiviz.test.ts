@@ -73,7 +73,7 @@ describe('the log for ShiViz', () => {
     const entries = Array.from({ length: entryCount(recorder) }, (_, i) => entryAt(recorder, i));
     const sends = new Map<string, Logged>();
     const keyOf = ({ subject }: TraceEntry): string =>
-      `${String((subject as Message).link)} ${String((subject as Message).number)}`;
+      `${(subject as Message).link} ${(subject as Message).number}`;
     // The messages are in the same order in the trace and in the log.
     const told = events.filter(({ event }) => / (sends|gets) /.test(event));
     const messages = entries.filter(({ kind }) => kind === 'send' || kind === 'deliver');

@@ -86,7 +86,7 @@ export class ShivizWriter {
       this.isCut = true;
       return clock;
     }
-    const fields = [...clock].map(([name, count]) => `${JSON.stringify(name)}:${String(count)}`);
+    const fields = [...clock].map(([name, count]) => `${JSON.stringify(name)}:${count}`);
     this.lines.push(
       `${(atUs / 1e6).toFixed(6)} ${text.replaceAll('\n', ' ')}`,
       `${host} {${fields.join(', ')}}`,
@@ -108,7 +108,7 @@ export class ShivizWriter {
 }
 
 function keyOf({ link, number }: Message): string {
-  return `${String(link)} ${String(number)}`;
+  return `${link} ${number}`;
 }
 
 /**

@@ -95,7 +95,7 @@ describe('what makes no sense is said before anything runs', () => {
     [
       {
         axes: [0, 1].map((i) => ({
-          target: `n${String(i)}.x`,
+          target: `n${i}.x`,
           values: Array.from({ length: 200 }, (_, j) => j),
         })),
       },
@@ -122,13 +122,13 @@ describe('results that come as they please', () => {
         (order) => {
           const taken: number[] = [];
           const book = new InOrder<string>((value, place) => {
-            expect(value).toBe(`v${String(place)}`);
+            expect(value).toBe(`v${place}`);
             taken.push(place);
           });
           const come = new Set<number>();
           for (const place of order) {
             come.add(place);
-            book.note(place, `v${String(place)}`);
+            book.note(place, `v${place}`);
             let whole = 0;
             while (come.has(whole)) whole++;
             expect(taken).toHaveLength(whole);

@@ -24,7 +24,7 @@ function modelAt(plan: SweepPlan, point: number): Model {
 export function checkSweep(plan: SweepPlan): void {
   const targets = plan.axes.map(({ target }) => target);
   if (targets.length > 2) {
-    throw new ScenarioProblem(`A sweep varies at most two knobs, not ${String(targets.length)}.`);
+    throw new ScenarioProblem(`A sweep varies at most two knobs, not ${targets.length}.`);
   }
   if (targets.length === 2 && targets[0] === targets[1])
     throw new ScenarioProblem(`${targets[0]} is varied twice.`);
@@ -34,7 +34,7 @@ export function checkSweep(plan: SweepPlan): void {
   const runs = runCount(plan);
   if (points > MOST_POINTS || runs > MOST_RUNS) {
     throw new ScenarioProblem(
-      `A sweep has at most ${String(MOST_POINTS)} points and ${String(MOST_RUNS)} runs, not ${String(points)} and ${String(runs)}.`,
+      `A sweep has at most ${MOST_POINTS} points and ${MOST_RUNS} runs, not ${points} and ${runs}.`,
     );
   }
   for (let point = 0; point < points; point++) modelAt(plan, point);

@@ -13,8 +13,7 @@ const ROLE = /(?<![\w-])(?:the\s+|an?\s+)?\$?(leader|primary|follower)(?!\w|-\w)
 
 /** Reads `crash s5`, `crash the leader`, `0s..5s cut leader<->s1` or `lb.strategy=powerOfTwo`. */
 export function typedAct(session: Session, typed: string): TypedAct {
-  if (typed.length > LONGEST)
-    return { ok: false, problem: `An input has at most ${String(LONGEST)} characters.` };
+  if (typed.length > LONGEST) return { ok: false, problem: `An input has at most ${LONGEST} characters.` };
   const given = typed.trim();
   const words = withNodes(session, given.replace(/^([\w$-]+\.\w+)\s*=\s*/, 'set $1 '));
   if (typeof words !== 'string')

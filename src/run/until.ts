@@ -205,7 +205,7 @@ function toReading(
         if (reading !== null) {
           return {
             state: 'there',
-            says: `${chart.title}, ${line}: ${String(Number(reading.toPrecision(4)))} ${chart.unit}`.trim(),
+            says: `${chart.title}, ${line}: ${Number(reading.toPrecision(4))} ${chart.unit}`.trim(),
           };
         }
         if (lookUs >= limitUs) return MISSED;

@@ -253,6 +253,6 @@ group('rows of the log', () => {
 
   it('name messages as inputs do', () => {
     const [message] = entriesOf(session.sim, 'deliver').map(({ subject }) => subject as Message);
-    expect(messageName(message)).toBe(`${message.from}->${message.to}#${String(message.number)}`);
+    expect(messageName(message)).toBe(`${message.from}->${message.to}#${message.number}`);
   });
 });

@@ -11,12 +11,12 @@ import { inputWords } from '../scenario/words';
 
 /** The name of a message as in inputs: `lb->s1#17`. */
 export function messageName(message: Message): string {
-  return `${message.from}->${message.to}#${String(message.number)}`;
+  return `${message.from}->${message.to}#${message.number}`;
 }
 
 /** A message in words: `read of request 412`, or the outcome of a reply. */
 export function aboutMessage(message: Message): string {
-  const request = message.request > 0 ? ` of request ${String(message.request)}` : '';
+  const request = message.request > 0 ? ` of request ${message.request}` : '';
   if (message.connection) return `“connection ${message.connection}”${request}`;
   if (message.role === 'reply') return `${STATUS_WORDS[message.status ?? 'completed']} reply${request}`;
   return `${message.type}${request}`;

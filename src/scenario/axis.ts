@@ -47,7 +47,7 @@ function problem(sentence: string): Checked<never> {
 }
 
 function tooMany(target: string): Checked<never> {
-  return problem(`${target} is given more than ${String(MOST_VALUES)} values.`);
+  return problem(`${target} is given more than ${MOST_VALUES} values.`);
 }
 
 function parseItem(target: string, item: string, valueOf: ValueOf): Checked<ParamValue[]> {

@@ -13,8 +13,8 @@ export const between = (min: number, max: number) =>
   v.pipe(
     v.number('must be a number'),
     v.finite('must be a finite number'),
-    v.minValue(min, `must be at least ${String(min)}`),
-    v.maxValue(max, `must be at most ${String(max)}`),
+    v.minValue(min, `must be at least ${min}`),
+    v.maxValue(max, `must be at most ${max}`),
   );
 
 /** A whole number in a range. */
@@ -23,10 +23,7 @@ export const wholeBetween = (min: number, max: number) =>
 
 /** A text of at most so many characters. */
 export const textOf = (length: number) =>
-  v.pipe(
-    v.string('must be a text'),
-    v.maxLength(length, `must be at most ${String(length)} characters long`),
-  );
+  v.pipe(v.string('must be a text'), v.maxLength(length, `must be at most ${length} characters long`));
 
 /**
  * An id of a node, a group, a lab, an input or a branch. Names of properties that every object has are not allowed.
@@ -80,7 +77,7 @@ function shorten(text: string): string {
 export function listOf<T extends v.GenericSchema>(item: T, most: number, things: string) {
   return v.pipe(
     v.array(v.unknown(), 'must be a list'),
-    v.maxLength(most, `must hold at most ${String(most)} ${things}`),
+    v.maxLength(most, `must hold at most ${most} ${things}`),
     v.array(item),
   );
 }
@@ -106,9 +103,7 @@ const PLAIN = {};
 
 function findOutlaw(value: unknown, depth: number): Outlaw | null {
   if (typeof value === 'number')
-    return Number.isFinite(value)
-      ? null
-      : { path: [], says: `must be a finite number; it is ${String(value)}` };
+    return Number.isFinite(value) ? null : { path: [], says: `must be a finite number; it is ${value}` };
   if (typeof value !== 'object' || value === null) return null;
   if (depth >= DEPTH) return { path: [], says: 'is nested too deep' };
   const below = (key: string | number, item: unknown): Outlaw | null => {

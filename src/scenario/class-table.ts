@@ -140,7 +140,7 @@ export function tableOf({ guide, rights, marked, copies }: ClassResults): ClassT
   const counting = rows.filter(({ isReplaced }) => !isReplaced);
   const columns = items.map(({ kind, says, right }, i): Column => {
     const alike = items.filter((item) => item.kind === kind);
-    const label = alike.length > 1 ? `${kind} ${String(alike.indexOf(items[i]) + 1)}` : kind;
+    const label = alike.length > 1 ? `${kind} ${alike.indexOf(items[i]) + 1}` : kind;
     const good = counting.filter(({ cells }) => isGood(cells[i])).length;
     return { kind, label, says: oneLine(says), right: oneLine(right), good };
   });
@@ -157,7 +157,7 @@ function isGood({ outcome }: Cell): boolean {
 }
 
 function findingsOf(columns: readonly Column[], students: number): string[] {
-  const share = (good: number): string => `${String(good)} of ${String(students)}`;
+  const share = (good: number): string => `${good} of ${students}`;
   const questions = columns.filter(({ kind }) => kind === 'Question');
   const least = Math.min(...questions.map(({ good }) => good));
   const hardest = questions.some(({ good }) => good > least)

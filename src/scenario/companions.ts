@@ -104,7 +104,7 @@ const enoughMembers: Rule = ({ kind, params }, own) => {
   const group = wireOf(own, ref);
   if (!group || group.to.length >= Number(params[count])) return [];
   return [
-    `{me}.${count} is ${String(params[count])}, but ${group.name} has only ${String(group.to.length)}. Add members, or lower it.`,
+    `{me}.${count} is ${String(params[count])}, but ${group.name} has only ${group.to.length}. Add members, or lower it.`,
   ];
 };
 

@@ -23,7 +23,7 @@ export function experimentSetup(
   beside: boolean,
 ): ExperimentSetup {
   const inputs = (experiment.inputs ?? []).map((text, index) => {
-    const parsed = parseInput(text, `e${String(index + 1)}`);
+    const parsed = parseInput(text, `e${index + 1}`);
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });

@@ -173,7 +173,7 @@ export function checkGuide(content: unknown, whereabouts = NOWHERE): Checked<Own
     if (says !== null)
       return {
         ok: false,
-        problem: withPlace(`Stop ${String(index + 1)} ${says}`, whereabouts(['stops', index])),
+        problem: withPlace(`Stop ${index + 1} ${says}`, whereabouts(['stops', index])),
       };
   }
   const own =

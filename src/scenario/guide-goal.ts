@@ -114,9 +114,7 @@ export function knobsProblem(trouble: Trouble, goal: Goal, turned: KnobValues): 
   if (other !== undefined)
     return `Turning ${other} is not allowed: it ${fixedBecause(trouble, other) ?? 'is no knob of this task'}.`;
   const { most = Infinity } = goal;
-  return targets.length > most
-    ? `${String(targets.length)} knobs were turned, of at most ${String(most)}.`
-    : null;
+  return targets.length > most ? `${targets.length} knobs were turned, of at most ${most}.` : null;
 }
 
 /** What the visitor may do: `Turn any knob.` */
@@ -143,8 +141,8 @@ export function judgedWords({ aims }: Goal, { figures, hung, refusal }: Judged):
   const words = aims.map((aim, i) => {
     const figure = figures[i] ?? null;
     if (i !== waited || hung === 0 || figure === null) return figureWords(aim, figure);
-    const wait = `no answer ${String(PATIENCE_SEC)}\u00a0s after the stop`;
-    return `${figureWords(aim, figure - hung)}, and ${String(hung)} hung (${wait})`;
+    const wait = `no answer ${PATIENCE_SEC}\u00a0s after the stop`;
+    return `${figureWords(aim, figure - hung)}, and ${hung} hung (${wait})`;
   });
   return refusal?.replace(/\.$/, '') ?? words.join(', ');
 }

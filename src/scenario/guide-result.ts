@@ -49,9 +49,7 @@ function sorted(data: unknown): unknown {
 
 /** For each stop the number of the guess, or 0, and `y` or `n` for the task. */
 export function workCode({ stops }: Pick<Guide, 'stops'>, { guesses, done }: Omit<Work, 'tries'>): string {
-  return stops
-    .map((_, i) => `${String(i in guesses ? guesses[i] + 1 : 0)}${done.includes(i) ? 'y' : 'n'}`)
-    .join('');
+  return stops.map((_, i) => `${i in guesses ? guesses[i] + 1 : 0}${done.includes(i) ? 'y' : 'n'}`).join('');
 }
 
 /** @returns null when the answers do not fit the guide */
@@ -108,7 +106,7 @@ const CHECK_DIGITS = 8;
 /** What follows `/r/`: `2.<packed>.e`. Digits before the JSON show whether a character has changed on the way. */
 export async function resultCode(result: Result): Promise<string> {
   const json = JSON.stringify(writeResult(result));
-  return `${String(RESULT_VERSION)}.${await pack(digitsOf(json) + json)}.e`;
+  return `${RESULT_VERSION}.${await pack(digitsOf(json) + json)}.e`;
 }
 
 /** Reads the packed part of a result. A problem is the end of a sentence. */

@@ -116,7 +116,7 @@ export function runStartOf({ stops }: Guide, index: number): number {
 export function taskInput({ stops }: Guide, index: number): Input | null {
   const stop = stops[index];
   if (!stop.task) return null;
-  const parsed = parseInput(`0s ${stop.task.does}`, `t${String(index + 1)}`);
+  const parsed = parseInput(`0s ${stop.task.does}`, `t${index + 1}`);
   if (!parsed.ok) throw new Error(parsed.problem);
   const atUs = stopUs(stop) + 1;
   const { untilUs } = parsed.value;

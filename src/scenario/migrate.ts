@@ -20,16 +20,16 @@ export function migrate(
     return problem(version === undefined ? 'has no version' : 'has a version that is no whole number');
   }
   if (version > latest)
-    return problem(`is of version ${String(version)}, and this page knows versions up to ${String(latest)}`);
+    return problem(`is of version ${version}, and this page knows versions up to ${latest}`);
   let current = content;
   for (let from = version; from < latest; from++) {
     if (!Object.hasOwn(migrations, from))
-      return problem(`is of version ${String(version)}, which is older than any this page knows`);
+      return problem(`is of version ${version}, which is older than any this page knows`);
     if (typeof current !== 'object' || current === null) return problem('holds no fields');
     try {
       current = migrations[from](current as Readonly<Record<string, unknown>>);
     } catch {
-      return problem(`could not be brought from version ${String(from)} to ${String(from + 1)}`);
+      return problem(`could not be brought from version ${from} to ${from + 1}`);
     }
   }
   return { ok: true, value: current };

@@ -42,7 +42,7 @@ describe('a node that names another', () => {
 
   it('is refused when all together need more links than there can be', () => {
     const many = (name: string, kind: string) =>
-      Array.from({ length: 60 }, (_, i) => ({ ...api, id: `${name}${String(i)}`, kind, group: name }));
+      Array.from({ length: 60 }, (_, i) => ({ ...api, id: `${name}${i}`, kind, group: name }));
     const sources = many('clients', 'traffic-source').map((node) => ({ ...node, params: { to: 'servers' } }));
     const build = () => buildModel(scenarioOf([...sources, ...many('servers', 'service')]));
     expect(build).toThrow('The nodes need 3,600 links to those they name; at most 2,000 are possible.');

@@ -62,7 +62,7 @@ describe('a short form that makes no sense', () => {
     [
       'stretches of a million inputs',
       { ...good, b: [[[0, 1_000_000], 5]] },
-      `must hold at most ${String(MOMENT_LIMITS.inputs)} inputs`,
+      `must hold at most ${MOMENT_LIMITS.inputs} inputs`,
     ],
     [
       'stretches from below zero',
@@ -72,7 +72,7 @@ describe('a short form that makes no sense', () => {
     [
       'a million branches',
       { ...good, b: Array.from({ length: 1_000_000 }, () => [[], 5]) },
-      `branches of the moment must hold at most ${String(MOMENT_LIMITS.branches)} branches`,
+      `branches of the moment must hold at most ${MOMENT_LIMITS.branches} branches`,
     ],
     ['a parent that is not there', { ...good, b: [[[], 5, 0, 7]] }, 'branches.0.parentId of the moment'],
     ['a branch that is its own parent', { ...good, b: [[[], 5, 0, 1]] }, 'branches.0 of the moment left b0'],

@@ -75,8 +75,8 @@ function shortSelection(selection: NonNullable<WrittenMoment['selection']>): unk
   return ['m', selection.link, selection.number];
 }
 
-const inputId = (index: number): string => `i${String(index + 1)}`;
-const branchId = (index: number): string => `b${String(index)}`;
+const inputId = (index: number): string => `i${index + 1}`;
+const branchId = (index: number): string => `b${index}`;
 
 /** A list without the zeros at its end. */
 function trimmed(list: unknown[]): unknown[] {

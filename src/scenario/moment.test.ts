@@ -51,7 +51,7 @@ describe('a moment in the form of files', () => {
 describe('a moment that makes no sense', () => {
   const inputs = written().inputs as Record<string, unknown>[];
   const branches = written().branches as Record<string, unknown>[];
-  const huge = Array.from({ length: 1_000_000 }, (_, i) => ({ ...inputs[0], id: `i${String(i)}` }));
+  const huge = Array.from({ length: 1_000_000 }, (_, i) => ({ ...inputs[0], id: `i${i}` }));
   const rows: [what: string, content: unknown, sentence: string][] = [
     ['is a list', [], 'The moment must be an object.'],
     ['is nothing', null, 'The moment must be an object.'],
@@ -102,7 +102,7 @@ describe('a moment that makes no sense', () => {
     [
       'holds a million inputs',
       written({ inputs: huge }),
-      `inputs of the moment must hold at most ${String(MOMENT_LIMITS.inputs)} inputs; it is 1000000.`,
+      `inputs of the moment must hold at most ${MOMENT_LIMITS.inputs} inputs; it is 1000000.`,
     ],
     [
       'does what cannot be done',

@@ -137,7 +137,7 @@ export const knobs = v.pipe(
   ),
   v.check(
     (table) => Object.keys(table).length <= MOMENT_LIMITS.knobs,
-    `must hold at most ${String(MOMENT_LIMITS.knobs)} knobs`,
+    `must hold at most ${MOMENT_LIMITS.knobs} knobs`,
   ),
 );
 
@@ -317,7 +317,7 @@ function assemble(from: WrittenMoment, whereabouts: Whereabouts): Checked<Moment
   for (const [index, one] of branches.entries()) {
     const path = ['branches', index];
     const missing = one.inputs.find((place) => place >= inputs.length);
-    if (missing !== undefined) return wrong(path, `names input ${String(missing)}, which is not there`);
+    if (missing !== undefined) return wrong(path, `names input ${missing}, which is not there`);
     if (made.some(({ id }) => id === one.id)) return wrong(path, `is the second one called ${one.id}`);
     if (one.parentId !== null && !made.some(({ id }) => id === one.parentId))
       return wrong(path, `left ${one.parentId}, which is no branch before it`);

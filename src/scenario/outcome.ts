@@ -82,7 +82,7 @@ export function foundSentence(
   const faults = hit.inputs.length === 0 ? 'no faults' : counted(hit.inputs.length, 'fault');
   const what = title.charAt(0).toLowerCase() + title.slice(1);
   const when = `${(hit.atUs / US_PER_S).toFixed(1)} s`;
-  return `Seed ${String(hit.seed)}, ${faults}: ${what} at ${when}. Found after ${counted(tried, 'run')}.`;
+  return `Seed ${hit.seed}, ${faults}: ${what} at ${when}. Found after ${counted(tried, 'run')}.`;
 }
 
 /** The result of a search without a hit, in one line. */

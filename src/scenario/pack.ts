@@ -49,14 +49,12 @@ export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
 export async function unpack(packed: string): Promise<Checked<string>> {
   const problem = (what: string): Checked<never> => ({ ok: false, problem: what });
   if (packed.length > PACKED_CHARS)
-    return problem(
-      `it has ${String(packed.length)} characters, and at most ${String(PACKED_CHARS)} are read.`,
-    );
+    return problem(`it has ${packed.length} characters, and at most ${PACKED_CHARS} are read.`);
   if (packed.length % 4 === 1) return problem('its end is missing: the last character is incomplete.');
   try {
     const text = await inflate(fromBase64(packed.replaceAll('-', '+').replaceAll('_', '/')));
     return text === null
-      ? problem(`unpacked it would hold more than ${String(UNPACKED_BYTES)} bytes.`)
+      ? problem(`unpacked it would hold more than ${UNPACKED_BYTES} bytes.`)
       : { ok: true, value: text };
   } catch {
     return problem('it cannot be unpacked, so it is cut off or damaged.');

@@ -52,7 +52,7 @@ const link = v.strictObject({
 });
 
 const scenario = v.strictObject({
-  version: v.literal(SCENARIO_VERSION, `must be ${String(SCENARIO_VERSION)}, the only version there is`),
+  version: v.literal(SCENARIO_VERSION, `must be ${SCENARIO_VERSION}, the only version there is`),
   title: v.pipe(v.string('must be a text'), v.maxLength(LIMITS.titleLength, 'is too long')),
   seed: v.pipe(between(0, 4294967295), v.integer('must be a whole number')),
   pace: between(0.001, 1000),
@@ -60,11 +60,11 @@ const scenario = v.strictObject({
   nodes: v.pipe(
     v.array(node, 'must be a list'),
     v.minLength(1, 'must hold at least one node'),
-    v.maxLength(LIMITS.nodes, `must hold at most ${String(LIMITS.nodes)} nodes`),
+    v.maxLength(LIMITS.nodes, `must hold at most ${LIMITS.nodes} nodes`),
   ),
   links: v.pipe(
     v.array(link, 'must be a list'),
-    v.maxLength(LIMITS.links, `must hold at most ${String(LIMITS.links)} links`),
+    v.maxLength(LIMITS.links, `must hold at most ${LIMITS.links} links`),
   ),
 });
 
@@ -99,7 +99,7 @@ function namesakeProblem({ nodes }: Scenario, whereabouts: Whereabouts): string 
   for (const [index, { id }] of nodes.entries()) {
     if (ids.has(id)) {
       const place = whereabouts(['nodes', index, 'id']);
-      return `nodes.${String(index)}.id of the scenario is taken: two nodes are called ${id}${place}.`;
+      return `nodes.${index}.id of the scenario is taken: two nodes are called ${id}${place}.`;
     }
     ids.add(id);
   }

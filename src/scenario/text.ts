@@ -106,5 +106,5 @@ export function placeIn(text: string, at: number): string {
     line++;
     from = index + end.length;
   }
-  return `line ${String(line)}, column ${String(at - from + 1)}`;
+  return `line ${line}, column ${at - from + 1}`;
 }

@@ -115,7 +115,7 @@ describe('a typed value', () => {
   it('is understood as the page shows it, for every parameter of every kind', () => {
     for (const spec of [...nodeKinds.values()].flatMap(({ params }) => Object.values(params))) {
       if (spec.type === 'number')
-        expect(typedValue(spec, `${String(spec.max)} ${spec.unit}`), spec.title).toBe(spec.max);
+        expect(typedValue(spec, `${spec.max} ${spec.unit}`), spec.title).toBe(spec.max);
       if (spec.type !== 'choice') continue;
       for (const { value } of spec.options) expect(typedValue(spec, value.toUpperCase())).toBe(value);
     }

@@ -44,7 +44,7 @@ export function typedAmount(
     /^([^a-zµ%/×]*\d)\s*(.*)$/i.exec(text.trim().replace(/^[x×] ?(.*)/i, '$1×')) ?? [];
   const number = typedNumber(digits, decimal);
   const usEach = UNITS_OF_TIME.get(unit);
-  const us = usEach === undefined || rest === '' ? null : parseDurationUs(`${String(number)}${rest}`);
+  const us = usEach === undefined || rest === '' ? null : parseDurationUs(`${number}${rest}`);
   if (usEach !== undefined && us !== null) return us / usEach;
   if (rest === '%' && unit !== '%') return max <= 1 ? exact(number / 100) : NaN;
   const said = unitOf(rest);
@@ -89,5 +89,5 @@ function bare(word: string): string {
 export function readingOf(text: string, value: ParamValue): string | null {
   const typed = text.trim();
   const isPlain = typeof value !== 'number' || !TWO_READINGS.test(typed) || String(value) === typed;
-  return isPlain ? null : `${typed} was read as ${String(value)}.`;
+  return isPlain ? null : `${typed} was read as ${value}.`;
 }

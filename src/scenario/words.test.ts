@@ -18,7 +18,7 @@ const targets: Record<ActionSpec['target'], fc.Arbitrary<string>> = {
   link: fc.tuple(id, fc.constantFrom('->', '<->'), id).map((parts) => parts.join('')),
   sides: fc.tuple(ids, ids).map((parts) => parts.join(' | ')),
   param: fc.tuple(id, id).map((parts) => parts.join('.')),
-  message: fc.tuple(id, id, fc.nat()).map(([from, to, n]) => `${from}->${to}#${String(n)}`),
+  message: fc.tuple(id, id, fc.nat()).map(([from, to, n]) => `${from}->${to}#${n}`),
   any: fc.oneof(
     fc.constant(''),
     id,

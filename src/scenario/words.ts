@@ -143,8 +143,7 @@ function timeWord(us: number): string {
 
 /** An input in words. Times are written so exactly that reading gives the same microsecond. */
 export function formatInput(input: Input): string {
-  const exact = (us: number): string =>
-    parseDurationUs(timeWord(us)) === us ? timeWord(us) : `${String(us)}us`;
+  const exact = (us: number): string => (parseDurationUs(timeWord(us)) === us ? timeWord(us) : `${us}us`);
   const times = input.untilUs === null ? exact(input.atUs) : `${exact(input.atUs)}..${exact(input.untilUs)}`;
   const spec = actionSpec(input.action);
   const args = input.args.map((arg) => {
@@ -183,8 +182,8 @@ export function inputWords({ action, target, args }: Pick<Input, 'action' | 'tar
 
 function argWords(unit: string | undefined, arg: ParamValue): string {
   if (typeof arg !== 'number') return String(arg);
-  if (unit === 'factor') return `×${String(arg)}`;
+  if (unit === 'factor') return `×${arg}`;
   if (unit === 'duration') return `${arg < 0 ? '' : '+'}${formatDuration(arg)}`;
-  if (unit === 'ratio') return `${String(Number((100 * arg).toFixed(2)))} %`;
+  if (unit === 'ratio') return `${Number((100 * arg).toFixed(2))} %`;
   return String(arg);
 }

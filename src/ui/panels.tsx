@@ -48,8 +48,8 @@ interface PanelProps {
 export function Panel({ id, defaultSize, share: own = 1, minSize, maxSize, children }: PanelProps) {
   const { orientation, defaultLayout } = useContext(GroupContext);
   const share = defaultLayout?.[id];
-  const basis = share === undefined ? defaultSize : `${String(share)}%`;
-  const flex = defaultSize === undefined ? `${String(share ?? own)} 1 0px` : `0 1 ${String(basis)}`;
+  const basis = share === undefined ? defaultSize : `${share}%`;
+  const flex = defaultSize === undefined ? `${share ?? own} 1 0px` : `0 1 ${String(basis)}`;
   const limits =
     orientation === 'vertical'
       ? { minHeight: minSize, maxHeight: maxSize }
@@ -159,7 +159,7 @@ function move(border: Border, by: number): void {
 }
 
 function resize({ style }: HTMLElement, length: number): void {
-  style.flex = style.flexGrow === '0' ? `0 1 ${String(length)}px` : `${String(length)} 1 0px`;
+  style.flex = style.flexGrow === '0' ? `0 1 ${length}px` : `${length} 1 0px`;
 }
 
 /** Reports the position of a separator between its panels, in percent. */

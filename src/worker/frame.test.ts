@@ -19,7 +19,7 @@ function entriesOf(session: Session): TraceEntry[] {
   return Array.from({ length: entryCount(recorder) }, (_, i) => entryAt(recorder, i));
 }
 
-const keyOf = ({ link, number }: Message): string => `${String(link)}#${String(number)}`;
+const keyOf = ({ link, number }: Message): string => `${link}#${number}`;
 
 /** Messages in flight according to the trace: sent, and neither delivered nor lost. */
 function underWay(session: Session): Map<string, Message> {
@@ -88,7 +88,7 @@ describe('messages, each drawn on its own', () => {
       session.advance(us);
       const known = underWay(session);
       for (const [link, number, , , look, count] of messagesOf(session)) {
-        const message = known.get(`${String(link)}#${String(number)}`);
+        const message = known.get(`${link}#${number}`);
         expect(count).toBe(1);
         looks.add(look);
         if (message?.role === 'request') expect(look).toBe(LOOK.request);
@@ -107,7 +107,7 @@ describe('messages, each drawn on its own', () => {
       session.advance(us);
       const known = underWay(session);
       for (const [link, number, , , look] of messagesOf(session)) {
-        const isProbe = known.get(`${String(link)}#${String(number)}`)?.type === 'probe';
+        const isProbe = known.get(`${link}#${number}`)?.type === 'probe';
         expect(look === LOOK.control).toBe(isProbe);
         if (isProbe) probes++;
       }
@@ -172,11 +172,11 @@ describe('bundles of messages', () => {
     const tenth = (sentAtUs: number) => Math.floor(((session.playheadUs - sentAtUs) / 500_000) * 10);
     const count = new Map<string, number>();
     for (const { link, role, sentAtUs } of flights) {
-      const key = `${String(link)} ${String(role === 'request' ? LOOK.request : LOOK.reply)} ${String(tenth(sentAtUs))}`;
+      const key = `${link} ${role === 'request' ? LOOK.request : LOOK.reply} ${tenth(sentAtUs)}`;
       count.set(key, (count.get(key) ?? 0) + 1);
     }
     const shown = rows.map(([link, , sentAtUs, , look, many]): [string, number] => {
-      return [`${String(link)} ${String(look)} ${String(tenth(sentAtUs))}`, many];
+      return [`${link} ${look} ${tenth(sentAtUs)}`, many];
     });
     expect(new Map(shown)).toEqual(count);
     expect(shown).toHaveLength(count.size);
@@ -185,7 +185,7 @@ describe('bundles of messages', () => {
   it('are drawn where one of theirs is', () => {
     const known = underWay(session);
     for (const [link, number, sentAtUs, arrivesAtUs] of rows) {
-      expect(known.get(`${String(link)}#${String(number)}`)?.sentAtUs).toBe(sentAtUs);
+      expect(known.get(`${link}#${number}`)?.sentAtUs).toBe(sentAtUs);
       expect(arrivesAtUs - sentAtUs).toBe(500_000);
     }
   });
@@ -279,7 +279,7 @@ describe('flashes', () => {
     const drops = rig.frames.flatMap((frame) => frame.flashes).filter(({ kind }) => kind === 'drop');
     const atDoor = drops.filter(({ along }) => along > 0.9);
     expect(atDoor.length).toBeGreaterThan(3);
-    expect(new Set(atDoor.map(({ node, link }) => `${node} ${String(link)}`))).toEqual(new Set(['back 2']));
+    expect(new Set(atDoor.map(({ node, link }) => `${node} ${link}`))).toEqual(new Set(['back 2']));
   });
 
   it('are not those of what was jumped over', async () => {
@@ -358,7 +358,7 @@ describe('what is sent', () => {
     for (let i = 0; i < 60; i++) rig.tick(100, 1);
     const marks = rig.frames.flatMap((frame) => frame.marks);
     expect(marks.length).toBeGreaterThan(2);
-    expect(new Set(marks.map(({ event, text }) => `${String(event)} ${text}`)).size).toBe(marks.length);
+    expect(new Set(marks.map(({ event, text }) => `${event} ${text}`)).size).toBe(marks.length);
     await rig.ask('seek', { us: 500_000 });
     expect([rig.lastFrame.marks, rig.lastFrame.marksFrom]).toEqual([[], marks.length]);
     await rig.ask('act', { action: 'pause', target: 'front', args: [] });

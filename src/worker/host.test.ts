@@ -255,7 +255,7 @@ describe('asking', () => {
     const [link, number] = rows.find(([, , , arrivesAtUs]) => arrivesAtUs === row.atUs) ?? [];
     const details = await rig.ask('message', { link, number });
     expect(details).toMatchObject({ to: 'back', from: 'front', arrivesAtUs: row.atUs });
-    expect(details?.name).toBe(`front->back#${String(number)}`);
+    expect(details?.name).toBe(`front->back#${number}`);
     expect(await rig.ask('message', { link, number: 999_999 })).toBeNull();
     expect(await rig.ask('message', { link: 99, number: 1 })).toBeNull();
   });
@@ -464,7 +464,7 @@ describe('two runs at once', () => {
   it('are judged together, as they stand', async () => {
     const claim: Claims[string] = (run, other) => ({
       held: run.untilSec === 1 && other.untilSec === 2,
-      says: `${String(run.untilSec)} and ${String(other.untilSec)}`,
+      says: `${run.untilSec} and ${other.untilSec}`,
     });
     const claims: Record<string, Claims> = { mine: { both: claim } };
     const rig = new Rig((lab) => Promise.resolve(claims[lab]));

@@ -14,7 +14,7 @@ export function messageDetails(session: Session, linkIndex: number, number: numb
   const { message, arrivesAtUs } = found;
   const { title, fields } = letterOf(session.model, message);
   return {
-    name: `${linkName(sim, link)}#${String(number)}`,
+    name: `${linkName(sim, link)}#${number}`,
     type: message.type,
     letter: { title, fields },
     role: message.role,

@@ -14,7 +14,7 @@ export function nodeIn({ session }: ShownRun, id: string) {
 
 /** Without a finite target the run would never stop. */
 export function finite(value: number): number {
-  if (!Number.isFinite(value)) throw new Refused(`There is no moment ${String(value)}.`);
+  if (!Number.isFinite(value)) throw new Refused(`There is no moment ${value}.`);
   return value;
 }
 

@@ -100,14 +100,11 @@ describe('what the space-time view is sent', () => {
     const sent = new Map(
       entries
         .filter(({ kind }) => kind === 'send')
-        .map(({ subject, event }) => [
-          `${String((subject as Message).link)} ${String((subject as Message).number)}`,
-          event,
-        ]),
+        .map(({ subject, event }) => [`${(subject as Message).link} ${(subject as Message).number}`, event]),
     );
     const { links, nodeIndex } = session.model;
     for (const { link, number, from, to, sendEvent, sentUs, endUs } of rows) {
-      expect(sendEvent).toBe(sent.get(`${String(link)} ${String(number)}`));
+      expect(sendEvent).toBe(sent.get(`${link} ${number}`));
       expect([from, to]).toEqual([nodeIndex.get(links[link].from), nodeIndex.get(links[link].to)]);
       expect(endUs).toBeGreaterThanOrEqual(sentUs);
     }
@@ -117,9 +114,9 @@ describe('what the space-time view is sent', () => {
     const told = entries.flatMap((entry) => {
       if (['send', 'deliver', 'drop', 'span'].includes(entry.kind)) return [];
       const row = rowOf(session.model, entry);
-      return row === null || row.kind === 'refusal' ? [] : [`${String(row.event)} ${row.text}`];
+      return row === null || row.kind === 'refusal' ? [] : [`${row.event} ${row.text}`];
     });
-    const shown = pointsOf(data).map(({ event, text }) => `${String(event)} ${data.texts[text]}`);
+    const shown = pointsOf(data).map(({ event, text }) => `${event} ${data.texts[text]}`);
     expect(shown.sort()).toEqual(told.sort());
   });
 

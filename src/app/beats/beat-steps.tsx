@@ -20,7 +20,7 @@ export function BeatSteps() {
             type="button"
             data-state={state}
             aria-current={state === 'now' ? 'step' : undefined}
-            aria-label={`Step ${String(index + 1)}: ${title}${state === 'done' ? ', done' : ''}`}
+            aria-label={`Step ${index + 1}: ${title}${state === 'done' ? ', done' : ''}`}
             onClick={() => void playBeat(index)}
           >
             <i>{state === 'done' ? <Check size={13} /> : index + 1}</i>

@@ -36,7 +36,7 @@ async function openBeats() {
   const press = async (index: number) => {
     await page.done(playBeat(index));
     const staged = store.beatOn(page.state());
-    if (!staged) throw new Error(`Beat ${String(index)} is not on screen. ${page.notices().join(' ')}`);
+    if (!staged) throw new Error(`Beat ${index} is not on screen. ${page.notices().join(' ')}`);
     return staged;
   };
   const line = (): string => textOf(store.beatTold(page.state()) ?? { parts: [] });

@@ -35,7 +35,7 @@ export function ActionBar({ picture, cables }: { picture: Picture; cables: reado
     <ViewportPortal>
       <div
         className={classes(styles.place, place.x + place.width < LINK_BAR.width && styles.atEdge)}
-        style={{ transform: `translate(${String(place.x)}px, ${String(place.y)}px)`, width: place.width }}
+        style={{ transform: `translate(${place.x}px, ${place.y}px)`, width: place.width }}
       >
         <ActionButtons about={selection} />
       </div>

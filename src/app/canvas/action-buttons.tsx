@@ -62,7 +62,7 @@ function NodeButtons({ id }: { id: string }) {
   const down = isDown ? `${id} is down.` : null;
   if (slow && !isDown) {
     const by = (factor: number): Choice => ({
-      title: `×${String(factor)}`,
+      title: `×${factor}`,
       Icon: Hourglass,
       run: () => {
         act('slow', id, factor)();
@@ -126,11 +126,11 @@ function LinkButtons({ from, to }: { from: string; to: string }) {
     },
   });
   if (open === 'slow') {
-    const choices = [50, 200, 1000].map((ms) => choose(`+${String(ms)} ms`, 'latency', ms * 1000));
+    const choices = [50, 200, 1000].map((ms) => choose(`+${ms} ms`, 'latency', ms * 1000));
     return <Bar about="How much later do messages arrive?" asks="Later by" choices={choices} onBack={back} />;
   }
   if (open === 'lose') {
-    const choices = [5, 20, 50].map((percent) => choose(`${String(percent)} %`, 'loss', percent / 100));
+    const choices = [5, 20, 50].map((percent) => choose(`${percent} %`, 'loss', percent / 100));
     return <Bar about="How many messages are lost?" asks="How many?" choices={choices} onBack={back} />;
   }
   return (

@@ -267,7 +267,7 @@ function useGraph(picture: Picture, dragged: ({ id: string } & Point) | null) {
       const data = { glyph, title, level, members, hasInside };
       const card = { id, type: 'card', position, width, height, selected, data } as const;
       return members.length > 1
-        ? [{ ...card, draggable: false, ariaLabel: `Group ${id} of ${String(members.length)}` }]
+        ? [{ ...card, draggable: false, ariaLabel: `Group ${id} of ${members.length}` }]
         : [{ ...card, ariaLabel: `${title} ${id}` }];
     });
   }, [opened, picture, dragged, selection]);

@@ -39,12 +39,10 @@ function chipOf(faces: readonly ShownFace[], worst: ShownFace): ShownFace['chip'
   const trouble = troubleOf(worst);
   if (trouble !== '') {
     const alike = faces.filter((face) => troubleOf(face) === trouble).length;
-    return { text: `${String(alike)} ${trouble}`, tone: 'bad' };
+    return { text: `${alike} ${trouble}`, tone: 'bad' };
   }
   const { chip } = worst;
-  return chip?.tone === 'bad' || chip?.tone === 'warn'
-    ? chip
-    : { text: `×${String(faces.length)}`, tone: 'muted' };
+  return chip?.tone === 'bad' || chip?.tone === 'warn' ? chip : { text: `×${faces.length}`, tone: 'muted' };
 }
 
 /** @param faces those of the nodes that a card stands for */

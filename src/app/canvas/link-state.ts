@@ -32,7 +32,7 @@ export function sufferingOf(bundle: Bundle, frame: Pick<Traffic, 'links'>, rates
   return {
     cutThere,
     cutBack,
-    partlyCut: cut > 0 ? `${String(cut)}/${String(bundle.length)} cut` : '',
+    partlyCut: cut > 0 ? `${cut}/${bundle.length} cut` : '',
     delayUs: worst(FIELD.delayUs),
     loss: worst(FIELD.loss),
     twice: worst(FIELD.twice),

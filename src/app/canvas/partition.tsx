@@ -109,7 +109,7 @@ export function PartitionVeils({ boxes }: { boxes: ReadonlyMap<string, Box> }) {
       height="100%"
       style={{ position: 'absolute', inset: 0, zIndex: 2, pointerEvents: 'none' }}
     >
-      <g transform={`translate(${String(x)} ${String(y)}) scale(${String(zoom)})`}>
+      <g transform={`translate(${x} ${y}) scale(${zoom})`}>
         {planned && <line className={styles.partitionReach} {...planned.line} />}
         {open.map(({ input }) => (
           <Veil key={input.id} target={input.target} boxes={boxes} />
@@ -177,10 +177,7 @@ function Veil({ target, boxes }: { target: string; boxes: ReadonlyMap<string, Bo
       ))}
       <line className={styles.partitionLine} {...line} style={betweenCards} />
       {isLevel && (
-        <g
-          className={styles.partitionName}
-          transform={`translate(${String((line.x1 + line.x2) / 2)} ${String(line.y1)})`}
-        >
+        <g className={styles.partitionName} transform={`translate(${(line.x1 + line.x2) / 2} ${line.y1})`}>
           <rect x="-66" y="-13" width="132" height="26" rx="13" />
           <text y="4.5">network is split</text>
         </g>

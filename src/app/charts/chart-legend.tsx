@@ -63,7 +63,7 @@ export function ChartLegend({ spec, shot, hidden }: ChartLegendProps) {
   );
 }
 
-const TRAILING_WORDS = `last ${String(TRAILING_SEC)} s`;
+const TRAILING_WORDS = `last ${TRAILING_SEC} s`;
 
 /** The window over which percentiles are computed. The number of samples is known only for the newest value. */
 function SampleNote({ samples, now }: { samples: number; now: boolean }) {
@@ -73,7 +73,7 @@ function SampleNote({ samples, now }: { samples: number; now: boolean }) {
   return (
     <span
       className={styles.samples}
-      title={`Computed over the last ${String(TRAILING_SEC)} s: ${String(samples)} samples${few ? ', too few for a reliable value' : ''}`}
+      title={`Computed over the last ${TRAILING_SEC} s: ${samples} samples${few ? ', too few for a reliable value' : ''}`}
     >
       {words}
     </span>

@@ -53,14 +53,14 @@ function pictureOf(spec: ChartSpec, shot: ChartShot, lines: readonly ShownLine[]
   const size = { width: Math.ceil(width) + 2 * PAD, height: Math.ceil(height + top) + PAD };
   const token = tokens();
   const text = { 'font-family': token('--sans'), 'font-size': 12 };
-  const out = element('svg', { ...size, viewBox: `0 0 ${String(size.width)} ${String(size.height)}` });
+  const out = element('svg', { ...size, viewBox: `0 0 ${size.width} ${size.height}` });
   out.append(element('rect', { ...size, fill: token('--panel') }));
   const title = shot.unit === '' ? spec.title : `${spec.title} (${shot.unit})`;
   out.append(element('text', { x: PAD, y: 18, fill: token('--ink'), 'font-weight': 650, ...text }, title));
   for (const { line, words, x, row } of entries) {
     const y = TITLE_HEIGHT + ROW_HEIGHT * row + 9;
     const stroke = { stroke: token(line.token), 'stroke-width': 2, 'stroke-dasharray': line.dash };
-    out.append(element('path', { d: `M${String(x)} ${String(y)}h${String(MARK)}`, ...stroke }));
+    out.append(element('path', { d: `M${x} ${y}h${MARK}`, ...stroke }));
     out.append(element('text', { x: x + MARK + 4, y: y + 4, fill: token('--ink2'), ...text }, words));
   }
   const chart = dressedCopy(svg);

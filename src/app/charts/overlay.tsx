@@ -113,7 +113,7 @@ function Happenings({ shot, area }: LayerProps) {
     const x = toX(area, range, mark.atUs);
     return (
       <path
-        key={`${String(mark.event)} ${mark.node} ${mark.text}`}
+        key={`${mark.event} ${mark.node} ${mark.text}`}
         className={mark.kind === 'broken' ? styles.brokenTick : styles.modeTick}
         d={`M${x.toFixed(1)} ${(foot - 5).toFixed(1)}l3 5h-6z`}
       />

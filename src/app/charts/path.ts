@@ -13,7 +13,7 @@ export function pathOf(places: readonly Place[]): string {
   let path = '';
   let pen: { x: number; y: number; drawn: boolean } | null = null;
   const lift = (): void => {
-    if (pen && !pen.drawn) path += `M${round(pen.x - DOT)} ${round(pen.y)}h${String(2 * DOT)}`;
+    if (pen && !pen.drawn) path += `M${round(pen.x - DOT)} ${round(pen.y)}h${2 * DOT}`;
     pen = null;
   };
   for (const { x, y } of places) {

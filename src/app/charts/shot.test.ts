@@ -6,7 +6,7 @@ import { latestOf, looksOf, samplesOf, shotOf, valueAt, type ShotSource } from '
 const S = 1_000_000;
 const NODES = [
   { id: 'lb', group: 'lb' },
-  ...Array.from({ length: 10 }, (_, i) => ({ id: `s${String(i + 1)}`, group: 'servers' })),
+  ...Array.from({ length: 10 }, (_, i) => ({ id: `s${i + 1}`, group: 'servers' })),
 ];
 const TIMES: ChartSpec = {
   id: 'times',

@@ -119,7 +119,7 @@ export function looksOf(spec: ChartSpec, nodes: ShotSource['nodes']): LineLook[]
 }
 
 function term(index: number): string {
-  return `--r${String((index % PALETTE) + 1)}`;
+  return `--r${(index % PALETTE) + 1}`;
 }
 
 function dash(index: number): string {

@@ -16,7 +16,7 @@ export function timeTicks(range: Range, most: number): number[] {
 
 /** The text of a time on the axis. */
 export function formatTimeTick(sec: number): string {
-  return `${String(Number(sec.toFixed(1)))} s`;
+  return `${Number(sec.toFixed(1))} s`;
 }
 
 /** An axis of values. */

@@ -131,7 +131,7 @@ export function trafficActions(id: string): Action[] {
   return [
     {
       id: `spike ${id}`,
-      title: `Spike ×${String(SPIKE_FACTOR)} for 5 s`,
+      title: `Spike ×${SPIKE_FACTOR} for 5 s`,
       shortcut: 'S',
       run: () =>
         void controller.act({ action: 'spike', target: id, args: [SPIKE_FACTOR], lastsUs: SPIKE_LASTS_US }),
@@ -182,7 +182,7 @@ export function linkActions(from: string, to: string): ActionGroup[] {
 
 /** The actions on a message in flight. */
 export function messageActions(from: string, to: string, number: number): ActionGroup[] {
-  const target = `${from}->${to}#${String(number)}`;
+  const target = `${from}->${to}#${number}`;
   const on = (action: string, title: string, help: string, ...args: Act['args']): Action => ({
     id: `${action} ${target}`,
     title,

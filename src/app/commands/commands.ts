@@ -163,7 +163,7 @@ function timeCommands({ life, speed }: LabState): Command[] {
 function speedCommands(): Command[] {
   const make = maker('Speed');
   return SPEED_STOPS.map((stop) =>
-    make(`speed ${String(stop)}`, `Speed ${formatSpeed(stop)}`, () => {
+    make(`speed ${stop}`, `Speed ${formatSpeed(stop)}`, () => {
       controller.setSpeed(stop);
     }),
   );
@@ -220,7 +220,7 @@ function digitCommands(state: LabState): Command[] {
   const selected = state.selection?.kind === 'node' ? state.selection.id : null;
   return [1, 2, 3, 4, 5, 6, 7, 8, 9].flatMap((digit) => {
     const id = nodeOfDigit(digit, presentNodes(state), selected);
-    return id === undefined ? [] : [selectCommand(`node ${String(digit)}`, id)];
+    return id === undefined ? [] : [selectCommand(`node ${digit}`, id)];
   });
 }
 
@@ -262,7 +262,7 @@ function selectionCommands(state: LabState, details: ReadonlyMap<string, NodeDet
   }
   const link = selection ? opened?.links[selection.link] : undefined;
   if (!selection || !link) return [];
-  const name = `${link.from} → ${link.to} #${String(selection.number)}`;
+  const name = `${link.from} → ${link.to} #${selection.number}`;
   return fromActions(messageActions(link.from, link.to, selection.number), `Selected: ${name}`, name, true);
 }
 
@@ -291,7 +291,7 @@ function linkCommands(state: LabState): Command[] {
 async function announced(experiment: Experiment): Promise<void> {
   await startExperiment(experiment);
   if (useLab.getState().trial?.experiment !== experiment) return;
-  const text = `${experiment.title}: under way, with a verdict at ${String(experiment.untilSec)} s.`;
+  const text = `${experiment.title}: under way, with a verdict at ${experiment.untilSec} s.`;
   notify(text, 'calm', undefined, experiment.id);
 }
 

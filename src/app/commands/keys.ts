@@ -73,9 +73,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   {
     group: 'Canvas',
     title: 'Select a node by the number in its name: 2 selects s2',
-    commands: Object.fromEntries(
-      Array.from({ length: 9 }, (_, i) => [String(i + 1), `node ${String(i + 1)}`]),
-    ),
+    commands: Object.fromEntries(Array.from({ length: 9 }, (_, i) => [String(i + 1), `node ${i + 1}`])),
     range: true,
   },
   { group: 'Page', title: 'All commands', commands: { 'Mod+k': 'palette' }, always: true },

@@ -89,7 +89,7 @@ export function sizeProblem({ axes, seeds, untilSec }: Wish): string | null {
     return 'A point needs at least one seed: give a whole number from 1.';
   if (!(untilSec > 0)) return 'Each run must last longer than 0 seconds.';
   if (runs > MOST_RUNS) {
-    return `The sweep has ${String(runs)} runs, but the page makes at most ${String(MOST_RUNS)}: use fewer values or seeds, or the command line.`;
+    return `The sweep has ${runs} runs, but the page makes at most ${MOST_RUNS}: use fewer values or seeds, or the command line.`;
   }
   return null;
 }
@@ -165,7 +165,7 @@ export async function openPoint({ spec, plan, labId }: Sweep, point: number): Pr
     .join(', ');
   const start = { spec: { ...spec, knobs, seed, log: createLog(plan.inputs) } };
   if (!(await controller.openInstead(`open ${words}`, start))) return;
-  notify(`Opened: ${words}, seed ${String(seed)}. Undo takes you back.`, 'calm', undefined, 'sweep');
+  notify(`Opened: ${words}, seed ${seed}. Undo takes you back.`, 'calm', undefined, 'sweep');
 }
 
 /** The rows of the sweep for a CSV file: one row per run, one column per knob and figure. */

@@ -77,7 +77,7 @@ function Cards({ width, style, open, opening, cards }: Shown & { width: number; 
       data-columns={(width >= ROWS + EDGES && !asRows) || undefined}
       style={{
         ...style,
-        ['--asked' as string]: `${String(height)}px`,
+        ['--asked' as string]: `${height}px`,
         maxWidth: asRows ? ROWS - 1 : undefined,
       }}
     >

@@ -43,7 +43,7 @@ async function obey({ faultline: command, seconds, back, to, does, play }: Field
 
 async function seek(seconds: unknown): Promise<string | null> {
   if (typeof seconds !== 'number' || !(seconds >= 0 && seconds <= MOST_SEC))
-    return `“seconds” of seek must be a number from 0 to ${String(MOST_SEC)}.`;
+    return `“seconds” of seek must be a number from 0 to ${MOST_SEC}.`;
   const us = Math.round(seconds * US_PER_S);
   controller.pause();
   await (us > useLab.getState().headUs ? controller.runUntil(us) : controller.seek(us));
@@ -77,7 +77,7 @@ async function goTo(to: unknown, plays: boolean): Promise<string | null> {
   else if (to === 'previous') await previousStop();
   else if (typeof to === 'number' && Number.isInteger(to) && to >= 1 && to <= count)
     await (plays ? leadTo(to) : goToStop(to - 1));
-  else return `“to” of stop must be next, previous, or a whole number from 1 to ${String(count)}.`;
+  else return `“to” of stop must be next, previous, or a whole number from 1 to ${count}.`;
   return null;
 }
 

@@ -48,7 +48,7 @@ export function drawMarks(pen: Pen, marks: readonly Mark[], tokens: Tokens, at =
     else if (mark.is === 'dots') drawDots(pen, mark, at, tokens);
     else {
       const { text, x, y, size = USUAL_SIZE, ink = 'ink2', isBold, align = 'start' } = mark;
-      pen.font = `${isBold ? '650' : '450'} ${String(size)}px ${tokens('sans')}`;
+      pen.font = `${isBold ? '650' : '450'} ${size}px ${tokens('sans')}`;
       [pen.textAlign, pen.textBaseline] = [align === 'middle' ? 'center' : align, 'middle'];
       pen.fillStyle = tokens(ink);
       pen.fillText(text, at.x + x, at.y + y);

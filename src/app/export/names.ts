@@ -2,7 +2,7 @@
 
 /** A time in a file name: `12.345s`. */
 function timeName(us: number): string {
-  return `${String(Number((us / 1e6).toFixed(3)))}s`;
+  return `${Number((us / 1e6).toFixed(3))}s`;
 }
 
 export interface NameParts {
@@ -19,7 +19,7 @@ export interface NameParts {
 /** The name of an exported file, such as `load-balancing-seed7-12.345s-topology.svg`. */
 export function fileName({ labId, seed, what, atUs, toUs, ending }: NameParts): string {
   const time = toUs === undefined ? timeName(atUs) : `${timeName(atUs)}-${timeName(toUs)}`;
-  const bare = [labId, `seed${String(seed)}`, time, what].join('-');
+  const bare = [labId, `seed${seed}`, time, what].join('-');
   return `${bare.replace(/[^\w.-]+/g, '_')}.${ending}`;
 }
 

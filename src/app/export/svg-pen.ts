@@ -72,7 +72,7 @@ export class SvgPen implements Pen {
       const large = Math.abs(angle - from) > Math.PI && Math.abs(angle - from) < 2 * Math.PI ? 1 : 0;
       const sweep = to >= from ? 1 : 0;
       const end = `${n(x + radius * Math.cos(angle))} ${n(y + radius * Math.sin(angle))}`;
-      this.path.push(`A${n(radius)} ${n(radius)} 0 ${String(large)} ${String(sweep)} ${end}`);
+      this.path.push(`A${n(radius)} ${n(radius)} 0 ${large} ${sweep} ${end}`);
     };
     // A full circle needs two arcs.
     if (Math.abs(to - from) >= 2 * Math.PI - 1e-9) {

@@ -12,7 +12,7 @@ export interface Word {
 
 /** Sets the font of a word. @returns its width */
 function measure(pen: Pen, { text, size, isBold }: Word, { sans }: Palette): number {
-  pen.font = `${isBold ? '650' : '450'} ${String(size)}px ${sans}`;
+  pen.font = `${isBold ? '650' : '450'} ${size}px ${sans}`;
   return pen.measureText(text).width;
 }
 

@@ -62,8 +62,7 @@ function copyOf(part: HTMLElement): Node {
     } else if (one instanceof HTMLElement && one.scrollTop + one.scrollLeft !== 0) {
       for (const [at, child] of [...one.children].entries()) {
         if (getComputedStyle(child).position === 'sticky') continue;
-        (twin.children.item(at) as HTMLElement).style.translate =
-          `${String(-one.scrollLeft)}px ${String(-one.scrollTop)}px`;
+        (twin.children.item(at) as HTMLElement).style.translate = `${-one.scrollLeft}px ${-one.scrollTop}px`;
       }
     }
   }
@@ -76,7 +75,7 @@ export async function drawPart(part: HTMLElement, pen: CanvasRenderingContext2D)
     Object.assign(document.createElement('style'), { textContent: await styleText() }),
     copyOf(part),
   );
-  const size = `width="${String(FILM.width)}" height="${String(FILM.height)}"`;
+  const size = `width="${FILM.width}" height="${FILM.height}"`;
   const theme = `data-theme="${document.documentElement.dataset.theme ?? ''}"`;
   const inner = `<foreignObject ${size}>${new XMLSerializer().serializeToString(body)}</foreignObject>`;
   const image = new Image();

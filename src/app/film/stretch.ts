@@ -18,13 +18,11 @@ export function timesOf({ fromSec, toSec, speed }: Stretch, endSec: number): Che
   const wrong = (problem: string): Checked<never> => ({ ok: false, problem });
   if (!(fromSec >= 0)) return wrong('“From” must be a number of seconds, 0 or more.');
   if (!(toSec > fromSec)) return wrong('“To” must be a number of seconds after “From”.');
-  if (toSec > endSec) return wrong(`“To” must be at most ${String(endSec)}: let the run go on for more.`);
+  if (toSec > endSec) return wrong(`“To” must be at most ${endSec}: let the run go on for more.`);
   if (!(speed >= 0.001 && speed <= 100)) return wrong('“Speed” must be a number from 0.001 to 100.');
   const lastsSec = (toSec - fromSec) / speed;
   if (lastsSec > LONGEST_SEC)
-    return wrong(
-      `A film lasts at most ${String(LONGEST_SEC)} s: choose a shorter stretch or a higher speed.`,
-    );
+    return wrong(`A film lasts at most ${LONGEST_SEC} s: choose a shorter stretch or a higher speed.`);
   const steps = Math.max(1, Math.round((lastsSec * 1000) / FRAME_MS));
   const timeOf = (_: unknown, i: number): number =>
     Math.round((fromSec + ((toSec - fromSec) * i) / steps) * US_PER_S);

@@ -23,7 +23,7 @@ export function Found({ text, hits }: { text: string; hits: readonly Hit[] }) {
               {hits.length} {hits.length === 1 ? 'lab matches' : 'labs match'} {quoted}.
             </b>{' '}
             Enter opens {best}.
-            {hits.length > SHOWN && ` These are the best ${String(SHOWN)}; the map marks them all.`}
+            {hits.length > SHOWN && ` These are the best ${SHOWN}; the map marks them all.`}
           </>
         )}
       </p>

@@ -58,7 +58,7 @@ export function Gallery({ notice }: { notice?: string }) {
           <Search size={16} aria-hidden="true" />
           <input
             type="search"
-            placeholder={`Search ${String(labEntries.length)} labs${isBeside ? ' by name, product or symptom' : ''}`}
+            placeholder={`Search ${labEntries.length} labs${isBeside ? ' by name, product or symptom' : ''}`}
             aria-label="Search labs"
             value={typed}
             onFocus={() => {

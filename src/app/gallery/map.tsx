@@ -123,7 +123,7 @@ function Route({ title, labs, done, wanted, stops }: RouteProps) {
           setChoice({ isOpen: !isOpen, wanted });
         }}
       >
-        {isOpen ? 'Fewer' : `${String(labs.length - FOLDED)} more`}
+        {isOpen ? 'Fewer' : `${labs.length - FOLDED} more`}
         <span className="visually-hidden"> in {title}</span>
         <ChevronDown size={16} aria-hidden="true" />
       </button>

@@ -58,7 +58,7 @@ export function Playing({ labId }: { labId: string }) {
         )}
         <LiveRegion />
       </section>
-      <div className={styles.picture} style={{ ['--picture' as string]: `${String(Math.ceil(height))}px` }}>
+      <div className={styles.picture} style={{ ['--picture' as string]: `${Math.ceil(height)}px` }}>
         {/* Only to look at: the wheel and the finger scroll the page, and a click opens the lab. */}
         <Link href={`/${labId}`} className={styles.canvas} tabIndex={-1} aria-hidden="true">
           <div inert>{lab && <Picture opening={lab.opening} onHeight={setHeight} />}</div>

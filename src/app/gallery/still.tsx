@@ -5,7 +5,7 @@ import styles from './gallery.module.css';
 export const FIRST_LAB = 'load-balancing';
 
 /** The middle of each card, and its height, in percent of the picture. */
-const SERVERS = [11, 37, 63, 89].map((y, i) => ({ id: `s${String(i + 1)}`, x: 87, y, height: 17 }));
+const SERVERS = [11, 37, 63, 89].map((y, i) => ({ id: `s${i + 1}`, x: 87, y, height: 17 }));
 const CARDS = [
   { id: 'clients', x: 13, y: 50, height: 28 },
   { id: 'lb', x: 50, y: 50, height: 17 },
@@ -13,7 +13,7 @@ const CARDS = [
 ];
 const LINKS = ['M26 50H37', ...SERVERS.map(({ y }) => ['M63 50C69 50 68', y, 74, y].join(' '))].join('');
 
-const percent = (share: number): string => `${String(share)}%`;
+const percent = (share: number): string => `${share}%`;
 
 /**
  * Words and a picture until a system runs. The picture has no numbers, because nothing has been measured yet.

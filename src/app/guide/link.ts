@@ -7,7 +7,7 @@ import { END, unpackCode } from '../share/link';
 /** The path of a guide; null when it has a scenario of its own, which only files carry. */
 export async function ownPath(own: OwnGuide): Promise<string | null> {
   if (own.scenario) return null;
-  return `/${own.lab}/g/${String(GUIDE_VERSION)}.${await pack(JSON.stringify(writeGuide(own)))}${END}`;
+  return `/${own.lab}/g/${GUIDE_VERSION}.${await pack(JSON.stringify(writeGuide(own)))}${END}`;
 }
 
 export function linkTo(path: string): string {

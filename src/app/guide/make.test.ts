@@ -12,11 +12,11 @@ import { placesOf, stopProblem, stopsOf, withTask } from './make';
 const words = ['2000001us crash s2', '3s spike clients 10x 2s', '4s..5s slow s1 5', '20s heal'];
 const { inputs } = experimentSetup(lab, { inputs: words }, false);
 const bookmarks = [9, 2].map((sec) => ({
-  id: `m${String(sec)}`,
+  id: `m${sec}`,
   branch: 'b0',
   us: sec * 1e6,
   events: 0,
-  note: `<b>Größe</b> ${String(sec)}`,
+  note: `<b>Größe</b> ${sec}`,
 }));
 const log = { ...createLog(inputs), bookmarks };
 const stops = stopsOf(

@@ -80,7 +80,7 @@ export function orderOf(input: Input): string {
 }
 
 function taskOf(input: Input, says: string): Stop['task'] {
-  const lasts = input.untilUs === null ? '' : ` ${String(input.untilUs - input.atUs)}us`;
+  const lasts = input.untilUs === null ? '' : ` ${input.untilUs - input.atUs}us`;
   return { says: says.trim() || orderOf(input), does: formatInput(input).replace(/^\S+ /, '') + lasts };
 }
 
@@ -171,7 +171,7 @@ export function stopProblem(
   offered: readonly AskedQuestion[] | undefined,
   number: number,
 ): string | undefined {
-  const stop = `stop ${String(number)}`;
+  const stop = `stop ${number}`;
   if (goal?.aims.length === 0) return `Choose the goal of ${stop}.`;
   if (goal?.knobs?.length === 0) return `Tick at least one knob for the goal of ${stop}.`;
   if (!question) return undefined;

@@ -76,7 +76,7 @@ export function GoalForm({ lab, bare, index, fromUs, place: { us }, choice: { go
   return (
     <>
       <select
-        aria-label={`Goal at stop ${String(index + 1)}`}
+        aria-label={`Goal at stop ${index + 1}`}
         value={offers.findIndex(({ aims }) => isSame(aims[0], goal?.aims[0]))}
         onChange={({ target }) => {
           const aims = offers[Number(target.value)]?.aims;

@@ -106,7 +106,7 @@ function Prediction({ index, offered, choice: { question, right }, choose }: Row
   return (
     <>
       <select
-        aria-label={`Prediction at stop ${String(index + 1)}`}
+        aria-label={`Prediction at stop ${index + 1}`}
         value={isOwn ? 'own' : chosen < 0 && question ? 'other' : chosen}
         onChange={({ target: { value } }) => {
           const one = offered?.[Number(value)];
@@ -178,7 +178,7 @@ function Answers({
             {isOwn && (
               <input
                 type="radio"
-                aria-label={`Answer ${String(i + 1)} is right`}
+                aria-label={`Answer ${i + 1} is right`}
                 checked={isRight}
                 onChange={() => {
                   set(answers.map(({ text }, k) => ({ ...ownAnswer(k === i), text })));
@@ -186,7 +186,7 @@ function Answers({
               />
             )}
             <input
-              aria-label={`Answer ${String(i + 1)}`}
+              aria-label={`Answer ${i + 1}`}
               value={answer.text}
               maxLength={GUIDE_LIMITS.title}
               onChange={({ target }) => {
@@ -196,7 +196,7 @@ function Answers({
             {isOwn && !isRight && answers.length > 2 && (
               <IconButton
                 look="ghost"
-                label={`Remove answer ${String(i + 1)}`}
+                label={`Remove answer ${i + 1}`}
                 icon={<X size={14} aria-hidden="true" />}
                 onClick={() => {
                   set(answers.toSpliced(i, 1));

@@ -50,7 +50,7 @@ export function verdictsOf(guide: Guide, work: Marked): Verdict[] {
 /** `1 of 2 predictions right, 1 of 1 task done`; empty for a guide that asks for nothing. */
 export function scoreOf(guide: Guide, work: Marked): string {
   const part = (good: number, all: number, thing: string, how: string): string[] =>
-    all === 0 ? [] : [`${String(good)} of ${String(all)} ${thing}${all === 1 ? '' : 's'} ${how}`];
+    all === 0 ? [] : [`${good} of ${all} ${thing}${all === 1 ? '' : 's'} ${how}`];
   const { stops } = guide;
   const right = stops.filter((_, i) => verdictOf(guide, i, work)?.outcome === 'good');
   return [

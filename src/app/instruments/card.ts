@@ -140,7 +140,7 @@ export function drawInside(ask: CardAsk): Mark[] {
     const data = instruments[i];
     if (!data) return [];
     const place = { ...size, nowUs: insides.nowUs, alike: all.filter(({ is }) => is === data.is) };
-    return group(`${data.is} ${String(i)}`, { x, y }, drawerOf(data)?.draw(data, place) ?? []);
+    return group(`${data.is} ${i}`, { x, y }, drawerOf(data)?.draw(data, place) ?? []);
   });
   return [...head, ...drawn, ...foot];
 }

@@ -118,9 +118,7 @@ describe.each(labs)('every card of $id', ({ lab, beats }) => {
       const words = sayInside({ ...card, ...SIZES[0] }).flat();
       return [
         ...SIZES.flatMap((size) =>
-          flawsOfMarks(drawInside({ ...card, ...size }), size).map(
-            (flaw) => `${String(size.width)} wide: ${flaw}`,
-          ),
+          flawsOfMarks(drawInside({ ...card, ...size }), size).map((flaw) => `${size.width} wide: ${flaw}`),
         ),
         ...words.filter((one) => /NaN|undefined|null/.test(one)),
       ].map((flaw) => `${node.id}, ${flaw}`);

@@ -55,7 +55,7 @@ function drawWire(
     for (let more = 0; more < track.length; more += STEP) {
       const middle = beside(track, (at + length / 2 + more) % track.length, size, 8);
       if (!take(around(middle, size.width + CLEAR, HEIGHT + CLEAR))) continue;
-      marks.push(group(`${from} ${to} ${String(piece.id)}`, middle, pieceMarks(piece)));
+      marks.push(group(`${from} ${to} ${piece.id}`, middle, pieceMarks(piece)));
       break;
     }
     at += length;

@@ -98,8 +98,8 @@ function Place({ round, step, isInLab }: Omit<RoundProps, 'id'> & { step: Step }
   const { lab } = step;
   const outcomes = outcomesOf(round);
   const count = isRepeat(round, at)
-    ? `Once more: ${String(at + 1 - outcomes.length)} of ${String(steps.length - outcomes.length)}`
-    : `Question ${String(at + 1)} of ${String(outcomes.length)}`;
+    ? `Once more: ${at + 1 - outcomes.length} of ${steps.length - outcomes.length}`
+    : `Question ${at + 1} of ${outcomes.length}`;
   return (
     <>
       <div className={styles.place}>

@@ -6,7 +6,7 @@ import { loadQuestions, loadTopic, proofsOf, withoutLab, type Question } from '.
 import { choose, isRepeat, outcomesOf, roundWith, withMark } from './round';
 
 const QUESTIONS: Question[] = ['a', 'b', 'c'].flatMap((lab) =>
-  [0, 1, 2].map((rank) => ({ lab, words: `${lab}${String(rank)}`, rank, answer: [] })),
+  [0, 1, 2].map((rank) => ({ lab, words: `${lab}${rank}`, rank, answer: [] })),
 );
 const chosen = (length: number, marks: Record<string, Mark> = {}): string =>
   choose(QUESTIONS, length, ({ words }) => marks[words])

@@ -53,8 +53,8 @@ export function Setup({ last }: { last?: string }) {
             <span>
               <b>{title}</b>{' '}
               {id === 'all'
-                ? `${String(labs.length)} labs`
-                : `${labs.slice(0, NAMED).map(titleOf).join(', ')} and ${String(labs.length - NAMED)} more`}
+                ? `${labs.length} labs`
+                : `${labs.slice(0, NAMED).map(titleOf).join(', ')} and ${labs.length - NAMED} more`}
               <Marked labs={labs} />
             </span>
             {id !== 'all' && <Thumb labId={labs[0] ?? ''} />}
@@ -76,8 +76,8 @@ export function Setup({ last }: { last?: string }) {
                 }}
               />
               <span>
-                <b>{one < Infinity ? `${String(one)} questions` : `All ${questions ? String(most) : ''}`}</b>{' '}
-                {count < Infinity && `about ${String(count * MINUTES_EACH)} min`}
+                <b>{one < Infinity ? `${one} questions` : `All ${questions ? String(most) : ''}`}</b>{' '}
+                {count < Infinity && `about ${count * MINUTES_EACH} min`}
               </span>
             </label>
           );

@@ -37,7 +37,7 @@ export function Summary({ id, round, isInLab, children }: RoundProps & { childre
               turnTo(id, roundWith(round.topic, open));
             }}
           >
-            {open.length === 1 ? 'Ask the open question' : `Ask the ${String(open.length)} open questions`}
+            {open.length === 1 ? 'Ask the open question' : `Ask the ${open.length} open questions`}
           </Button>
         )}
         {children}

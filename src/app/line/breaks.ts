@@ -12,7 +12,7 @@ export async function awaitMoment(when: Lab['firstBreakWhen']): Promise<void> {
 }
 
 export function titleOf({ action, target, args }: Break): string {
-  const by = typeof args[0] === 'number' ? ` ×${String(args[0])}` : '';
+  const by = typeof args[0] === 'number' ? ` ×${args[0]}` : '';
   const titles: Readonly<Record<string, string>> = {
     isolate: `Cut off ${target}`,
     spike: `Spike${by}`,

@@ -16,7 +16,7 @@ function shown(...said: readonly (readonly [ms: number, told: Told | null, atOnc
 }
 
 const early = line('early', 'Nobody has noticed.');
-const lost = (count: number): Told => line('loses', `${String(count)} are lost.`);
+const lost = (count: number): Told => line('loses', `${count} are lost.`);
 
 it('lets words stand for two and a half seconds', () => {
   const until = line('until', 'They were lost until now.');

@@ -55,7 +55,7 @@ function LabKnobs() {
             useKnobList.setState({ isWhole: !isWhole, search: '' });
           }}
         >
-          {isWhole ? 'Only the main knobs' : `All ${String(lab.knobs.length + 1)} knobs`}
+          {isWhole ? 'Only the main knobs' : `All ${lab.knobs.length + 1} knobs`}
         </Button>
       )}
       {changed && <Button onClick={() => void startWith({})}>Back to the lab’s own settings</Button>}

@@ -253,7 +253,7 @@ function MessagePanel({
     <div className={styles.body}>
       <header className={styles.title}>
         <h2>{details ? details.letter.title : 'Message'}</h2>
-        <Chip>{`${from} → ${to} #${String(number)}`}</Chip>
+        <Chip>{`${from} → ${to} #${number}`}</Chip>
         {details && <WhyButton ask={{ about: 'message', link, number }} about={`This ${details.type}`} />}
       </header>
       {details ? (
@@ -274,7 +274,7 @@ function MessageFacts({ details }: { details: MessageDetails }) {
     ['request', request > 0 ? <RequestFact key="request" request={request} /> : 'none'],
     ['sent', formatMoment(sentAtUs)],
     ['arrives', `${formatMoment(arrivesAtUs)}, after ${formatSpan(arrivesAtUs - sentAtUs)}`],
-    ['size', `${String(details.bytes)} bytes`],
+    ['size', `${details.bytes} bytes`],
     ...spans.map((span): [string, ReactNode] => [
       `${span.name} in ${span.node}`,
       formatSpan(span.toUs - span.fromUs),
@@ -297,8 +297,7 @@ function MessageFacts({ details }: { details: MessageDetails }) {
 function RequestFact({ request }: { request: number }) {
   return (
     <>
-      {request}{' '}
-      <WhyButton ask={{ about: 'request', request }} about={`Journey of request ${String(request)}`} />
+      {request} <WhyButton ask={{ about: 'request', request }} about={`Journey of request ${request}`} />
     </>
   );
 }

@@ -167,7 +167,7 @@ describe('a knob beside the others of its node', () => {
   it('is refused beyond what another allows, whichever of the two is turned', () => {
     const now = withValues({ timeout: 4, deadline: 10 });
     const sentence = (timeoutMs: number, deadlineMs: number): string =>
-      `Timeout (${String(timeoutMs)} ms) must be at most Deadline (${String(deadlineMs)} ms): it would outlast the call.`;
+      `Timeout (${timeoutMs} ms) must be at most Deadline (${deadlineMs} ms): it would outlast the call.`;
     expect(knobProblem(now, 's1.timeout', timeout, 10)).toBeNull();
     expect(knobProblem(now, 's1.timeout', timeout, 11)).toBe(sentence(11, 10));
     expect(knobProblem(now, 's1.deadline', both.params.service.deadline, 3)).toBe(sentence(4, 3));

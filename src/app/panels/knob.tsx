@@ -177,7 +177,7 @@ function NumberKnob({ spec, value, turn, problem: problemOf }: ControlProps<Numb
       </div>
       <Slider
         label={spec.title}
-        text={`${String(Number(shown.toPrecision(6)))} ${spec.unit}`}
+        text={`${Number(shown.toPrecision(6))} ${spec.unit}`}
         place={scale.place(shown)}
         most={POSITIONS}
         onMove={(place) => {

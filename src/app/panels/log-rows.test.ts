@@ -20,7 +20,7 @@ function rows(newest: number, oldest: number): TraceRow[] {
 
 function row(event: number): TraceRow {
   const base = { cause: 0, atUs: event, kind: 'timer', node: null, message: null } as const;
-  return { ...base, entry: event, later: 0, event, text: `event ${String(event)}`, tone: 'calm' };
+  return { ...base, entry: event, later: 0, event, text: `event ${event}`, tone: 'calm' };
 }
 
 const eventsOf = (list: readonly TraceRow[]): number[] => list.map(({ event }) => event);
@@ -55,7 +55,7 @@ describe('rows of the log', () => {
 
   it('leave no gap unsaid when too many came', () => {
     const log = withNewer(firstRows(rows(9, 5), 9), rows(500, 501 - PAGE), 500, true);
-    expect(waitingWords(log)).toBe(`${String(PAGE)}+ newer`);
+    expect(waitingWords(log)).toBe(`${PAGE}+ newer`);
     const shown = withWaiting(log);
     expect(eventsOf(shown.shown)).toEqual(eventsOf(rows(500, 501 - PAGE)));
     expect(shown.ended).toBe(false);

@@ -71,7 +71,7 @@ export function reaches(log: LogRows, events: number): boolean {
 /** The number of waiting rows in words; empty for none. */
 export function waitingWords({ waiting, gap }: LogRows): string {
   if (waiting.length === 0) return '';
-  return gap ? `${String(PAGE)}+ newer` : `${String(waiting.length)} newer`;
+  return gap ? `${PAGE}+ newer` : `${waiting.length} newer`;
 }
 
 /**
@@ -85,7 +85,7 @@ export function withKeys(rows: readonly TraceRow[]): { row: TraceRow; key: strin
     .map((row) => {
       const place = seen.get(row.event) ?? 0;
       seen.set(row.event, place + 1);
-      return { row, key: `${String(row.event)}.${String(place)}` };
+      return { row, key: `${row.event}.${place}` };
     })
     .reverse();
 }

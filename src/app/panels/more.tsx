@@ -80,7 +80,7 @@ export function More() {
             openTrouble(null);
           }}
         >
-          {outcomes > 0 ? `${String(outcomes)} outcomes worth finding` : 'search for a broken promise'}
+          {outcomes > 0 ? `${outcomes} outcomes worth finding` : 'search for a broken promise'}
         </Door>
         <ToolDoor id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
           answer a question, then run it

@@ -26,7 +26,7 @@ export function wordsOf(name: string): string {
 
 export function leaf(name: string, value: Plain): string {
   if (value === null || value === undefined) return '–';
-  if (typeof value === 'object') return `${String(entriesOf(value).length)} items`;
+  if (typeof value === 'object') return `${entriesOf(value).length} items`;
   if (typeof value === 'number' && name.endsWith('Us')) return formatMoment(value);
   return typeof value === 'number' ? formatNumber(value) : String(value);
 }

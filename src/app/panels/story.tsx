@@ -37,7 +37,7 @@ function Told({ story }: { story: StoryData }) {
   const article = useRef<HTMLElement>(null);
   const labTitle = useLab((state) => state.lab?.scenario.title);
   const goTo = (index: number): void => {
-    const heading = article.current?.querySelector<HTMLElement>(`[data-section="${String(index)}"]`);
+    const heading = article.current?.querySelector<HTMLElement>(`[data-section="${index}"]`);
     heading?.scrollIntoView({ block: 'start' });
     heading?.focus({ preventScroll: true });
   };

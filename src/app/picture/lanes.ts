@@ -118,7 +118,7 @@ function costOf(
     // Twins in lanes of their own look as if one stood behind the other.
     if (a.group === b.group && teams.has(a.group) && far > 0) links.set(a.group, 2);
     links.set(
-      `${a.group} ${b.group} ${String(far)}`,
+      `${a.group} ${b.group} ${far}`,
       far > 0 ? far - 1 : units.some(isBetween) ? 2 : a.isSource || b.isSource ? 1 : 0.5,
     );
   }

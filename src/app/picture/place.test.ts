@@ -61,7 +61,7 @@ function casesOf({ nodes }: Scenario): [Case, ...Case[]] {
     return members.map((_, i): Case => {
       const there = new Set(members.slice(0, i + 1));
       const isPresent = (id: string): boolean => (members.includes(id) ? there.has(id) : !joining.has(id));
-      return [`${String(i + 1)} ${group}`, isPresent];
+      return [`${i + 1} ${group}`, isPresent];
     });
   });
   return [['as it opens', (id) => !joining.has(id)], ...counts];
@@ -238,7 +238,7 @@ describe('where the user has put cards', () => {
 
   it('the order of lanes stays when all members of a team are moved', () => {
     const servers = Array.from({ length: 10 }, (_, i): [string, [number, number]] => [
-      `s${String(i + 1)}`,
+      `s${i + 1}`,
       [0, i * 90],
     ]);
     const picture = moved({ clients: [900, 234], lb: [400, 234], ...Object.fromEntries(servers) });
@@ -262,15 +262,13 @@ describe('any system', () => {
     fc.assert(
       fc.property(systems, ({ places, groups, ends }) => {
         const nodes = places.map((at, i): PictureNode => ({
-          id: `n${String(i)}`,
+          id: `n${i}`,
           group: groups[i],
           at,
           isSource: i % 5 === 0,
           present: true,
         }));
-        const links = ends.flatMap(([a, b]) =>
-          a === b ? [] : [{ from: `n${String(a)}`, to: `n${String(b)}` }],
-        );
+        const links = ends.flatMap(([a, b]) => (a === b ? [] : [{ from: `n${a}`, to: `n${b}` }]));
         const picture = placePicture(nodes, links, room);
         const flaws = flawsOf(picture, room, new Map());
         expect(flaws.filter((flaw) => flaw.includes(' covers ') || flaw.includes('torn'))).toEqual([]);

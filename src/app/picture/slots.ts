@@ -110,7 +110,7 @@ function passedBy(first: Slot, last: Slot, lanes: Slot[][]): Slot[] {
     const order = first.order + (last.order - first.order) * share;
     const here = lanes[lane] ?? [];
     const before = here.filter((slot) => slot.members.length > 0 && slot.order <= order).length;
-    const key = `passing ${String(lane)} ${String(before)}`;
+    const key = `passing ${lane} ${before}`;
     let passing = here.find((slot) => slot.key === key);
     if (!passing) {
       passing = { key, fold: null, members: [], lane, order };

@@ -37,10 +37,7 @@ const byName = <T extends v.GenericSchema>(name: v.GenericSchema<string>, value:
     v.unknown(),
     v.check((fields) => fields === fieldsOf(fields), 'must be an object'),
     v.record(name, value),
-    v.check(
-      (fields) => Object.keys(fields).length <= MOST_LABS,
-      `must have at most ${String(MOST_LABS)} fields`,
-    ),
+    v.check((fields) => Object.keys(fields).length <= MOST_LABS, `must have at most ${MOST_LABS} fields`),
   );
 
 const fileSchema = v.strictObject({
@@ -80,7 +77,7 @@ export function currentProgress(): Progress {
 
 /** `3 ticks, 1 mark and 2 typed answers` */
 function countOf({ done, marks, answers }: Progress): string {
-  const some = (count: number, thing: string): string => `${String(count)} ${thing}${count === 1 ? '' : 's'}`;
+  const some = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
   const all = (byLab: Record<string, object>): number =>
     Object.values(byLab).flatMap((one) => Object.keys(one)).length;
   return `${some(new Set(done).size, 'tick')}, ${some(all(marks), 'interview mark')} and ${some(all(answers), 'typed answer')}`;

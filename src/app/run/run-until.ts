@@ -34,7 +34,7 @@ export async function runUntil(
     const what = until.kind === 'time' ? '' : `: ${says === '' ? words : says}`;
     notify(`Stopped at ${formatMoment(position.us)}${what}.`);
   } else if (outcome === 'missed') {
-    const span = limitMin === 1 ? 'the next minute' : `the next ${String(limitMin)} minutes`;
+    const span = limitMin === 1 ? 'the next minute' : `the next ${limitMin} minutes`;
     notify(`Not reached in ${span} of simulated time: ${words}. The run is back where it was.`, 'warn');
   } else notify(`Stopped at ${formatMoment(position.us)}, before ${words}.`);
 }

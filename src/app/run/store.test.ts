@@ -32,7 +32,7 @@ const opened = {
 function logOf(...words: string[]): InputLog {
   return createLog(
     words.map((text, i) => {
-      const parsed = parseInput(text, `i${String(i)}`);
+      const parsed = parseInput(text, `i${i}`);
       if (!parsed.ok) throw new Error(parsed.problem);
       return parsed.value;
     }),

@@ -50,7 +50,7 @@ const WITHIN = [
 const ESCAPES: readonly ((sign: string) => string)[] = [
   (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
   (sign) => `%25${sign.charCodeAt(0).toString(16)}`,
-  (sign) => `&#${String(sign.charCodeAt(0))};`,
+  (sign) => `&#${sign.charCodeAt(0)};`,
   (sign) => `&#x${sign.charCodeAt(0).toString(16)};`,
 ];
 

@@ -58,7 +58,7 @@ export function keptFrom(text: string, lab: string, nowMs: number): { kept: Kept
     kept: {
       ...kept,
       // A draft without an id was written by the first pages, which stored only changed runs.
-      id: typeof id === 'string' ? id : `${lab}-${String(savedAtMs)}`,
+      id: typeof id === 'string' ? id : `${lab}-${savedAtMs}`,
       changed: changed === 0 ? 0 : 1,
       version: FORM.version,
     },

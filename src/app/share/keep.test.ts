@@ -155,7 +155,7 @@ describe('a run', () => {
     const { useLab } = await import('../run/store');
     const { log } = state();
     if (!log) throw new Error('There is no run.');
-    const ids = Array.from({ length: 201 }, (_, i) => `m${String(i)}`);
+    const ids = Array.from({ length: 201 }, (_, i) => `m${i}`);
     const bookmarks = ids.map((id) => ({ id, branch: 'b0', us: 1, events: 1, note: '' }));
     useLab.setState({ log: { ...log, bookmarks } });
     await pass();

@@ -39,9 +39,9 @@ describe('a link to a moment', () => {
     const [trunk] = smallMoment.log.branches;
     const inputs = Array.from({ length: 30 }, (_, i) => ({
       ...trunk.inputs[0],
-      id: `i${String(i + 1)}`,
+      id: `i${i + 1}`,
       atUs: 1_000_001 + i * 731_337,
-      target: `s${String(1 + (i % 4))}`,
+      target: `s${1 + (i % 4)}`,
       action: i % 2 === 0 ? 'crash' : 'restart',
     }));
     const log = { branches: [{ ...trunk, inputs }], current: 'b0' };
@@ -73,7 +73,7 @@ describe('a hostile or broken link', () => {
     ['{}', 7, 'The moment is of version 7, and this page knows versions up to 1.'],
     ['{"__proto__":{"polluted":1}}', 1, 'The moment has a field called __proto__, which is not allowed.'],
   ])('that holds %s of version %i says so', async (content, version, says) => {
-    expect(await problemOf(`${String(version)}.${await pack(content)}`)).toContain(says);
+    expect(await problemOf(`${version}.${await pack(content)}`)).toContain(says);
   });
 
   it('cut anywhere in what is packed says what is wrong', async () => {

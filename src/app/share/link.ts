@@ -24,7 +24,7 @@ const EDGES = 3;
 /** The link to a moment of a lab, for this address of the page. */
 export async function linkOf(moment: Moment, page: string): Promise<string> {
   const packed = await pack(shortMoment(moment));
-  return `${page.replace(/#.*$/s, '')}#/${moment.lab}/m/${String(MOMENT_VERSION)}.${packed}${END}`;
+  return `${page.replace(/#.*$/s, '')}#/${moment.lab}/m/${MOMENT_VERSION}.${packed}${END}`;
 }
 
 /** The packed moment in the fragment of an address; null when there is none for this lab. */

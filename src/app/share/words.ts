@@ -18,9 +18,9 @@ export function momentParts({ us, seed, knobs, log, scenario, beat, why }: Told)
   return [
     `at ${formatMoment(us)}`,
     ...(scenario ? ['a scenario of its own'] : []),
-    `seed ${String(seed)}`,
+    `seed ${seed}`,
     // The knobs of a beat are not the visitor's own.
-    ...(beat ? [`step ${String(beat)} of 3`] : []),
+    ...(beat ? [`step ${beat} of 3`] : []),
     ...(turned > 0 && beat === undefined ? [`${counted(turned, 'knob')} turned`] : []),
     inputs > 0 ? counted(inputs, 'input') : 'no inputs',
     ...(why === undefined ? [] : ['the answer to “Why?”']),
@@ -39,7 +39,7 @@ export function doneWords({ log }: Pick<Told, 'log'>): string {
   const inputs = log.branches.find(({ id }) => id === log.current)?.inputs ?? [];
   const last = inputs.slice(-DONE_TOLD).map(inputWords).join(', ');
   const more = inputs.length - DONE_TOLD;
-  return more > 0 ? `${last} and ${String(more)} more` : last;
+  return more > 0 ? `${last} and ${more} more` : last;
 }
 
 /** A stored run in one line. */
@@ -50,7 +50,7 @@ export function draftLine({ moment, savedAtMs }: Draft, nowMs: number): string {
 /** The time of day, `12:40`. The day is added when it is not today. */
 export function timeOfDay(ms: number, nowMs: number): string {
   const [then, now] = [new Date(ms), new Date(nowMs)];
-  const time = `${String(then.getHours())}:${String(then.getMinutes()).padStart(2, '0')}`;
+  const time = `${then.getHours()}:${String(then.getMinutes()).padStart(2, '0')}`;
   if (then.toDateString() === now.toDateString()) return time;
   return `${time} on ${then.toLocaleDateString('en', { day: 'numeric', month: 'long' })}`;
 }

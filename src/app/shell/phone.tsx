@@ -47,7 +47,7 @@ export function Phone() {
       <div
         ref={scroller}
         className={styles.scroller}
-        style={{ ['--effect' as string]: `${String(effectPx + chartPx)}px` }}
+        style={{ ['--effect' as string]: `${effectPx + chartPx}px` }}
       >
         <div ref={picture} className={styles.picture}>
           <ViewArea />

@@ -28,14 +28,14 @@ export function Sidebar({ onLeave }: { onLeave?: () => void }) {
   const done = doneLabs();
   const found = text.trim() === '' ? null : searchLabs(text).map(({ lab }) => lab);
   const groups = found
-    ? [{ title: `${String(found.length)} of ${String(labEntries.length)} labs`, labs: found }]
+    ? [{ title: `${found.length} of ${labEntries.length} labs`, labs: found }]
     : ROUTES.map(({ title, labs }) => ({ title, labs: entriesOf(labs) }));
   return (
     <nav className={styles.sidebar} aria-label="Labs">
       <input
         type="search"
         className={styles.search}
-        placeholder={`Search ${String(labEntries.length)} labs`}
+        placeholder={`Search ${labEntries.length} labs`}
         aria-label="Search labs"
         value={text}
         onChange={(event) => {

@@ -49,8 +49,8 @@ export function mirror(stage: HTMLElement, frame: HTMLIFrameElement): () => void
     const [to, room] = [frame.contentDocument, frame.parentElement];
     if (!to || !room) return;
     const scale = Math.min(room.clientWidth / innerWidth, room.clientHeight / innerHeight);
-    frame.style.cssText = `width: ${String(innerWidth)}px; height: ${String(innerHeight)}px; scale: ${String(scale)}`;
-    const styles = `${String(document.styleSheets.length)} ${document.documentElement.dataset.theme ?? ''}`;
+    frame.style.cssText = `width: ${innerWidth}px; height: ${innerHeight}px; scale: ${scale}`;
+    const styles = `${document.styleSheets.length} ${document.documentElement.dataset.theme ?? ''}`;
     // Some browsers replace the first document of a frame.
     if (styles !== styled || !to.head.firstChild) {
       copyStyles(to);

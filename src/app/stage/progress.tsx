@@ -11,7 +11,7 @@ export function Progress() {
   const { stops, at, isMoving } = talk;
   const count = String(stops.length);
   const outside = isOver(talk) ? 'The end' : at === BEFORE ? `${count} stops` : null;
-  const place = `${String(at + 1)} of ${count}`;
+  const place = `${at + 1} of ${count}`;
   return (
     <>
       <div

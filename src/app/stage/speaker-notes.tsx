@@ -63,12 +63,12 @@ function Notes({ stage }: OfStage) {
   const labId = useLab((state) => state.labId);
   const isBlank = useOnStage((state) => state.isBlank);
   const question = useGuide(({ guide, index }) => guide?.stops[index]?.question);
-  const place = isOver(talk) ? 'The end' : `Stop ${String(at + 1)} of ${String(stops.length)}`;
+  const place = isOver(talk) ? 'The end' : `Stop ${at + 1} of ${stops.length}`;
   return (
     <main className={styles.notes}>
       <header>
         <span>
-          {at === BEFORE ? `${String(stops.length)} stops` : place}
+          {at === BEFORE ? `${stops.length} stops` : place}
           {phase === 'playing' && ' · playing'}
           {isBlank && ' · the screen is blank'}
         </span>
@@ -131,7 +131,7 @@ function Clock() {
   const sec = Math.floor((nowMs - fromMs) / 1000);
   return (
     <span>
-      <b role="timer">{`${String(Math.floor(sec / 60))}:${String(sec % 60).padStart(2, '0')}`}</b>{' '}
+      <b role="timer">{`${Math.floor(sec / 60)}:${String(sec % 60).padStart(2, '0')}`}</b>{' '}
       <Button
         onClick={() => {
           setFromMs(nowMs);

@@ -93,8 +93,8 @@ function Cursor({ picture }: { picture: Picture }) {
     ? [
         `${written(column.up)} ${own?.opposite?.says ?? 'answered'}`,
         ...(column.down > 0 ? [`${written(column.down)} ${own?.says ?? 'failed'}`] : []),
-        ...(column.failed > 0 ? [`${String(column.failed)} failed`] : []),
-        ...(column.undecided > 0 ? [`${String(column.undecided)} waiting`] : []),
+        ...(column.failed > 0 ? [`${column.failed} failed`] : []),
+        ...(column.undecided > 0 ? [`${column.undecided} waiting`] : []),
       ]
     : [];
   return (

@@ -44,7 +44,7 @@ export function WholeRun({ axis, isInBeat }: { axis: Axis; isInBeat: boolean }) 
       />
       {thinMarks(marks, rangeUs).map(({ event, node, text, kind, atUs }) => (
         <span
-          key={`${String(event)} ${node} ${text}`}
+          key={`${event} ${node} ${text}`}
           className={styles.mark}
           data-kind={kind}
           style={{ left: percent(atUs, rangeUs) }}

@@ -18,8 +18,8 @@ export async function addBookmark(note = ''): Promise<void> {
   }
   const used = new Set(marks.map(({ id }) => id));
   let number = used.size + 1;
-  while (used.has(`m${String(number)}`)) number++;
-  const bookmark = { id: `m${String(number)}`, branch, us, events, note };
+  while (used.has(`m${number}`)) number++;
+  const bookmark = { id: `m${number}`, branch, us, events, note };
   if (!(await changeLog(`bookmark ${formatMoment(us)}`, { kind: 'bookmark', bookmark }))) return;
   notify(`Bookmarked ${formatMoment(us)}.`, 'calm', noteOn(bookmark.id));
 }

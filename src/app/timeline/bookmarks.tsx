@@ -25,7 +25,7 @@ export function Bookmarks() {
       onOpen={(to) => {
         useTimeTools.setState({ open: to ? 'bookmarks' : null });
       }}
-      button={<IconButton label={`Bookmarks: ${String(count)}`} icon={<BookmarkIcon size={16} />} />}
+      button={<IconButton label={`Bookmarks: ${count}`} icon={<BookmarkIcon size={16} />} />}
     >
       <BookmarkList />
     </Popover>

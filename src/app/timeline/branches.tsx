@@ -20,7 +20,7 @@ export function Branches() {
       }}
       button={
         <IconButton
-          label={`Branches: ${String(count)}`}
+          label={`Branches: ${count}`}
           look={count > 1 ? 'chosen' : 'plain'}
           icon={<GitBranch size={16} />}
         />

@@ -12,7 +12,7 @@ const HEAD_US = 10 * SECOND_US;
 
 function clip(...texts: string[]): Clip {
   const inputs = texts.map((text, i) => {
-    const parsed = parseInput(text, `i${String(i)}`);
+    const parsed = parseInput(text, `i${i}`);
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });
@@ -23,7 +23,7 @@ function clip(...texts: string[]): Clip {
 const moved = (one: Clip, part: ClipPart, sec: number): string => {
   const span = movedSpan(one, part, sec * SECOND_US, HEAD_US, RANGE_US);
   if (!span) return 'stays';
-  return `${String(span.atUs / SECOND_US)}..${span.untilUs === null ? '' : String(span.untilUs / SECOND_US)}`;
+  return `${span.atUs / SECOND_US}..${span.untilUs === null ? '' : String(span.untilUs / SECOND_US)}`;
 };
 
 describe('a clip that is moved', () => {
@@ -67,7 +67,7 @@ describe('a clip that is moved', () => {
         parts,
         fc.integer({ min: -30_000, max: 30_000 }),
         (atMs, lengthMs, part, byMs) => {
-          const one = clip(`${String(atMs)}ms..${String(atMs + lengthMs)}ms slow s1 2`);
+          const one = clip(`${atMs}ms..${atMs + lengthMs}ms slow s1 2`);
           const span = movedSpan(one, part, byMs * 1_000, HEAD_US, RANGE_US);
           if (!span) return;
           expect(span.atUs).toBeGreaterThanOrEqual(0);

@@ -39,7 +39,7 @@ describe('a step of the arrow keys', () => {
 
 function clips(...words: string[]) {
   const inputs = words.map((text, i) => {
-    const parsed = parseInput(text, `i${String(i)}`);
+    const parsed = parseInput(text, `i${i}`);
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });
@@ -89,9 +89,7 @@ describe('clips', () => {
     const span = fc.tuple(fc.nat(50), fc.integer({ min: 1, max: 30 }));
     fc.assert(
       fc.property(fc.array(span, { maxLength: 12 }), (spans) => {
-        const words = spans.map(
-          ([from, length], i) => `${String(from)}s..${String(from + length)}s crash s${String(i)}`,
-        );
+        const words = spans.map(([from, length], i) => `${from}s..${from + length}s crash s${i}`);
         const drawn = rowsOf(clips(...words));
         for (const [i, one] of drawn.entries()) {
           for (const other of drawn.slice(i + 1)) {

@@ -26,7 +26,7 @@ export function Scrubber({ rangeUs }: { rangeUs: number }) {
       <div className={styles.track} />
       <div className={styles.past} style={{ width: percent(headUs, rangeUs) }} />
       {thinMarks(marks, rangeUs).map((mark) => (
-        <MarkDot key={`${String(mark.event)} ${mark.node} ${mark.text}`} mark={mark} rangeUs={rangeUs} />
+        <MarkDot key={`${mark.event} ${mark.node} ${mark.text}`} mark={mark} rangeUs={rangeUs} />
       ))}
       <span className={styles.zero}>0 s</span>
       <span className={styles.end}>{formatSince(rangeUs)}</span>

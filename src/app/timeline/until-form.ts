@@ -114,6 +114,6 @@ function metricOf(
   const { chart, label, factor, title, unit } = line;
   return {
     until: { kind: 'metric', chart, line: label, above, value: value / factor },
-    words: `${title} ${above ? 'above' : 'below'} ${String(value)} ${unit}`.trim(),
+    words: `${title} ${above ? 'above' : 'below'} ${value} ${unit}`.trim(),
   };
 }

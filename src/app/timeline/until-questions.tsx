@@ -50,7 +50,7 @@ export function UntilQuestions() {
         <Choice
           title="Give up after"
           value={String(limitMin)}
-          options={LIMITS_MIN.map((min) => [String(min), min === 1 ? '1 minute' : `${String(min)} minutes`])}
+          options={LIMITS_MIN.map((min) => [String(min), min === 1 ? '1 minute' : `${min} minutes`])}
           help="of simulated time"
           onChange={(min) => {
             setLimitMin(Number(min));

@@ -59,7 +59,7 @@ export function ViewArea() {
         opening?.view && styles.first,
         awaitsGuide && styles.unseen,
       )}
-      style={{ ['--picture' as string]: `${String(Math.ceil(height))}px` }}
+      style={{ ['--picture' as string]: `${Math.ceil(height)}px` }}
     >
       <Group orientation="horizontal" className={styles.group}>
         {open.map((id, index) => (

@@ -12,7 +12,7 @@ export interface Lit {
 
 /** The key of a message. The number of a message is unique only on its link. */
 export function flightKey(link: number, number: number): string {
-  return `${String(link)} ${String(number)}`;
+  return `${link} ${number}`;
 }
 
 /** All elements that appear in the steps of a chain. */

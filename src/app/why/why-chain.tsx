@@ -45,7 +45,7 @@ export function WhyChain({ chain }: { chain: Why }) {
       <ol className={styles.steps}>
         {chain.steps.map((step, i) => (
           <Step
-            key={`${String(step.event)} ${step.kind} ${String(i)}`}
+            key={`${step.event} ${step.kind} ${i}`}
             step={step}
             before={chain.steps.findLast((one, k) => k < i && one.depth <= step.depth) ?? null}
           />
@@ -61,7 +61,7 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
   const current = useLab((state) => state.life !== 'running' && state.position.events === step.event);
   const { atUs, event, depth, part, root, text, tone } = step;
   return (
-    <li className={styles.item} style={{ marginInlineStart: `${String(Math.min(3, depth) * 14)}px` }}>
+    <li className={styles.item} style={{ marginInlineStart: `${Math.min(3, depth) * 14}px` }}>
       <button
         type="button"
         className={classes(

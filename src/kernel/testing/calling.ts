@@ -24,11 +24,11 @@ export function scripted(id: PolicyStage, notes: string[], parts: Partial<Policy
     ...parts,
     id,
     before: (ctx, state, attempt) => {
-      notes.push(`${String(ctx.nowUs / MS)} ${id} before ${String(attempt.attempt)}`);
+      notes.push(`${ctx.nowUs / MS} ${id} before ${attempt.attempt}`);
       return parts.before?.(ctx, state, attempt) ?? PASS;
     },
     after: (ctx, state, attempt, status) => {
-      notes.push(`${String(ctx.nowUs / MS)} ${id} after ${String(attempt.attempt)} ${status}`);
+      notes.push(`${ctx.nowUs / MS} ${id} after ${attempt.attempt} ${status}`);
       return parts.after?.(ctx, state, attempt, status) ?? null;
     },
   });
@@ -46,15 +46,11 @@ const callee = (received: string[]): AnyNodeKind =>
   tinyKind({
     onMessage: (ctx, _state, message) => {
       const { tookMs = 1 } = message.body as unknown as Task;
-      received.push(
-        `${String(ctx.nowUs / MS)} call ${String(message.call)} attempt ${String(message.attempt)}`,
-      );
+      received.push(`${ctx.nowUs / MS} call ${message.call} attempt ${message.attempt}`);
       ctx.work('serve', tookMs * MS, message);
     },
     onCancel: (ctx, _state, note) => {
-      received.push(
-        `${String(ctx.nowUs / MS)} call ${String(note.call)} attempt ${String(note.attempt)} given up`,
-      );
+      received.push(`${ctx.nowUs / MS} call ${note.call} attempt ${note.attempt} given up`);
     },
     onWork: (ctx, _state, work) => {
       const message = work.data as unknown as Message;
@@ -74,7 +70,7 @@ export function call(ctx: Context, task: Task): number {
 
 const words = (ctx: Context, end: CallEnd): string => {
   const by = end.by === '' ? '' : ` by ${end.by}`;
-  return `${String(ctx.nowUs / MS)} ${end.status}${by} after ${String(end.attempts)} in ${String((ctx.nowUs - end.startedAtUs) / MS)}`;
+  return `${ctx.nowUs / MS} ${end.status}${by} after ${end.attempts} in ${(ctx.nowUs - end.startedAtUs) / MS}`;
 };
 
 /** Runs a plan of the caller `a`; each way to the callee `b` takes 1 ms. */

@@ -101,7 +101,7 @@ const hundred = defineInvariant<{ seen: number }>({
     memo.seen++;
   },
   check: (memo) => memo.seen < 100,
-  says: (memo) => `${String(memo.seen)} messages`,
+  says: (memo) => `${memo.seen} messages`,
 });
 
 /** Three nodes of a group that ask one another, and a fourth that may join. */
@@ -178,7 +178,7 @@ export const chatterInputs: fc.Arbitrary<Input[]> = fc
           lasts === null || instant
             ? at(fromMs, action, target, ...args)
             : during(fromMs, fromMs + lasts, action, target, ...args);
-        return { ...input, id: `i${String(index)}` };
+        return { ...input, id: `i${index}` };
       })
       .sort((one, other) => one.atUs - other.atUs),
   );

@@ -123,7 +123,7 @@ export function tinyRun(parts: TinyParts, inputs: readonly Input[] = [], untilMs
 
 /** An input without an end. Its id is made of its words. */
 export function at(ms: number, action: string, target = '', ...args: ParamValue[]): Input {
-  const id = `${action} ${target} ${String(ms)}`;
+  const id = `${action} ${target} ${ms}`;
   return { id, atUs: ms * MS, untilUs: null, action, target, args, muted: false };
 }
 

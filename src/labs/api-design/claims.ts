@@ -18,7 +18,7 @@ const refusedFromThenOn =
     const others = other.count('errorsPerSec');
     return {
       held: before === 0 && after > 0 && run.count('shoppers.requests.completed', 8) === 0 && others === 0,
-      says: `${String(before)} requests failed before the change, and ${String(after)} after it. ${how} ${String(others)} failed.`,
+      says: `${before} requests failed before the change, and ${after} after it. ${how} ${others} failed.`,
     };
   };
 
@@ -35,28 +35,28 @@ export const claims: Claims = {
         [errors, retries, stopped].every(([own, others]) => own === 0 && others > 0) &&
         cached[0] > 0 &&
         cached[1] === 0,
-      says: `api sent ${String(run.count('api.failuresAs200'))} failures as 200: ${String(errors[0])} errors, ${String(retries[0])} retries, and ${String(cached[0])} failures from the cache. With 503 there were ${String(errors[1])} errors and ${String(retries[1])} retries, and the breaker refused ${String(stopped[1])} requests.`,
+      says: `api sent ${run.count('api.failuresAs200')} failures as 200: ${errors[0]} errors, ${retries[0]} retries, and ${cached[0]} failures from the cache. With 503 there were ${errors[1]} errors and ${retries[1]} retries, and the breaker refused ${stopped[1]} requests.`,
     };
   },
   'shifting-pages': (run, other) => {
     const [own, others] = [run, other].map(walksOf);
     return {
       held: own.twice > 0 && own.missed > 0 && others.walks > 0 && other.held('pages-complete'),
-      says: `In ${String(own.walks)} lists ${String(own.twice)} products came twice and ${String(own.missed)} were missed. By cursor there were ${String(others.twice)} and ${String(others.missed)}.`,
+      says: `In ${own.walks} lists ${own.twice} products came twice and ${own.missed} were missed. By cursor there were ${others.twice} and ${others.missed}.`,
     };
   },
   'moving-key': (run, other) => {
     const [own, others] = [run, other].map(walksOf);
     return {
       held: own.missed > 0 && others.walks > 0 && other.held('pages-complete'),
-      says: `In ${String(own.walks)} lists ${String(own.missed)} products were missed, and ${String(others.missed)} in the lists by id.`,
+      says: `In ${own.walks} lists ${own.missed} products were missed, and ${others.missed} in the lists by id.`,
     };
   },
   'deep-pages': (run, other) => {
     const [own, others] = [run, other].map((view) => view.mean('api.rowsPerList'));
     return {
       held: own === 25_500 && others === 1000,
-      says: `One list took ${String(own)} rows by offset, and ${String(others)} by cursor.`,
+      says: `One list took ${own} rows by offset, and ${others} by cursor.`,
     };
   },
   'not-modified': (run, other) => {
@@ -64,7 +64,7 @@ export const claims: Claims = {
     const unchanged = run.count('api.notModified');
     return {
       held: unchanged > run.count('api.requests.completed') / 2 && own < others / 2,
-      says: `${String(unchanged)} responses were 304. All bodies had ${String(own)} bytes instead of ${String(others)}.`,
+      says: `${unchanged} responses were 304. All bodies had ${own} bytes instead of ${others}.`,
     };
   },
   'lost-update': (run, other) => {
@@ -72,7 +72,7 @@ export const claims: Claims = {
     const [own, others] = both(run, other, 'clerks.overwrites');
     return {
       held: !run.held('no-blind-overwrite') && other.held('no-blind-overwrite') && conflicts > 0,
-      says: `${String(own)} updates overwrote another one. With If-Match ${String(others)} did, and ${String(conflicts)} got 412.`,
+      says: `${own} updates overwrote another one. With If-Match ${others} did, and ${conflicts} got 412.`,
     };
   },
   'repeated-post': (run, other) => {
@@ -81,7 +81,7 @@ export const claims: Claims = {
     );
     return {
       held: own > 0 && own === run.count('supplier.retries') && others === 0,
-      says: `${String(run.count('supplier.retries'))} retries created ${String(own)} products too many, and ${String(others)} with a key.`,
+      says: `${run.count('supplier.retries')} retries created ${own} products too many, and ${others} with a key.`,
     };
   },
   'old-version': refusedFromThenOn('With version 2,'),

@@ -45,7 +45,7 @@ function typed(
   requests: readonly string[],
   knobs: KnobValues = {},
 ): { responses: HttpResponse[]; shop: Shop } {
-  const inputs = requests.map((text, i) => `${String(i + 1)}s do shoppers send ${text}`);
+  const inputs = requests.map((text, i) => `${i + 1}s do shoppers send ${text}`);
   const sim = traced(lab, requests.length + 1, { ...NOBODY, ...knobs }, inputs);
   const messages = entriesOf(sim, 'deliver').map(({ subject }) => subject as Message);
   const responses = messages.filter(({ to }) => to === 'shoppers').map(({ body }) => body as HttpResponse);
@@ -59,7 +59,7 @@ function statusesOf(requests: readonly string[], knobs?: KnobValues): number[] {
 describe('pages', () => {
   /** One walk of ten pages, with some requests after its third page. */
   function walkWith(requests: readonly string[], knobs: KnobValues): Walks['picture'] {
-    const inputs = requests.map((text, i) => `${String(700 + 10 * i)}ms do supplier send ${text}`);
+    const inputs = requests.map((text, i) => `${700 + 10 * i}ms do supplier send ${text}`);
     return viewOf(runFor(lab, 3.5, { knobs: { ...ONLY_EXPORTER, ...knobs }, inputs })).picture<Walks>(
       'walks',
     );
@@ -70,7 +70,7 @@ describe('pages', () => {
     'by offset repeat %i products after so many inserts, and skip so many after deletions',
     (k) => {
       const inserts = Array.from({ length: k }, () => `POST /v2/products${JSON_BODY}{"name":"Mug"}`);
-      const deletions = inserts.map((_, i) => `DELETE /v2/products/${String(100 - i)}`);
+      const deletions = inserts.map((_, i) => `DELETE /v2/products/${100 - i}`);
       expect(walkWith(inserts, OFFSET)).toEqual({ walks: 1, twice: k, missed: 0 });
       expect(walkWith(deletions, OFFSET)).toEqual({ walks: 1, twice: 0, missed: k });
       expect(walkWith([...inserts, 'DELETE /v2/products/99'], {})).toEqual({ walks: 1, twice: 0, missed: 0 });
@@ -135,7 +135,7 @@ describe('a failure', () => {
 describe('tags', () => {
   const CHECK = 'GET /v2/products/7\\nIf-None-Match: "v2-1"';
   const patch = (stock: number): string =>
-    `PATCH /v2/products/7\\nIf-Match: "v2-1"${PATCH}{"stock":${String(stock)}}`;
+    `PATCH /v2/products/7\\nIf-Match: "v2-1"${PATCH}{"stock":${stock}}`;
 
   it('If-None-Match gets 304 without a body until the product changes', () => {
     const [first, , second] = typed([CHECK, patch(1), CHECK]).responses;

@@ -24,18 +24,15 @@ export const claims: Claims = {
     const [refused, beside] = [run, other].map((view) => view.count('users.requests.rejected'));
     return {
       held: refused > 0 && beside === 0 && run.count('gateway.userOverLimit') >= refused,
-      says: `${String(refused)} requests of users were refused, and ${String(beside)} with the limit after the check.`,
+      says: `${refused} requests of users were refused, and ${beside} with the limit after the check.`,
     };
   },
   'wrong-requests': (run) => {
-    const counts = [401, 403, 404, 405, 413].map((status) => [
-      status,
-      run.count(`gateway.status${String(status)}`),
-    ]);
+    const counts = [401, 403, 404, 405, 413].map((status) => [status, run.count(`gateway.status${status}`)]);
     return {
       held:
         counts.every(([status, count]) => count === (status === 401 ? 2 : 1)) && run.held('one-status-each'),
-      says: `The gateway answered ${counts.map(([status, count]) => `${String(count)} × ${String(status)}`).join(', ')}.`,
+      says: `The gateway answered ${counts.map(([status, count]) => `${count} × ${status}`).join(', ')}.`,
     };
   },
   'auth-down': (run, other) => {
@@ -43,7 +40,7 @@ export const claims: Claims = {
     const [kept, dropped] = [run, other].map((view) => view.count('users.droppedTokens'));
     return {
       held: logins === 0 && kept === 0 && dropped >= 20 && storm > 80 && run.count('gateway.status503') > 0,
-      says: `With 503, users tried ${String(logins)} logins. With 401, they threw ${String(dropped)} tokens away and tried ${String(storm)}.`,
+      says: `With 503, users tried ${logins} logins. With 401, they threw ${dropped} tokens away and tried ${storm}.`,
     };
   },
   'service-fails': (run) => {
@@ -52,7 +49,7 @@ export const claims: Claims = {
     const [late, open] = ['tooLate', 'breakerOpen'].map((cause) => run.count(`gateway.${cause}`, 14, 20));
     return {
       held: Math.min(own, gone, late, open) > 0 && run.count('gateway.serviceError') === own,
-      says: `Clients got ${String(own)} × 500, ${String(gone)} × 502, ${String(late)} × 504 and ${String(open)} × 503.`,
+      says: `Clients got ${own} × 500, ${gone} × 502, ${late} × 504 and ${open} × 503.`,
     };
   },
   steam: (run, other) => {
@@ -64,7 +61,7 @@ export const claims: Claims = {
         !run.held('own-answers-only') &&
         beside === 0 &&
         other.held('own-answers-only'),
-      says: `${String(foreign)} of ${String(answers)} answers were made for another user, and ${String(beside)} with the user in the key.`,
+      says: `${foreign} of ${answers} answers were made for another user, and ${beside} with the user in the key.`,
     };
   },
 };

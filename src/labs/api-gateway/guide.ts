@@ -5,7 +5,7 @@ function answersToUsers(bounds: { atLeast?: number; atMost?: number }): Fact {
 }
 
 function answered(status: number, times: number): Fact {
-  return { metric: `gateway.status${String(status)}`, stat: 'count', atLeast: times, atMost: times };
+  return { metric: `gateway.status${status}`, stat: 'count', atLeast: times, atMost: times };
 }
 
 const NO_ERRORS: Fact = { metric: 'errorsPerSec', stat: 'count', atMost: 0 };

@@ -103,9 +103,7 @@ describe('services that fail', BUSY, () => {
     expect(statusesOf(errors)).toEqual([500]);
     expect(counted(sim, 'products.requests.failed')).toBe(errors.length);
     expect(counted(sim, 'gateway.serviceError')).toBe(errors.length);
-    expect([502, 503, 504].map((status) => counted(sim, `gateway.status${String(status)}`))).toEqual([
-      0, 0, 0,
-    ]);
+    expect([502, 503, 504].map((status) => counted(sim, `gateway.status${status}`))).toEqual([0, 0, 0]);
   });
 
   it('give 502 when nobody takes the connection', () => {
@@ -162,7 +160,7 @@ describe('a flood of forged tokens', BUSY, () => {
   it('[ED6] spends the limit of the user whom it names, when that name is not proven', () => {
     const refusedUsers = (knobs: KnobValues): Set<string> => {
       const refused = answers(9, FLOOD, knobs).filter((answer) => answer.to === 'users' && isRefused(answer));
-      return new Set(refused.map(({ request, status }) => `${claimedUserOf(request)} ${String(status)}`));
+      return new Set(refused.map(({ request, status }) => `${claimedUserOf(request)} ${status}`));
     };
     expect(refusedUsers({ 'gateway.order': 'nginx' })).toEqual(new Set(['ann 429']));
     expect(refusedUsers({})).toEqual(new Set());

@@ -2,7 +2,7 @@ import type { ChartSeries, Lab, ScenarioNode } from '../../scenario/types';
 import { experiments } from './experiments';
 
 const orderServers: ScenarioNode[] = [1, 2].map((i) => ({
-  id: `orders-${String(i)}`,
+  id: `orders-${i}`,
   kind: 'service',
   group: 'order-servers',
   at: [900, 170 + (i - 1) * 170],
@@ -10,7 +10,7 @@ const orderServers: ScenarioNode[] = [1, 2].map((i) => ({
 }));
 
 function own(label: string, statuses: readonly number[], colour: ChartSeries['colour']): ChartSeries {
-  return { label, metric: statuses.map((status) => `gateway.status${String(status)}`), stat: 'rate', colour };
+  return { label, metric: statuses.map((status) => `gateway.status${status}`), stat: 'rate', colour };
 }
 
 export const lab: Lab = {

@@ -32,7 +32,7 @@ export const claims: Claims = {
     const firstBackSec = [11, 12, 13].find((sec) => run.count('writer.restarts', 0, sec) > 0) ?? -1;
     return {
       held: firstBackSec === 13 && restarts(run) >= 3 && restarts(other) === 0,
-      says: `The writer restarted ${String(restarts(run))} times, the first time in second ${String(firstBackSec)}; with limits ${String(restarts(other))} times.`,
+      says: `The writer restarted ${restarts(run)} times, the first time in second ${firstBackSec}; with limits ${restarts(other)} times.`,
     };
   },
   spike: (run, other) => {
@@ -40,7 +40,7 @@ export const claims: Claims = {
     const waiting = run.mean('writer.buffered', 45, 50);
     return {
       held: restarts(run) === 1 && restarts(other) === 0 && gone > 70 && none === 0 && waiting === 0,
-      says: `${String(restarts(run))} crash, ${String(gone)} items lost, and ${waiting.toFixed(0)} waiting at the end; with limits ${String(none)} items lost.`,
+      says: `${restarts(run)} crash, ${gone} items lost, and ${waiting.toFixed(0)} waiting at the end; with limits ${none} items lost.`,
     };
   },
   'hundred-items': (run, other) => {
@@ -52,7 +52,7 @@ export const claims: Claims = {
         Math.abs(lastSec - 20.3) < 0.5 &&
         finished(other) < 50 &&
         silent === 100 - finished(other),
-      says: `${String(finished(run))} items were finished, the last after ${seconds(lastSec)}. With drop newest ${String(finished(other))} were finished and ${String(silent)} dropped.`,
+      says: `${finished(run)} items were finished, the last after ${seconds(lastSec)}. With drop newest ${finished(other)} were finished and ${silent} dropped.`,
     };
   },
   'which-to-drop': (run, other) => {
@@ -77,7 +77,7 @@ export const claims: Claims = {
         answerMs < 1000 &&
         other.count('clients.requests.timedOut') === 0 &&
         Math.abs(own - instead) < 1,
-      says: `${String(givenUp)} clients gave up. With shedding ${String(refused)} were refused, and all got an answer within ${answerMs.toFixed(0)} ms. The writer finished ${own.toFixed(1)} and ${instead.toFixed(1)} items per second.`,
+      says: `${givenUp} clients gave up. With shedding ${refused} were refused, and all got an answer within ${answerMs.toFixed(0)} ms. The writer finished ${own.toFixed(1)} and ${instead.toFixed(1)} items per second.`,
     };
   },
   'wasted-work': (run, other) => {
@@ -85,7 +85,7 @@ export const claims: Claims = {
     const [, none] = [run, other].map((view) => view.count('parser.refusedDownstream'));
     return {
       held: Math.abs(share - 1 / 3) < 0.04 && none === 0,
-      says: `${(share * 100).toFixed(0)} % of the parser’s items were refused later; with refusal at the first stage, ${String(none)} items.`,
+      says: `${(share * 100).toFixed(0)} % of the parser’s items were refused later; with refusal at the first stage, ${none} items.`,
     };
   },
   'round-trip': (run, other) => {
@@ -101,7 +101,7 @@ export const claims: Claims = {
     const [own, heeds] = [run, other].map((view) => view.held('no-more-than-requested'));
     return {
       held: !own && heeds && inVain > 100 && none === 0,
-      says: `${String(inVain)} items were refused after the parser had processed them; with demand respected, ${String(none)}.`,
+      says: `${inVain} items were refused after the parser had processed them; with demand respected, ${none}.`,
     };
   },
   'forgets-requested': (run, other) => {

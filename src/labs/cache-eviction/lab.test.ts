@@ -41,9 +41,7 @@ describe('the race of the run', BUSY, () => {
       const { says } = standings(session.sim)[lab.invariants.indexOf('optimum-unbeaten')];
       const { race } = shadowsOf(session);
       const hits = race?.runners.at(-1)?.hits ?? 0;
-      expect(says).toBe(
-        `Of ${String(race?.reads)} reads ${String(hits)} could have hit; the best had ${String(hits)}.`,
-      );
+      expect(says).toBe(`Of ${String(race?.reads)} reads ${hits} could have hit; the best had ${hits}.`);
     }
   });
 

@@ -45,14 +45,14 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('staleReads', 20, view.untilSec));
     return {
       held: own > 0 && others === 0,
-      says: `${String(own)} reads were stale in the last twenty seconds, and ${String(others)} with a TTL.`,
+      says: `${own} reads were stale in the last twenty seconds, and ${others} with a TTL.`,
     };
   },
   'late-news': (run) => {
     const [stale, stalest] = [run.count('staleReads'), stalestSec(run)];
     return {
       held: stale > 0 && stalest < 2.2,
-      says: `${String(stale)} reads were stale, for ${stalest.toFixed(1)} s at most.`,
+      says: `${stale} reads were stale, for ${stalest.toFixed(1)} s at most.`,
     };
   },
   update: (run, other) => {
@@ -81,7 +81,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('staleReads'));
     return {
       held: own > 0 && others === 0,
-      says: `${String(own)} reads were stale, and ${String(others)} when instances remember the version of each message.`,
+      says: `${own} reads were stale, and ${others} when instances remember the version of each message.`,
     };
   },
 };

@@ -47,7 +47,7 @@ export const lab: Lab = {
         params: { servers: 'apps', strategy: 'random', serverTimeoutMs: 3000 },
       },
       ...apps.map((n, i) => ({
-        id: `app${String(n)}`,
+        id: `app${n}`,
         kind: 'cache-level',
         group: 'apps',
         at: [570, i * 180] as const,
@@ -77,9 +77,9 @@ export const lab: Lab = {
     ],
     links: [
       { between: ['clients', 'lb'], latencyMs: 40 },
-      ...apps.map((n) => ({ between: ['lb', `app${String(n)}`] as const, latencyMs: 40 })),
-      ...apps.map((n) => ({ between: [`app${String(n)}`, 'db'] as const, latencyMs: 60 })),
-      ...apps.map((n) => ({ between: [`app${String(n)}`, 'bus'] as const, latencyMs: 40 })),
+      ...apps.map((n) => ({ between: ['lb', `app${n}`] as const, latencyMs: 40 })),
+      ...apps.map((n) => ({ between: [`app${n}`, 'db'] as const, latencyMs: 60 })),
+      ...apps.map((n) => ({ between: [`app${n}`, 'bus'] as const, latencyMs: 40 })),
     ],
   },
   knobs: [

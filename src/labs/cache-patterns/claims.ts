@@ -27,7 +27,7 @@ function cured(run: RunView, other: RunView, least = 10): { held: boolean; says:
   const [own, others] = [run, other].map((view) => view.count('staleReads'));
   return {
     held: own >= least && others === 0 && other.held('no-stale-read'),
-    says: `${String(own)} of ${String(run.count('reads'))} reads were stale, and ${String(others)} in the run beside.`,
+    says: `${own} of ${run.count('reads')} reads were stale, and ${others} in the run beside.`,
   };
 }
 
@@ -48,7 +48,7 @@ export const claims: Claims = {
     const during = run.mean('app.readTimeMs', DOWN_SEC[0] + 2, DOWN_SEC[1]);
     return {
       held: own === 0 && others > 100 && during > before && other.lastSec('errorsPerSec') < DOWN_SEC[1] + 2.2,
-      says: `Reads took ${millis(during)} instead of ${millis(before)} and none failed; ${String(others)} requests failed with read-through.`,
+      says: `Reads took ${millis(during)} instead of ${millis(before)} and none failed; ${others} requests failed with read-through.`,
     };
   },
   'lost-writes': (run, other) => {
@@ -57,21 +57,21 @@ export const claims: Claims = {
     const id = 'acknowledged-writes-survive';
     return {
       held: lost > 0 && !run.held(id) && other.held(id) && own < others * 0.6,
-      says: `${String(lost)} acknowledged writes are lost. A write took ${millis(own)} instead of ${millis(others)}.`,
+      says: `${lost} acknowledged writes are lost. A write took ${millis(own)} instead of ${millis(others)}.`,
     };
   },
   'failed-flush': (run) => {
     const failed = run.count('cache.flushesFailed');
     return {
       held: failed >= 2 && missingWrites(run) === 0 && run.held('acknowledged-writes-survive'),
-      says: `${String(failed)} flushes failed, and ${String(missingWrites(run))} writes are missing.`,
+      says: `${failed} flushes failed, and ${missingWrites(run)} writes are missing.`,
     };
   },
   coalescing: (run, other) => {
     const [own, others] = [run, other].map((view) => view.count('db.writes'));
     return {
       held: own < others * 0.7,
-      says: `The database did ${String(own)} writes instead of ${String(others)}.`,
+      says: `The database did ${own} writes instead of ${others}.`,
     };
   },
   'write-around': cured,
@@ -91,7 +91,7 @@ export const claims: Claims = {
     const refused = run.count('requests.failed');
     return {
       held: refused > 0 && !run.held(id) && other.held(id) && other.count('requests.failed') > 0,
-      says: `The database refused ${String(refused)} writes, and clients read one of them from the cache.`,
+      says: `The database refused ${refused} writes, and clients read one of them from the cache.`,
     };
   },
 };

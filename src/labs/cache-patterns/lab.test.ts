@@ -157,7 +157,7 @@ describe('what a crash of the cache loses', BUSY, () => {
       const after = runFor(lab, 16, { knobs, inputs, seed });
       const { brokenAtSec, says } = verdict(after, id);
       expect(brokenAtSec).toBe(9.9);
-      expect(says).toMatch(new RegExp(`^The last acknowledged write of ${String(unflushed)} keys is gone`));
+      expect(says).toMatch(new RegExp(`^The last acknowledged write of ${unflushed} keys is gone`));
       const { count, mean } = viewOf(after);
       const metric = (name: string): number => count(`cache.${name}`);
       expect(mean('cache.dirtyWrites', 12, 16)).toBe(0);

@@ -4,7 +4,7 @@ import { experiments } from './experiments';
 
 /** Application servers that share one cache. */
 const apps: ScenarioNode[] = [1, 2, 3].map((i) => ({
-  id: `app${String(i)}`,
+  id: `app${i}`,
   kind: 'application',
   group: 'apps',
   at: [300, (i - 1) * 180],

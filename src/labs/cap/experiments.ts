@@ -67,7 +67,7 @@ export const experiments: readonly Experiment[] = [
     title: 'A cut in one direction',
     expect:
       'The north can send to the south but receives nothing. CP refuses in the north as if both directions were cut, and AP still answers all requests.',
-    inputs: STORES.flatMap((store) => [2, 3].map((from) => `4s..14s cut ${store}${String(from)}->${store}1`)),
+    inputs: STORES.flatMap((store) => [2, 3].map((from) => `4s..14s cut ${store}${from}->${store}1`)),
     untilSec: 20,
     nodes: ['cp1', 'ap1', 'ca1'],
   },

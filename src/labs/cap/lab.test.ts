@@ -35,7 +35,7 @@ function askedBy(session: Session, client: string): string[] {
   // The history lists operations by their ends.
   return records
     .toSorted((a, b) => a.invokedUs - b.invokedUs)
-    .map(({ operation: { kind, key }, invokedUs }) => `${kind} ${String(key)} at ${String(invokedUs)}`);
+    .map(({ operation: { kind, key }, invokedUs }) => `${kind} ${key} at ${invokedUs}`);
 }
 
 function score(session: Session, store: (typeof STORES)[number]): StoreScore {
@@ -105,7 +105,7 @@ describe('one cut through all three', BUSY, () => {
   it('leaves one version of each key in AP, the same on all replicas, once nobody writes any more', () => {
     const session = runFor(lab, 24, { inputs: [CUT, '14s set clients.sessions 0'] });
     const disks = [1, 2, 3].map((number) => {
-      const node = nodeOf(session.sim.world, `ap${String(number)}`);
+      const node = nodeOf(session.sim.world, `ap${number}`);
       return [...(node?.state as QuorumNodeState).durable.store].sort(([a], [b]) => a - b);
     });
     expect(disks[0].length).toBe(6);
@@ -152,7 +152,7 @@ describe('an even split', BUSY, () => {
     const ids = nodes.map(({ id }) => id);
     const links = scenario.links.filter(({ between }) => between.every((id) => ids.includes(id)));
     const others = [1, 2, 3].map((number) => ({
-      between: [`cp${String(number)}`, 'cp4'] as const,
+      between: [`cp${number}`, 'cp4'] as const,
       latencyMs: 100,
     }));
     return { ...lab, scenario: { ...scenario, nodes: [...nodes, ...fourth], links: [...links, ...others] } };

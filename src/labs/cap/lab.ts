@@ -35,7 +35,7 @@ const STORES = [
 function nodesOf({ id, params }: (typeof STORES)[number], column: number): ScenarioNode[] {
   const x = column * COLUMN;
   const replica = (number: number, at: readonly [number, number]): ScenarioNode => ({
-    id: `${id}${String(number)}`,
+    id: `${id}${number}`,
     kind: 'quorum-node',
     group: id,
     at,
@@ -67,7 +67,7 @@ function nodesOf({ id, params }: (typeof STORES)[number], column: number): Scena
 }
 
 function linksOf({ id }: (typeof STORES)[number]): ScenarioLink[] {
-  const [one, two, three] = [1, 2, 3].map((number) => `${id}${String(number)}`);
+  const [one, two, three] = [1, 2, 3].map((number) => `${id}${number}`);
   return [
     { between: [`north-${id}`, one], latencyMs: 50 },
     { between: [one, two], latencyMs: 100 },
@@ -100,7 +100,7 @@ function byStore(metric: string, stat: ChartSeries['stat']): ChartSeries[] {
 
 /** A metric of all nodes of a store. */
 function nodesIn(store: string, metric: string): string[] {
-  return [1, 2, 3].map((number) => `${store}${String(number)}.${metric}`);
+  return [1, 2, 3].map((number) => `${store}${number}.${metric}`);
 }
 
 export const lab: Lab = {

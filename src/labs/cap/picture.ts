@@ -3,7 +3,7 @@ import type { Lab } from '../../scenario/types';
 /** One of the stores between a user in the north and one in the south. */
 export function pictureOf(store: 'ap' | 'cp'): Pick<Lab, 'opening' | 'figure'> {
   const [north, south] = [`north-${store}`, `south-${store}`];
-  const [one, two, three] = [1, 2, 3].map((number) => `${store}${String(number)}`);
+  const [one, two, three] = [1, 2, 3].map((number) => `${store}${number}`);
   return {
     opening: {
       cards: [north, one, two, three, south],

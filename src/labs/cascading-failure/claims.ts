@@ -50,7 +50,7 @@ export const claims: Claims = {
     );
     return {
       held: before < 0.1 && after > 0.95 && fallbacks > 100 && fallbacks === read,
-      says: `${percent(before)} of the buyers were served before the switch and ${percent(after)} after it; all ${String(read)} readers got the fallback.`,
+      says: `${percent(before)} of the buyers were served before the switch and ${percent(after)} after it; all ${read} readers got the fallback.`,
     };
   },
   breaker: (run, other) => {
@@ -60,7 +60,7 @@ export const claims: Claims = {
     );
     return {
       held: buyers > 0.95 && readers > 0.95 && fallbacks > 100 && buyersServed(other) < 0.5,
-      says: `${percent(buyers)} of the buyers and ${percent(readers)} of the readers got an answer, ${String(fallbacks)} of them the fallback. Without a breaker ${percent(buyersServed(other))} of the buyers did.`,
+      says: `${percent(buyers)} of the buyers and ${percent(readers)} of the readers got an answer, ${fallbacks} of them the fallback. Without a breaker ${percent(buyersServed(other))} of the buyers did.`,
     };
   },
   connections: (run, other) => {
@@ -79,7 +79,7 @@ export const claims: Claims = {
     const [lost, lostBeside] = [run, other].map((view) => view.count('shop.requests.lost'));
     return {
       held: lost > 200 && lostBeside === 0 && buyersServed(other) > 0.95,
-      says: `${String(lost)} requests were lost when the shop crashed, and ${String(lostBeside)} with bulkheads.`,
+      says: `${lost} requests were lost when the shop crashed, and ${lostBeside} with bulkheads.`,
     };
   },
   shedding: (run, other) => {

@@ -7,13 +7,13 @@ const text = (run: RunView, metric: string, fromSec?: number): string =>
   run.count(metric, fromSec).toLocaleString('en');
 /** The share of the time in which the four workers of the database are busy during the herd. */
 const busy = (run: RunView): number => run.mean('accounts.busyWorkers', 5, 12) / 4;
-const percent = (share: number): string => `${String(Math.round(100 * share))} %`;
+const percent = (share: number): string => `${Math.round(100 * share)} %`;
 const perMessage = (run: RunView, fromSec: number, toSec: number): number =>
   run.count('notifier.notifications', fromSec, toSec) / run.count('notifier.notified', fromSec, toSec);
 const verdict = (run: RunView, id: string): string => (run.held(id) ? 'held' : 'broke');
 
 function repeats(run: RunView): number {
-  return [1, 2].reduce((sum, n) => sum + run.count(`server${String(n)}.repeats`), 0);
+  return [1, 2].reduce((sum, n) => sum + run.count(`server${n}.repeats`), 0);
 }
 
 export const claims: Claims = {
@@ -44,7 +44,7 @@ export const claims: Claims = {
   }),
   'users-down': (run) => ({
     held: run.count('errorsPerSec') === 0 && perMessage(run, 2, 4) === 1 && perMessage(run, 9, 12) === 5,
-    says: `Messages that failed: ${text(run, 'errorsPerSec')}. Notifications for each message: ${String(perMessage(run, 2, 4))} before, and ${String(perMessage(run, 9, 12))} at the end.`,
+    says: `Messages that failed: ${text(run, 'errorsPerSec')}. Notifications for each message: ${perMessage(run, 2, 4)} before, and ${perMessage(run, 9, 12)} at the end.`,
   }),
   'comes-back': (run, other) => ({
     held: allHeld(run) && run.count('writers.fetched', 4) > 0 && !other.held('exactly-the-rest'),
@@ -52,7 +52,7 @@ export const claims: Claims = {
   }),
   'sent-again': (run, other) => ({
     held: allHeld(run) && repeats(run) > 0 && !other.held('shown-once'),
-    says: `Repeats known by their name: ${String(repeats(run))}. The history stored ${text(run, 'history.stored')} messages; without names, ${text(other, 'history.stored')}.`,
+    says: `Repeats known by their name: ${repeats(run)}. The history stored ${text(run, 'history.stored')} messages; without names, ${text(other, 'history.stored')}.`,
   }),
   'old-server': (run, other) => ({
     held: allHeld(run) && run.count('history.fenced') > 0 && !other.held('room-in-order'),

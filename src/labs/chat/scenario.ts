@@ -7,7 +7,7 @@ function group(
   { kind, at: [x, y], params }: Omit<ScenarioNode, 'id'>,
 ): ScenarioNode[] {
   return Array.from({ length: size }, (_, i) => ({
-    id: `${name.slice(0, -1)}${String(i + 1)}`,
+    id: `${name.slice(0, -1)}${i + 1}`,
     kind,
     group: name,
     at: [x, y + 160 * i],

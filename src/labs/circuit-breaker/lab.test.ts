@@ -110,7 +110,7 @@ function oneAtATime(knobs: KnobValues, failedAt: (call: number) => boolean, call
   for (let call = 2; call <= calls; call++) {
     if (failedAt(call) === failedAt(call - 1)) continue;
     const atMs = (call - 1.5) * CALL_MS;
-    inputs.push(`${String(atMs)}ms set dependency.failureRatio ${failedAt(call) ? '1' : '0'}`);
+    inputs.push(`${atMs}ms set dependency.failureRatio ${failedAt(call) ? '1' : '0'}`);
   }
   return sessionOf(lab, {
     inputs,
@@ -386,7 +386,7 @@ describe('a dependency that recovers', () => {
       const recoversUs = (10 + seed / 2) * US_PER_S;
       const session = runFor(lab, 26, {
         seed,
-        inputs: [`4s..${String(10 + seed / 2)}s set dependency.hangRatio 1`],
+        inputs: [`4s..${10 + seed / 2}s set dependency.hangRatio 1`],
       });
       const closed = changesOf(session).filter(({ from, to }) => from !== to && to === 'closed');
       expect(closed).toHaveLength(1);

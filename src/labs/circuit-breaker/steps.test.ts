@@ -37,7 +37,7 @@ function limitOf({ after, step }: Told<Facts>): string {
   const { threshold, slowRatio, failureRatio, failuresInARow } = after.settings;
   if (step.says.includes('in a row')) return String(failuresInARow);
   const ratio = step.says.includes('were slow') ? slowRatio : failureRatio;
-  return `${threshold === 'above' ? 'over ' : ''}${String(100 * ratio)} %`;
+  return `${threshold === 'above' ? 'over ' : ''}${100 * ratio} %`;
 }
 
 const claims: Claim<Facts>[] = [

@@ -75,7 +75,7 @@ describe('copies', BUSY, () => {
     const session = runFor(lab, 13, { inputs });
     const [first, , last] = ['s1', 's2', 's3'].map((id) => {
       const { copy } = (nodeOf(session.sim.world, id)?.state as PeerReplicaState).durable;
-      return [...copy.logs].map(([site, { length }]) => `${site} ${String(length)}`).sort();
+      return [...copy.logs].map(([site, { length }]) => `${site} ${length}`).sort();
     });
     expect(last).toEqual(first);
     expect(first).toHaveLength(3);

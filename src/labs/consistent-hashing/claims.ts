@@ -5,7 +5,7 @@ const PROMISE = 'only-needed-keys-move';
 const CHANGE_SEC = 16;
 const KEYS = 200;
 
-const TEN = Array.from({ length: 10 }, (_, i) => `node-${String(i)}`);
+const TEN = Array.from({ length: 10 }, (_, i) => `node-${i}`);
 
 function percent(share: number): string {
   return `${(share * 100).toFixed(0)} %`;
@@ -32,7 +32,7 @@ function movesLittle(run: RunView, other: RunView, little: number, much: number)
       Math.abs(others - much) < 0.06 &&
       flooded === 0 &&
       othersFlooded > 0,
-    says: `${percent(own)} of the keys moved instead of ${percent(others)}; the database refused ${String(flooded)} reads instead of ${String(othersFlooded)}.`,
+    says: `${percent(own)} of the keys moved instead of ${percent(others)}; the database refused ${flooded} reads instead of ${othersFlooded}.`,
   };
 }
 
@@ -43,7 +43,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('errorsPerSec'));
     return {
       held: own > 0 && own < others / 2 && run.held(PROMISE) && run.count('router.keysMoved') > 0,
-      says: `${String(own)} requests failed instead of ${String(others)}.`,
+      says: `${own} requests failed instead of ${others}.`,
     };
   },
   'more-points': (run, other) => {
@@ -89,7 +89,7 @@ export const claims: Claims = {
     const needed = moved - run.count('router.keysMovedNeedlessly');
     return {
       held: moved > 2 * needed && needed > 0 && !run.held(PROMISE) && other.held(PROMISE),
-      says: `${String(moved)} keys moved, and ${String(needed)} of them had to. With points by id ${String(other.count('router.keysMoved'))} moved.`,
+      says: `${moved} keys moved, and ${needed} of them had to. With points by id ${other.count('router.keysMoved')} moved.`,
     };
   },
   'same-node-twice': (run, other) => {

@@ -3,7 +3,7 @@ import { experiments } from './experiments';
 
 /** Eleven caches, of which five are present at the start. */
 const nodes: ScenarioNode[] = Array.from({ length: 11 }, (_, i) => ({
-  id: `node-${String(i)}`,
+  id: `node-${i}`,
   kind: 'cache',
   group: 'nodes',
   present: i < 5,

@@ -55,14 +55,14 @@ export const claims: Claims = {
     const [reads, fewer] = [run, other].map((view) => view.count('store.reads'));
     return {
       held: missing(run) === 0 && missing(other) === 0 && own > instead * 1.5 && reads > fewer * 1.8,
-      says: `All users found their change. A read took ${own.toFixed(0)} ms and the store answered ${String(reads)} reads; with the read model ${instead.toFixed(0)} ms and ${String(fewer)}.`,
+      says: `All users found their change. A read took ${own.toFixed(0)} ms and the store answered ${reads} reads; with the read model ${instead.toFixed(0)} ms and ${fewer}.`,
     };
   },
   duplicates: (run, other) => {
     const repeats = sumOf(run, 'repeats');
     return {
       held: repeats > 50 && allHeld(run) && !other.held(MATCHES),
-      says: `${String(repeats)} events arrived again. With versions the read models were ${told(run.held(MATCHES))}, and ${told(other.held(MATCHES))} when they applied every event.`,
+      says: `${repeats} events arrived again. With versions the read models were ${told(run.held(MATCHES))}, and ${told(other.held(MATCHES))} when they applied every event.`,
     };
   },
   overtaken: (run, other) => {
@@ -72,7 +72,7 @@ export const claims: Claims = {
     );
     return {
       held: early > 70 && allHeld(run) && behind < 5 && !other.held(MATCHES) && instead > 20,
-      says: `${String(early)} events waited for earlier ones, and the read models were ${told(run.held(MATCHES))}. When they applied any newer event, they skipped ${instead.toFixed(0)} and were ${told(other.held(MATCHES))}.`,
+      says: `${early} events waited for earlier ones, and the read models were ${told(run.held(MATCHES))}. When they applied any newer event, they skipped ${instead.toFixed(0)} and were ${told(other.held(MATCHES))}.`,
     };
   },
   crash: (run, other) => {
@@ -105,7 +105,7 @@ export const claims: Claims = {
     );
     return {
       held: accepted === 0 && answered > 30 && answered === asked && old(run, 6, 15) === 0 && allHeld(run),
-      says: `${String(accepted)} changes were accepted during the outage. ${String(answered)} of ${String(asked)} reads were answered, ${percent(old(run, 6, 15))} with old data.`,
+      says: `${accepted} changes were accepted during the outage. ${answered} of ${asked} reads were answered, ${percent(old(run, 6, 15))} with old data.`,
     };
   },
   'sent-once': (run, other) => {
@@ -113,7 +113,7 @@ export const claims: Claims = {
     const [right, gaps] = [run, other].map((view) => old(view, 12, 20));
     return {
       held: own === 0 && instead > 5 && right < 0.05 && gaps > 0.1 && allHeld(run),
-      says: `${String(own)} events were lost, and ${percent(right)} of the later reads returned old data; when each was sent once, ${String(instead)} and ${percent(gaps)}.`,
+      says: `${own} events were lost, and ${percent(right)} of the later reads returned old data; when each was sent once, ${instead} and ${percent(gaps)}.`,
     };
   },
   polling: (run, other) => {

@@ -164,7 +164,7 @@ describe('figures of the story', BUSY, () => {
     `${brokenSec(sharedRun(lab, experimentOf(lab, id), beside))[lab.invariants.indexOf(invariant)].toFixed(1)} s`;
 
   it('say when promises break, with the seed of the lab', () => {
-    expect(story).toContain(`all with seed ${String(lab.scenario.seed)}`);
+    expect(story).toContain(`all with seed ${lab.scenario.seed}`);
     expect(story).toContain(
       `*Read models match the log* after ${broken('duplicates', 'read-models-match-log')}, and applying [any newer event](#experiment:overtaken) after ${broken('overtaken', 'read-models-match-log')}`,
     );

@@ -22,7 +22,7 @@ export const claims: Claims = {
         wideColumn > 0 &&
         !run.held(MONEY) &&
         other.held(MONEY),
-      says: `Coins lost: relational ${String(relational)}, document ${String(document)}, key-value ${String(keyValue)}, wide-column ${String(wideColumn)}. With transactions everywhere: ${lostIn(other).join(', ')}.`,
+      says: `Coins lost: relational ${relational}, document ${document}, key-value ${keyValue}, wide-column ${wideColumn}. With transactions everywhere: ${lostIn(other).join(', ')}.`,
     };
   },
   'multi-get': (run, other) => {
@@ -44,7 +44,7 @@ export const claims: Claims = {
     const [relational, document] = lostIn(run);
     return {
       held: relational > 0 && document === 0,
-      says: `The relational database lost ${String(relational)} coins, the document database ${String(document)}.`,
+      says: `The relational database lost ${relational} coins, the document database ${document}.`,
     };
   },
 };

@@ -93,7 +93,7 @@ describe('what a task costs', BUSY, () => {
 describe('money', BUSY, () => {
   const STOP = '9s spike app 0x 20s';
   const often = (fault: string): string[] =>
-    [1, 2, 3, 4, 5, 6, 7].map((sec) => `${String(sec)}s..${String(sec + 0.3)}s ${fault}`);
+    [1, 2, 3, 4, 5, 6, 7].map((sec) => `${sec}s..${sec + 0.3}s ${fault}`);
 
   it.each([
     ['a shard crashes', ['3s..7s crash shard2']],

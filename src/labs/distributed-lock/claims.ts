@@ -5,7 +5,7 @@ function lost(run: RunView): number {
 }
 
 function updates(count: number): string {
-  return count === 1 ? '1 update' : `${String(Math.round(count))} updates`;
+  return count === 1 ? '1 update' : `${Math.round(count)} updates`;
 }
 
 function done(run: RunView, fromSec?: number, toSec?: number): number {
@@ -18,7 +18,7 @@ const holders = (run: RunView): string =>
 export const claims: Claims = {
   pause: (run, other) => ({
     held: lost(run) === 0 && lost(other) > 0 && run.count('storage.fencedOff') > 0,
-    says: `The fence refused ${String(run.count('storage.fencedOff'))} request, and ${updates(lost(run))} got lost; without it, ${updates(lost(other))}.`,
+    says: `The fence refused ${run.count('storage.fencedOff')} request, and ${updates(lost(run))} got lost; without it, ${updates(lost(other))}.`,
   }),
   dies: (run, other) => {
     const [after, never] = [run, other].map((view) => done(view, 12, view.untilSec));
@@ -47,7 +47,7 @@ export const claims: Claims = {
     const [out, kept] = [run, other].map((view) => view.count('storage.fencedOff'));
     return {
       held: !run.held('one-lease-holder') && other.held('one-lease-holder') && out > 2 && kept === 0,
-      says: `Without a disk there were ${holders(run)}, and the storage refused ${String(out)} requests; with one, ${holders(other)}, and it refused ${String(kept)}.`,
+      says: `Without a disk there were ${holders(run)}, and the storage refused ${out} requests; with one, ${holders(other)}, and it refused ${kept}.`,
     };
   },
   five: (run, other) => {

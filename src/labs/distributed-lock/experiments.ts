@@ -75,7 +75,7 @@ export const experiments: readonly Experiment[] = [
     expect:
       'A lock server without a disk crashes three times. It forgets its locks, so two clients hold the lock at once. Its tokens start at 1 again, and the storage refuses them. With a disk neither happens.',
     knobs: { 'locks.forgets': true, 'clients.workMs': 1200, 'clients.renews': false },
-    inputs: [10, 12, 14].map((at) => `${String(at)}s..${String(at)}.1s crash l1`),
+    inputs: [10, 12, 14].map((at) => `${at}s..${at}.1s crash l1`),
     beside: { title: 'with a disk', knobs: { 'locks.forgets': false } },
     untilSec: 20,
     nodes: ['l1'],
@@ -101,7 +101,7 @@ export const experiments: readonly Experiment[] = [
       '1ms partition c1 | l4,l5',
       '1ms partition c2 | l2,l3',
       '1ms spike c3 0x 20s',
-      ...[5, 8, 11].map((at) => `${String(at)}s..${String(at + 1)}s skew l1 +3s`),
+      ...[5, 8, 11].map((at) => `${at}s..${at + 1}s skew l1 +3s`),
     ],
     untilSec: 20,
     nodes: ['l1'],

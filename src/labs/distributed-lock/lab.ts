@@ -3,7 +3,7 @@ import { experiments } from './experiments';
 
 /** Five lock servers. One is present at the start. */
 const lockServers = [0, 1, 2, 3, 4].map((row): ScenarioNode => ({
-  id: `l${String(row + 1)}`,
+  id: `l${row + 1}`,
   kind: 'lock-service',
   group: 'locks',
   present: row === 0,
@@ -11,7 +11,7 @@ const lockServers = [0, 1, 2, 3, 4].map((row): ScenarioNode => ({
 }));
 
 const clients = [0, 1, 2].map((row): ScenarioNode => ({
-  id: `c${String(row + 1)}`,
+  id: `c${row + 1}`,
   kind: 'lock-client',
   group: 'clients',
   at: [285, row * 190],

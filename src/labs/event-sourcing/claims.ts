@@ -38,7 +38,7 @@ export const claims: Claims = {
         instead === 0 &&
         !other.held('nothing-overlooked') &&
         !other.held('never-overdrawn'),
-      says: `${String(own)} appends were refused, and every promise was ${kept(allHeld(run))}. Without an expected version ${String(instead)} were refused, and overdrafts were ${other.held('never-overdrawn') ? 'not found' : 'found'}.`,
+      says: `${own} appends were refused, and every promise was ${kept(allHeld(run))}. Without an expected version ${instead} were refused, and overdrafts were ${other.held('never-overdrawn') ? 'not found' : 'found'}.`,
     };
   },
   overdraft: (run) => {
@@ -47,7 +47,7 @@ export const claims: Claims = {
     );
     return {
       held: refused > accepted && allHeld(run),
-      says: `In the second half ${String(refused)} commands were refused and ${String(accepted)} accepted. “Answers match the log” was ${kept(run.held('answers-match-log'))}.`,
+      says: `In the second half ${refused} commands were refused and ${accepted} accepted. “Answers match the log” was ${kept(run.held('answers-match-log'))}.`,
     };
   },
   crash: (run, other) => {
@@ -71,7 +71,7 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map((view) => view.count('users.refused'));
     return {
       held: allHeld(run) && !other.held('replay-matches-live') && instead > own + 2 && instead > 15,
-      says: `${String(own)} commands were refused with upcasters, and ${String(instead)} without. “A replay gives the same state” was ${kept(run.held('replay-matches-live'))}, and ${kept(other.held('replay-matches-live'))} without.`,
+      says: `${own} commands were refused with upcasters, and ${instead} without. “A replay gives the same state” was ${kept(run.held('replay-matches-live'))}, and ${kept(other.held('replay-matches-live'))} without.`,
     };
   },
   'one-writer': (run, other) => {
@@ -79,7 +79,7 @@ export const claims: Claims = {
     const [fast, slow] = [run, other].map((view) => view.quantile('responseTimeMs', 0.99, 5, 30));
     return {
       held: own === 0 && instead > 100 && slow > fast,
-      says: `${String(own)} appends were refused, and p99 was ${fast.toFixed(0)} ms; with any service ${String(instead)}, and ${slow.toFixed(0)} ms.`,
+      says: `${own} appends were refused, and p99 was ${fast.toFixed(0)} ms; with any service ${instead}, and ${slow.toFixed(0)} ms.`,
     };
   },
   'read-model-crash': (run, other) => {

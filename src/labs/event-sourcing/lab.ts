@@ -2,7 +2,7 @@ import type { Lab, ScenarioNode } from '../../scenario/types';
 import { experiments } from './experiments';
 
 const services: ScenarioNode[] = [1, 2].map((i) => ({
-  id: `service-${String(i)}`,
+  id: `service-${i}`,
   kind: 'aggregate-service',
   group: 'services',
   at: [280, (i - 1) * 180],

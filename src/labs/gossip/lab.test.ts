@@ -96,8 +96,8 @@ describe('the three times of a crash', BUSY, () => {
       };
     });
     expect(lines[0].text).toContain('Nobody suspects it yet');
-    expect(lines[1].text).toContain(`${String(lines[1].suspected)} of 29 others suspect it`);
-    expect(lines[2].text).toContain(`${String(lines[2].dead)} of 29 others believe that it is dead`);
+    expect(lines[1].text).toContain(`${lines[1].suspected} of 29 others suspect it`);
+    expect(lines[2].text).toContain(`${lines[2].dead} of 29 others believe that it is dead`);
     expect(lines[3].text).toContain('All 29 others believe that it is dead');
     expect(lines[4].text).toContain('All 29 others believe that m7 is alive');
     expect(lines.map(({ suspected, dead }) => suspected + dead)).toEqual([0, lines[1].suspected, 29, 29, 0]);

@@ -3,7 +3,7 @@
 /** So many are present at the start. */
 export const MEMBERS = 30;
 
-export const ids = Array.from({ length: 50 }, (_, i) => `m${String(i + 1)}`);
+export const ids = Array.from({ length: 50 }, (_, i) => `m${i + 1}`);
 
 /** One metric of every member. */
 export function ofAll(metric: string): string[] {

@@ -17,7 +17,7 @@ const plan = {
 };
 const PATIENT = { timeout: 1_200_000 };
 
-it(`${String(SCHEDULES)} random schedules break no promise, and all agree within a minute`, PATIENT, () => {
+it(`${SCHEDULES} random schedules break no promise, and all agree within a minute`, PATIENT, () => {
   const settings = [
     HASTY,
     { ...HASTY, 'members.present': 3, 'members.helpers': 0 },

@@ -13,7 +13,7 @@ const takes =
   (own: number, others: number, how: string): Claims[string] =>
   (run, other) => ({
     held: sqlPerAnswer(run) === own && sqlPerAnswer(other) === others,
-    says: `An answer took ${String(sqlPerAnswer(run))} SQL queries, and ${String(sqlPerAnswer(other))} ${how}.`,
+    says: `An answer took ${sqlPerAnswer(run)} SQL queries, and ${sqlPerAnswer(other)} ${how}.`,
   });
 
 /** @param how the setting of the other run */
@@ -24,7 +24,7 @@ const answersWrongly =
     const errors = run.count('errorsPerSec');
     return {
       held: !run.held('each-gets-its-own') && other.held('each-gets-its-own') && errors === 0,
-      says: `${String(own)} answers were wrong, and ${String(errors)} requests failed. ${how} ${String(others)} were wrong.`,
+      says: `${own} answers were wrong, and ${errors} requests failed. ${how} ${others} were wrong.`,
     };
   };
 
@@ -35,7 +35,7 @@ export const claims: Claims = {
     const [failed, failedBeside] = [run, other].map((view) => view.count('errorsPerSec'));
     return {
       held: run.count('feed.requests.failed') > 10 && failedBeside === 0 && own > 5 * others,
-      says: `${String(failed)} requests failed, and the profile page took ${ms(own)}. With batching ${String(failedBeside)} failed, and it took ${ms(others)}.`,
+      says: `${failed} requests failed, and the profile page took ${ms(own)}. With batching ${failedBeside} failed, and it took ${ms(others)}.`,
     };
   },
   'larger-pool': (run, other) => {
@@ -54,7 +54,7 @@ export const claims: Claims = {
     const refused = other.count('api.overLimit');
     return {
       held: run.count('api.overLimit') === 0 && refused > 20 && own > 10 * others,
-      says: `Behind the aliases the profile page took ${ms(own)}. The node limit refused ${String(refused)} queries, and the profile page took ${ms(others)}.`,
+      says: `Behind the aliases the profile page took ${ms(own)}. The node limit refused ${refused} queries, and the profile page took ${ms(others)}.`,
     };
   },
 };

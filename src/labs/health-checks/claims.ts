@@ -10,7 +10,7 @@ function seconds(value: number): string {
 }
 
 function times(count: number): string {
-  return count === 1 ? 'once' : count === 2 ? 'twice' : `${String(count)} times`;
+  return count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 }
 
 function errors(run: RunView): number {
@@ -38,7 +38,7 @@ export const claims: Claims = {
         sent === 0 &&
         readyAtEnd(run) === 4 &&
         run.held('no-request-to-unready'),
-      says: `Server s2 was taken out ${seconds(out)} and restarted ${seconds(anew)} after the crash. At the end ${String(readyAtEnd(run))} of 4 servers are ready.`,
+      says: `Server s2 was taken out ${seconds(out)} and restarted ${seconds(anew)} after the crash. At the end ${readyAtEnd(run)} of 4 servers are ready.`,
     };
   },
   stuck: (run, other) => {
@@ -46,7 +46,7 @@ export const claims: Claims = {
     return {
       held:
         removals(run) === 1 && removals(other) === 1 && restarts(run) === 1 && ready === 4 && without === 3,
-      says: `At the end ${String(ready)} of 4 servers are ready, and ${String(without)} without liveness probes.`,
+      says: `At the end ${ready} of 4 servers are ready, and ${without} without liveness probes.`,
     };
   },
   'nice-to-have': (run, other) => {
@@ -58,7 +58,7 @@ export const claims: Claims = {
         removals(run) === 0 &&
         removals(other) === 4 &&
         errors(other) > 100,
-      says: `${String(poorer)} degraded answers and ${String(errors(run))} errors; with a critical check, ${String(errors(other))} errors.`,
+      says: `${poorer} degraded answers and ${errors(run)} errors; with a critical check, ${errors(other)} errors.`,
     };
   },
   critical: (run, other) => {
@@ -71,7 +71,7 @@ export const claims: Claims = {
         errors(run) < errors(other) / 3 &&
         run.held('no-request-to-unready') &&
         !other.held('no-request-to-unready'),
-      says: `The last of ${String(errors(run))} errors came ${seconds(last)} after the cut; with s2 left in there were ${String(errors(other))}.`,
+      says: `The last of ${errors(run)} errors came ${seconds(last)} after the cut; with s2 left in there were ${errors(other)}.`,
     };
   },
   'deep-liveness': (run, other) => {
@@ -83,7 +83,7 @@ export const claims: Claims = {
         restarts(run) >= 8 &&
         restarts(other) === 0 &&
         deep > shallow + 1,
-      says: `${String(restarts(run))} restarts, and ${String(restarts(other))} when only the process is checked; errors went on for ${seconds(deep - shallow)} longer.`,
+      says: `${restarts(run)} restarts, and ${restarts(other)} when only the process is checked; errors went on for ${seconds(deep - shallow)} longer.`,
     };
   },
   'unready-restarted': (run, other) => ({
@@ -111,12 +111,12 @@ export const claims: Claims = {
     const out = run.mean('lb.healthyServers', FAULT_SEC + 6, FAULT_SEC + 7) === 3;
     return {
       held: out && removals(other) === 0 && other.mean('lb.healthyServers') === 4 && own < probed * 0.2,
-      says: `${String(own)} errors instead of ${String(probed)}; no probe ever failed.`,
+      says: `${own} errors instead of ${probed}; no probe ever failed.`,
     };
   },
   busy: (run, other) => ({
     held: restarts(run) >= 3 && restarts(other) === 0 && errors(run) > 50 && errors(other) < errors(run) / 10,
-    says: `${String(restarts(run))} restarts and ${String(errors(run))} errors; with a separate thread for probes, ${String(restarts(other))} and ${String(errors(other))}.`,
+    says: `${restarts(run)} restarts and ${errors(run)} errors; with a separate thread for probes, ${restarts(other)} and ${errors(other)}.`,
   }),
   blind: (run, other) => ({
     held:
@@ -125,6 +125,6 @@ export const claims: Claims = {
       restarts(other) === 0 &&
       errors(other) === 0 &&
       !run.held('never-all-restarted'),
-    says: `${String(restarts(run))} restarts and ${String(errors(run))} errors although all servers were healthy; ${String(restarts(other))} and ${String(errors(other))} when the orchestrator doubts its probes.`,
+    says: `${restarts(run)} restarts and ${errors(run)} errors although all servers were healthy; ${restarts(other)} and ${errors(other)} when the orchestrator doubts its probes.`,
   }),
 };

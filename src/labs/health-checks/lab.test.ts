@@ -83,7 +83,7 @@ describe('a server that dies', BUSY, () => {
   const [intervalMs, timeoutMs, newsMs] = [1000, 600, 60];
 
   it.each([5000, 5200, 5440, 5441, 5700, 5999])('at %i ms: gets nothing after the announced time', (atMs) => {
-    const sim = traced(lab, 18, {}, [`${String(atMs)}ms crash s2`]);
+    const sim = traced(lab, 18, {}, [`${atMs}ms crash s2`]);
     const [out, doomed, anew, back, ready] = changesOf(sim, 's2').filter(
       (change) => !/healthy|draining/.test(change),
     );

@@ -1,7 +1,7 @@
 import type { Lab, ScenarioNode } from '../../scenario/types';
 
 const servers: ScenarioNode[] = [0, 1, 2, 3].map((i) => ({
-  id: `s${String(i + 1)}`,
+  id: `s${i + 1}`,
   kind: 'checked-service',
   group: 'servers',
   at: [560, i * 160],

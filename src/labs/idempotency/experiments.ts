@@ -2,7 +2,7 @@ import type { Experiment } from '../../scenario/types';
 
 /** No new orders, so that all orders in progress can be completed. */
 function quiet(fromSec: number, untilSec: number): string {
-  return `${String(fromSec)}s..${String(untilSec)}s spike clients 0x`;
+  return `${fromSec}s..${untilSec}s spike clients 0x`;
 }
 
 export const experiments: readonly Experiment[] = [

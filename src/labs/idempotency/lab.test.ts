@@ -50,7 +50,7 @@ describe('without keys', BUSY, () => {
   it.each([10, 30])(
     'each lost answer that is asked for again is one more charge of that order: %i percent',
     (percent) => {
-      const inputs = [`2s..12s loss pay1->clients ${String(percent)}%`, '14s..30s spike clients 0x'];
+      const inputs = [`2s..12s loss pay1->clients ${percent}%`, '14s..30s spike clients 0x'];
       const sim = traced(lab, 30, { 'payments.keys': 'none' }, inputs);
       const lost = new Map<number, number>();
       for (const { subject } of entriesOf(sim, 'drop')) {

@@ -26,7 +26,7 @@ function invoices(run: RunView, other: RunView, times: number, broken: string) {
   const [byClock, byRule] = [run, other].map((view) => total(view, 'ran', 'invoices'));
   return {
     held: byClock === times && !run.held(broken) && byRule === 1 && isSound(other),
-    says: `Runs of the invoices: ${String(byClock)} by the wall clock, ${String(byRule)} by the calendar day.`,
+    says: `Runs of the invoices: ${byClock} by the wall clock, ${byRule} by the calendar day.`,
   };
 }
 
@@ -35,7 +35,7 @@ export const claims: Claims = {
     const [long, short] = [run, other].map((view) => total(view, 'missed'));
     return {
       held: short < long / 2 && isSound(run) && isSound(other),
-      says: `${String(long)} runs were missed; with a lease of 1 s, ${String(short)}.`,
+      says: `${long} runs were missed; with a lease of 1 s, ${short}.`,
     };
   },
   spring: (run, other) => invoices(run, other, 0, ACCOUNTED),
@@ -45,7 +45,7 @@ export const claims: Claims = {
     const missed = total(other, 'missed', 'mail');
     return {
       held: all === 3 && none === 0 && missed === 3 && isSound(run) && isSound(other),
-      says: `Late runs of mail: ${String(all)} with all; ${String(none)} with none, and ${String(missed)} counted as missed.`,
+      says: `Late runs of mail: ${all} with all; ${none} with none, and ${missed} counted as missed.`,
     };
   },
   'after-launch': (run, other) => ({
@@ -54,7 +54,7 @@ export const claims: Claims = {
   }),
   'before-launch': (run, other) => ({
     held: !run.held(ACCOUNTED) && isSound(other),
-    says: `With random names ${String(total(run, 'lost'))} runs were lost; with names of job and due time, ${String(total(other, 'lost'))}.`,
+    says: `With random names ${total(run, 'lost')} runs were lost; with names of job and due time, ${total(other, 'lost')}.`,
   }),
   pause: (run, other) => ({
     held: run.count('results.fencedOff') > 0 && isSound(run) && !other.held(ONCE),
@@ -71,14 +71,14 @@ export const claims: Claims = {
       run.count('results.staleReads') > 0 &&
       isSound(run) &&
       isSound(other),
-    says: `${counted(run, 'results.staleReads')} reads got stale results. ${String(total(run, 'missed'))} runs were missed; with catching up on all, ${String(total(other, 'missed'))}.`,
+    says: `${counted(run, 'results.staleReads')} reads got stale results. ${total(run, 'missed')} runs were missed; with catching up on all, ${total(other, 'missed')}.`,
   }),
   'minute-zero': (run, other) => {
     const [burst, spread] = [run, other].map(mostLaunches);
     const [long, short] = [run, other].map((view) => view.quantile('results.delayMin', 1));
     return {
       held: burst >= 1000 && spread < 40 && long > 10 && short < 2 && isSound(run) && isSound(other),
-      says: `The worst minute had ${String(burst)} launches of all jobs, and runs took effect up to ${long.toFixed(0)} minutes late. Spread by hash: ${String(spread)} launches, and ${short.toFixed(1)} minutes.`,
+      says: `The worst minute had ${burst} launches of all jobs, and runs took effect up to ${long.toFixed(0)} minutes late. Spread by hash: ${spread} launches, and ${short.toFixed(1)} minutes.`,
     };
   },
   skip: (run, other) => {
@@ -92,14 +92,14 @@ export const claims: Claims = {
         fewer < more &&
         isSound(run) &&
         isSound(other),
-      says: `With skip, alerts ran ${String(some)} times and was skipped ${String(skipped)} times; with allow it ran ${String(all)} times. Runs at once: ${fewer.toFixed(1)} and ${more.toFixed(1)}.`,
+      says: `With skip, alerts ran ${some} times and was skipped ${skipped} times; with allow it ran ${all} times. Runs at once: ${fewer.toFixed(1)} and ${more.toFixed(1)}.`,
     };
   },
   replace: (run, other) => {
     const [none, some] = [run, other].map((view) => total(view, 'ran', 'alerts'));
     return {
       held: none === 0 && some > 0 && isSound(run) && isSound(other),
-      says: `With replace, alerts took effect ${String(none)} times and was replaced ${String(total(run, 'replaced', 'alerts'))} times. With skip it took effect ${String(some)} times.`,
+      says: `With replace, alerts took effect ${none} times and was replaced ${total(run, 'replaced', 'alerts')} times. With skip it took effect ${some} times.`,
     };
   },
 };

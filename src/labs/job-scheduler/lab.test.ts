@@ -44,7 +44,7 @@ describe('while schedulers and workers are killed at random', BUSY, () => {
         const anyMs = Math.round((Math.floor(i / 5) + 0.4 * spread(seed * 97 + i * i)) * 10_000) + 1;
         const fromMs = isPause ? anyMs - (anyMs % 1000) + 200 : anyMs;
         const untilMs = fromMs + Math.round(100 + 5800 * spread(seed * 31 + i));
-        return `${String(fromMs)}ms..${String(untilMs)}ms ${isPause ? 'pause' : 'crash'} ${ids[i % 5]}`;
+        return `${fromMs}ms..${untilMs}ms ${isPause ? 'pause' : 'crash'} ${ids[i % 5]}`;
       });
       const knobs = {
         ...NO_READERS,
@@ -52,7 +52,7 @@ describe('while schedulers and workers are killed at random', BUSY, () => {
         'schedulers.overlap': ['allow', 'skip', 'replace'][Math.floor(seed / 3) % 3],
       };
       const view = viewOf(runFor(lab, 64.95, { knobs, inputs, seed }));
-      for (const id of lab.invariants) expect(view.held(id), `${id}, seed ${String(seed)}`).toBe(true);
+      for (const id of lab.invariants) expect(view.held(id), `${id}, seed ${seed}`).toBe(true);
       // 64 minutes from 01:45: three jobs each minute, 32 of stock, 12 of mail, a backup, and the invoices.
       const fates = ['results.effects', 'results.replaced', 'job-store.skipped', 'job-store.missed'];
       expect(fates.reduce((sum, metric) => sum + view.count(metric), 0)).toBeCloseTo(3 * 64 + 32 + 12 + 2, 6);
@@ -89,7 +89,7 @@ describe('GT P-13: the time without a leader', BUSY, () => {
       // The others restart, so that their checks do not depend on the leader's renewals.
       const restarts = ['s1', 's2', 's3'].filter((id) => id !== leader).map((id) => `2.1s..2.2s crash ${id}`);
       const crashUs = Math.round((5 + 2 * spread(index + 1)) * US_PER_S);
-      sim.setInputs(inputsOf([...restarts, `${String(crashUs)}us crash ${leader}`]));
+      sim.setInputs(inputsOf([...restarts, `${crashUs}us crash ${leader}`]));
       sim.advance(crashUs);
       while (leaderOf(sim) === undefined) sim.step();
       return (sim.world.nowUs - crashUs) / US_PER_S;
@@ -147,7 +147,7 @@ describe('the leader dies between the two notes', BUSY, () => {
     ['after', 10.3, RANDOM, { ran: 4, lost: 0, double: 1 }],
     ['after', 10.3, {}, { ran: 3, lost: 0, double: 0 }],
   ])('%s the launch, at %f s, with %j: mail has %j', (_when, atSec, knobs, totals) => {
-    const view = run(19, knobs, [`${String(atSec)}s crash s1`]);
+    const view = run(19, knobs, [`${atSec}s crash s1`]);
     expect(view.count('s2.halfLaunched') + view.count('s3.halfLaunched')).toBe(4);
     expect(totalsOf(view, 'mail')).toMatchObject(totals);
   });

@@ -3,7 +3,7 @@ import { capacity } from './capacity';
 import { experiments } from './experiments';
 
 const schedulers = [1, 2, 3].map((n): ScenarioNode => ({
-  id: `s${String(n)}`,
+  id: `s${n}`,
   kind: 'scheduler',
   group: 'schedulers',
   at: [285, (n - 1) * 170],
@@ -22,7 +22,7 @@ const schedulers = [1, 2, 3].map((n): ScenarioNode => ({
 }));
 
 const workers = [1, 2, 3].map((n): ScenarioNode => ({
-  id: `w${String(n)}`,
+  id: `w${n}`,
   kind: 'consumer',
   group: 'workers',
   at: [570, n * 140],

@@ -18,7 +18,7 @@ const leaders = (run: RunView): string =>
 
 function jobs(run: RunView, metric: string): string {
   const count = Math.round(run.count(metric));
-  return count === 1 ? '1 job' : `${String(count)} jobs`;
+  return count === 1 ? '1 job' : `${count} jobs`;
 }
 
 /** One of these nodes got the lease after the fault. */
@@ -69,7 +69,7 @@ export const claims: Claims = {
     const [down, up] = [run, other].map((view) => view.count('storage.writes', 12, 15));
     return {
       held: down === 0 && up > 10,
-      says: `In the last 3 s of the outage ${String(Math.round(down))} jobs were done; with a lease of 20 s, ${String(Math.round(up))}.`,
+      says: `In the last 3 s of the outage ${Math.round(down)} jobs were done; with a lease of 20 s, ${Math.round(up)}.`,
     };
   },
 };

@@ -70,10 +70,7 @@ export const experiments: readonly Experiment[] = [
     id: 'all-new',
     title: 'All nodes are replaced',
     expect: 'All three nodes crash and two new ones start. One of the new nodes leads within 5.5 s.',
-    inputs: [
-      ...[1, 2, 3].map((n) => `7s crash n${String(n)}`),
-      ...[4, 5].map((n) => `7s join n${String(n)}`),
-    ],
+    inputs: [...[1, 2, 3].map((n) => `7s crash n${n}`), ...[4, 5].map((n) => `7s join n${n}`)],
     untilSec: 16,
     nodes: ['store'],
   },

@@ -55,10 +55,10 @@ describe('GT P-13: how long nobody leads after a crash', BUSY, () => {
     // The other nodes restart, so that their checks do not depend on the leader's renewals. The times of the crashes
     // are spread evenly between two renewals.
     const others = sim.model.nodes.filter(({ id, present }) => present && /^n/.test(id) && id !== leader);
-    const restarts = others.map(({ id }) => `${String(nowUs + 1)}us..${String(nowUs + 2)}us crash ${id}`);
+    const restarts = others.map(({ id }) => `${nowUs + 1}us..${nowUs + 2}us crash ${id}`);
     const share = (seed * 0.618_033_988_75) % 1;
     const crashUs = nowUs + Math.round((10 + renewSec * share) * US_PER_S);
-    sim.setInputs(inputsOf([...restarts, `${String(crashUs)}us crash ${leader}`]));
+    sim.setInputs(inputsOf([...restarts, `${crashUs}us crash ${leader}`]));
     sim.advance(crashUs);
     expect(leaderOf(sim.world)).toBeUndefined();
     while (leaderOf(sim.world) === undefined) sim.step();
@@ -111,7 +111,7 @@ describe('at most one node believes to lead', BUSY, () => {
     let split = 0;
     for (let seed = 1; seed <= seeds; seed++) {
       const sim = bare(knobs, seed, lab.invariants);
-      sim.setInputs(inputsOf([`7s drift n1 ${String(rate)}`, faults[seed % faults.length]]));
+      sim.setInputs(inputsOf([`7s drift n1 ${rate}`, faults[seed % faults.length]]));
       sim.advance(30 * US_PER_S);
       if (standings(sim)[0].brokenAtUs >= 0) split++;
     }
@@ -134,8 +134,8 @@ describe('all die, and two others start', BUSY, () => {
     for (let seed = 1; seed <= 100; seed++) {
       const sim = bare({ [LATENCY_KNOB]: 0, 'store.serviceTimeMs': 0 }, seed);
       const atSec = 6 + (seed % 20) / 10;
-      const all = [1, 2, 3].map((n) => `${String(atSec)}s crash n${String(n)}`);
-      sim.setInputs(inputsOf([...all, ...[4, 5].map((n) => `${String(atSec)}s join n${String(n)}`)]));
+      const all = [1, 2, 3].map((n) => `${atSec}s crash n${n}`);
+      sim.setInputs(inputsOf([...all, ...[4, 5].map((n) => `${atSec}s join n${n}`)]));
       sim.advance((atSec + 5 + 0.5) * US_PER_S);
       expect(['n4', 'n5']).toContain(leaderOf(sim.world));
     }
@@ -183,7 +183,7 @@ describe('figures of the story', BUSY, () => {
       const { sim } = sharedRun(lab, experimentOf(lab, id), which);
       return standings(sim)[lab.invariants.indexOf(invariant)].brokenAtUs / US_PER_S;
     });
-    expect(story).toContain(`all with seed ${String(lab.scenario.seed)}`);
+    expect(story).toContain(`all with seed ${lab.scenario.seed}`);
     expect(story).toContain(`${words} ${atSec.toFixed(1)} s`);
     expect(never).toBeLessThan(0);
   });

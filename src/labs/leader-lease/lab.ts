@@ -3,7 +3,7 @@ import { experiments } from './experiments';
 
 /** Five nodes, of which three are present at the start. */
 const nodes = Array.from({ length: 5 }, (_, index): ScenarioNode => ({
-  id: `n${String(index + 1)}`,
+  id: `n${index + 1}`,
   kind: 'lease-candidate',
   group: 'nodes',
   present: index < 3,

@@ -25,7 +25,7 @@ export const claims: Claims = {
         at(run, 'display.final') === 1 &&
         after > before &&
         isExact(run),
-      says: `Without tally1 the display showed ${String(before)} votes and waited. The final result has ${String(after)}.`,
+      says: `Without tally1 the display showed ${before} votes and waited. The final result has ${after}.`,
     };
   },
   rush: (run) => {
@@ -43,14 +43,14 @@ export const claims: Claims = {
         run.count('errorsPerSec') === 0 &&
         Math.abs(lag - 9000) < 100 &&
         Math.abs(sec - 115) <= 1,
-      says: `The p99 of voters was ${calm.toFixed(0)} ms before the rush and ${busy.toFixed(0)} ms in it. ${String(lag)} votes waited, and the tally caught up ${String(sec - 15)} s after the rush.`,
+      says: `The p99 of voters was ${calm.toFixed(0)} ms before the rush and ${busy.toFixed(0)} ms in it. ${lag} votes waited, and the tally caught up ${sec - 15} s after the rush.`,
     };
   },
   'by-option': (run, other) => {
     const [own, even] = [run, other].map((view) => at(view, 'votesWaiting'));
     return {
       held: own > 1500 && even < 300 && other.held('tally-is-exact') && !run.held('tally-is-exact'),
-      says: `By option ${String(own)} votes waited at the end, and voters who chose two options counted twice. By voter ${String(even)} waited.`,
+      says: `By option ${own} votes waited at the end, and voters who chose two options counted twice. By voter ${even} waited.`,
     };
   },
   'saved-apart': (run, other) => {
@@ -58,7 +58,7 @@ export const claims: Claims = {
     const [wrong, right] = [run, other].map((view) => at(view, 'display.shown'));
     return {
       held: twice > 0 && wrong - right === twice && !run.held('tally-is-exact') && isExact(other),
-      says: `Saved apart, the result has ${String(wrong)} votes, and ${String(twice)} of them are double. Saved together, it has ${String(right)}.`,
+      says: `Saved apart, the result has ${wrong} votes, and ${twice} of them are double. Saved together, it has ${right}.`,
     };
   },
   'close-at-tally': (run, other) => {
@@ -66,7 +66,7 @@ export const claims: Claims = {
     const [short, whole] = [run, other].map((view) => at(view, 'display.shown'));
     return {
       held: leftOut > 500 && whole - short > 500 && !run.held('tally-is-exact') && isExact(other),
-      says: `By their clock, the tallies left out ${String(leftOut)} accepted votes. Up to the close mark they left out ${String(sum(other, 'leftOut'))}.`,
+      says: `By their clock, the tallies left out ${leftOut} accepted votes. Up to the close mark they left out ${sum(other, 'leftOut')}.`,
     };
   },
   'last-vote': (run, other) => {
@@ -77,7 +77,7 @@ export const claims: Claims = {
     }));
     return {
       held: last.b > last.a && first.a > first.b && last.all === first.all && isExact(run) && isExact(other),
-      says: `By last votes, A has ${String(last.a)} and B ${String(last.b)}. By first votes, A has ${String(first.a)} and B ${String(first.b)}. Both count ${String(last.all)} voters.`,
+      says: `By last votes, A has ${last.a} and B ${last.b}. By first votes, A has ${first.a} and B ${first.b}. Both count ${last.all} voters.`,
     };
   },
   replay: (run) => {
@@ -88,12 +88,12 @@ export const claims: Claims = {
         sum(run, 'counted', 13) === first &&
         at(run, 'display.final') === 1 &&
         isExact(run),
-      says: `The first count gave ${String(first)} votes, and the second ${String(second)}.`,
+      says: `The first count gave ${first} votes, and the second ${second}.`,
     };
   },
   'broker-crash': (run, other) => ({
     held: unread(run) > 0 && !run.held('accepted-votes-stay') && unread(other) <= 0 && isExact(other),
-    says: `With acks 1, ${String(unread(run))} accepted votes were lost. With acks all, ${String(Math.max(0, unread(other)))}.`,
+    says: `With acks 1, ${unread(run)} accepted votes were lost. With acks all, ${Math.max(0, unread(other))}.`,
   }),
   'thousand-names': (run, other) => {
     const [many, one] = [run, other].map((view) =>
@@ -107,7 +107,7 @@ export const claims: Claims = {
         one > 2500 &&
         gained > at(other, 'display.shown') &&
         isExact(run),
-      says: `Under one name, the gateways refused ${String(one)} votes. Under 1,000 names they refused ${String(many)}, and ${String(gained)} votes of the cheat counted.`,
+      says: `Under one name, the gateways refused ${one} votes. Under 1,000 names they refused ${many}, and ${gained} votes of the cheat counted.`,
     };
   },
 };

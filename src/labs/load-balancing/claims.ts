@@ -37,7 +37,7 @@ function fallsByFourFifths(run: RunView, other: RunView): { held: boolean; says:
   const [own, others] = [run, other].map((view) => view.count('errorsPerSec'));
   return {
     held: own < others * 0.2,
-    says: `${String(own)} errors instead of ${String(others)}.`,
+    says: `${own} errors instead of ${others}.`,
   };
 }
 
@@ -48,7 +48,7 @@ export const claims: Claims = {
     const after = run.count('errorsPerSec', CRASH_SEC + LAST_ERROR_SEC, 18);
     return {
       held: errors > 0 && last <= LAST_ERROR_SEC && after === 0 && run.held('no-request-to-removed'),
-      says: `${String(errors)} requests failed, the last one ${seconds(last)} after the crash.`,
+      says: `${errors} requests failed, the last one ${seconds(last)} after the crash.`,
     };
   },
   'late-probes': (run, other) => {
@@ -56,7 +56,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => view.count('errorsPerSec'));
     return {
       held: Math.abs(out - 2.8) < 0.05 && Math.abs(fixed - 1.4) < 0.05 && own > others,
-      says: `the balancer took s2 out ${seconds(out)} after the crash, and ${seconds(fixed)} with a fixed interval; ${String(own)} requests failed instead of ${String(others)}.`,
+      says: `the balancer took s2 out ${seconds(out)} after the crash, and ${seconds(fixed)} with a fixed interval; ${own} requests failed instead of ${others}.`,
     };
   },
   'drain-first': (run, other) => {
@@ -65,7 +65,7 @@ export const claims: Claims = {
     const late = run.count('s2.requests.arrived', 5, 16);
     return {
       held: own === 0 && others > 50 && late === 0,
-      says: `${String(own)} requests failed, and ${String(others)} without probes.`,
+      says: `${own} requests failed, and ${others} without probes.`,
     };
   },
   'slow-server': underAThird,
@@ -116,7 +116,7 @@ export const claims: Claims = {
         others > 50 &&
         run.held('sticky-clients') &&
         !other.held('sticky-clients'),
-      says: `${String(own)} clients of healthy servers moved, and ${String(others)} with hashing modulo the number of servers.`,
+      says: `${own} clients of healthy servers moved, and ${others} with hashing modulo the number of servers.`,
     };
   },
 };

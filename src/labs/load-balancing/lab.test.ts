@@ -66,7 +66,7 @@ describe('GT LB-4, on the balancer of the lab', BUSY, () => {
     ['weightedSmooth', [1, 2, 3], 'cbacbc'],
     ['weightedInterleaved', [4, 3, 2], 'aababcabc'],
   ])('%s with weights %j: %s, over and over', (strategy, weights, cycle) => {
-    const own = weights.map((weight, index) => [`s${String(index + 1)}.weight`, weight] as const);
+    const own = weights.map((weight, index) => [`s${index + 1}.weight`, weight] as const);
     const knobs = { 'lb.strategy': strategy, 'servers.present': weights.length, ...Object.fromEntries(own) };
     // The servers answer the first probes at the same moment. The answers arrive one interval and two links after the
     // start.
@@ -82,11 +82,11 @@ describe('a server that dies', BUSY, () => {
   const [intervalMs, timeoutMs, wireMs, clientTimeoutMs, threshold] = [500, 400, 130, 2000, 3];
 
   it.each([6000, 6100, 6130, 6131, 6250, 6499])('at %i ms: gets nothing once three probes failed', (atMs) => {
-    const sim = traced(lab, 18, {}, [`${String(atMs)}ms crash s2`]);
+    const sim = traced(lab, 18, {}, [`${atMs}ms crash s2`]);
     // The first probe to fail is the first to arrive at or after the crash.
     const firstLostMs = Math.ceil((atMs - wireMs) / intervalMs) * intervalMs;
     const removedMs = firstLostMs + (threshold - 1) * intervalMs + timeoutMs;
-    expect(changesOf(sim, 's2')).toEqual([`${String(removedMs)} healthy unhealthy`]);
+    expect(changesOf(sim, 's2')).toEqual([`${removedMs} healthy unhealthy`]);
     const lastSentMs = Math.max(
       ...dispatched(sim)
         .filter(({ to }) => to === 's2')
@@ -98,7 +98,7 @@ describe('a server that dies', BUSY, () => {
     const errorsMs = timeoutsMs(sim);
     expect(errorsMs.length).toBeGreaterThan(5);
     expect(Math.max(...errorsMs)).toBeLessThanOrEqual(lastSentMs + clientTimeoutMs);
-    expect(viewOf(runFor(lab, 18, { inputs: [`${String(atMs)}ms crash s2`] })).count('errorsPerSec')).toBe(
+    expect(viewOf(runFor(lab, 18, { inputs: [`${atMs}ms crash s2`] })).count('errorsPerSec')).toBe(
       errorsMs.length,
     );
   });

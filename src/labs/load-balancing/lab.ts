@@ -2,7 +2,7 @@ import type { Lab, ScenarioNode } from '../../scenario/types';
 
 /** Ten servers, of which four are present at the start. Each has its place in one column on the canvas. */
 const servers: ScenarioNode[] = Array.from({ length: 10 }, (_, i) => ({
-  id: `s${String(i + 1)}`,
+  id: `s${i + 1}`,
   kind: 'service',
   group: 'servers',
   present: i < 4,

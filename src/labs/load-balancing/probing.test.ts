@@ -23,7 +23,7 @@ const gapsOf = (times: readonly number[]): number[] => times.slice(1).map((ms, i
 
 /** The time from a crash until the balancer takes the server out. */
 function outAfterMs(crashMs: number): number {
-  const sim = traced(lab, 12, fromEnd, [`${String(crashMs)}ms crash s2`]);
+  const sim = traced(lab, 12, fromEnd, [`${crashMs}ms crash s2`]);
   const [out, ...more] = changesOf(sim, 's2');
   expect(more).toEqual([]);
   expect(out).toMatch(/ healthy unhealthy$/);

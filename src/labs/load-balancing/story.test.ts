@@ -15,15 +15,15 @@ function valueOf(id: string, name: string): number {
 describe('figures of the story', () => {
   it('say what a server can do, and what comes', () => {
     const perSec = (valueOf('s1', 'workers') * 1000) / valueOf('s1', 'serviceTimeMs');
-    expect(story).toContain(`can answer ${String(perSec)} requests a second`);
-    expect(story).toContain(`send ${String(valueOf('clients', 'ratePerSec'))}.`);
+    expect(story).toContain(`can answer ${perSec} requests a second`);
+    expect(story).toContain(`send ${valueOf('clients', 'ratePerSec')}.`);
   });
 
   it('say when a dead server is out', () => {
     const ms =
       valueOf('lb', 'probeIntervalMs') * valueOf('lb', 'unhealthyThreshold') +
       valueOf('lb', 'probeTimeoutMs');
-    expect(story).toContain(`at most ${String(ms / 1000)} s after the crash`);
+    expect(story).toContain(`at most ${ms / 1000} s after the crash`);
   });
 
   it.each([

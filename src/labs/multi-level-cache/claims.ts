@@ -70,7 +70,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map(failures);
     return {
       held: own === 0 && others > 10,
-      says: `${String(own)} reads failed, and ${String(others)} when instances cannot bypass the shared level.`,
+      says: `${own} reads failed, and ${others} when instances cannot bypass the shared level.`,
     };
   },
   'other-instance': (run, other) => {

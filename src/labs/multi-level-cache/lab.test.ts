@@ -41,7 +41,7 @@ describe('a minute at rest', BUSY, () => {
       expect(story).toContain(`| ${rows[i]} | ${(share * 100).toFixed(0)} % | `);
     }
     for (const { title, afterMs } of LEVELS) {
-      expect(story).toMatch(new RegExp(`\\| ${title} \\| \\d+ % \\| ${String(afterMs)} ms \\|`));
+      expect(story).toMatch(new RegExp(`\\| ${title} \\| \\d+ % \\| ${afterMs} ms \\|`));
     }
   });
 

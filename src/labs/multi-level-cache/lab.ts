@@ -73,7 +73,7 @@ export const lab: Lab = {
       level('cdn', [0, 360], 'proxy', 24, 20_000, { timeoutMs: 5000 }),
       level('proxy', [260, 290], 'apps', 24, 20_000, { spread: 'inTurn', timeoutMs: 2200 }),
       ...[0, 1].map((i) => ({
-        ...level(`app${String(i + 1)}`, [520, 200 + i * 180], 'shared', 40, 20_000, {
+        ...level(`app${i + 1}`, [520, 200 + i * 180], 'shared', 40, 20_000, {
           spread: 'byKey',
           around: 'buffer',
           timeoutMs: 1000,
@@ -81,7 +81,7 @@ export const lab: Lab = {
         group: 'apps',
       })),
       ...[0, 1].map((i) => ({
-        ...level(`shared${String(i + 1)}`, [780, -60 + i * 150], 'buffer', 64, 20_000, {
+        ...level(`shared${i + 1}`, [780, -60 + i * 150], 'buffer', 64, 20_000, {
           peers: 'shared',
           timeoutMs: 800,
         }),

@@ -43,7 +43,7 @@ describe('recovery time', BUSY, () => {
   /** Watches a run in steps of 20 ms. All times are seconds. */
   function recoveryAfter(crashSec: number) {
     const session = runFor(lab, crashSec, {
-      inputs: [`${String(crashSec * 1000)}ms crash east`],
+      inputs: [`${crashSec * 1000}ms crash east`],
       knobs: { 'regions.readiness': 'pilotLight', 'users.ratePerSec': 1 },
     });
     const moves: number[] = [];
@@ -195,7 +195,7 @@ describe('GT MR-2: with clocks that are off by ε', BUSY, () => {
       'users.writeRatio': 1,
       'east-users.ratePerSec': 7,
     };
-    const inputs = [`1s skew east +${String(errorMs)}ms`, `1s skew west -${String(errorMs)}ms`];
+    const inputs = [`1s skew east +${errorMs}ms`, `1s skew west -${errorMs}ms`];
     const view = viewOf(runFor(lab, 10, { knobs, inputs }));
     return { ...view.picture<WriteOrder>('write-order'), waitMs: view.mean('west.waitsForReplicasMs', 3) };
   }

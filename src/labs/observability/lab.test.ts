@@ -41,7 +41,7 @@ function bareLab(rates: [reads: number, orders: number], front: Params = {}): La
   const instant = { workers: 1000, serviceTimeMs: 0 };
   const nodes = [
     ...rates.map((ratePerSec, i) =>
-      node(`c${String(i)}`, 'traffic-source', { to: 'front', arrivals: 'even', ratePerSec, writeRatio: i }),
+      node(`c${i}`, 'traffic-source', { to: 'front', arrivals: 'even', ratePerSec, writeRatio: i }),
     ),
     node('front', 'service', { ...instant, measures: true, callsOnWrite: 'pay', ...front }),
     node('pay', 'service', instant),

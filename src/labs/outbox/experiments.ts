@@ -7,7 +7,7 @@ const OUTBOX = { title: 'with an outbox', knobs: { 'orders.events': 'outbox' } }
 
 /** Each crash comes at another time after the last restart, so one comes while events are under way. */
 const RELAY_CRASHES = [3, 4.1, 5.3, 6.6, 8, 9.5].map(
-  (sec) => `${String(sec)}s..${(sec + 1).toFixed(1)}s crash relay`,
+  (sec) => `${sec}s..${(sec + 1).toFixed(1)}s crash relay`,
 );
 
 export const experiments: readonly Experiment[] = [

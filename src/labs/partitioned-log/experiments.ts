@@ -1,8 +1,7 @@
 import type { Experiment } from '../../scenario/types';
 
 /** No new records until the end of the experiment, so that the consumers can finish the others. */
-const stop = (fromSec: number, untilSec: number): string =>
-  `${String(fromSec)}s..${String(untilSec)}s spike producers 0x`;
+const stop = (fromSec: number, untilSec: number): string => `${fromSec}s..${untilSec}s spike producers 0x`;
 
 const writing: readonly Experiment[] = [
   {

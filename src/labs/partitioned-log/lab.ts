@@ -27,7 +27,7 @@ const brokers = BROKERS.map(([id, x, y]): ScenarioNode => ({
 
 /** Four consumers, of which three are present at the start. */
 const consumers = [1, 2, 3, 4].map((i): ScenarioNode => ({
-  id: `c${String(i)}`,
+  id: `c${i}`,
   kind: 'log-consumer',
   group: 'consumers',
   present: i <= 3,

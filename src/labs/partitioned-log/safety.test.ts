@@ -60,9 +60,9 @@ function restlessIn(sim: Simulation): string[] {
   const { map } = (stateIn(sim, 'controller') as ControllerState).durable;
   const { group } = (stateIn(sim, 'group') as CoordinatorState).durable;
   const { open } = (stateIn(sim, 'producers') as ProducerState).durable;
-  const found = open.size > 0 ? [`${String(open.size)} records have no end`] : [];
+  const found = open.size > 0 ? [`${open.size} records have no end`] : [];
   for (const [place, { leader, replicas, inSync }] of map.partitions.entries()) {
-    const say = (what: string): number => found.push(`p${String(place)} ${what}`);
+    const say = (what: string): number => found.push(`p${place} ${what}`);
     if (leader === '') say('has no leader');
     if (inSync.length < replicas.length) say(`has only ${inSync.join(' and ')} in sync`);
     const disks = BROKERS.map((id) => (stateIn(sim, id) as BrokerState).durable);
@@ -151,7 +151,7 @@ const FOUND: readonly Case[] = [
 
 describe('what was found once', { timeout: 60_000 }, () => {
   it.each(FOUND)('$title', ({ inputs, knobs = {}, seed = lab.scenario.seed, untilSec = 40 }) => {
-    const stop = `${String(untilSec - 15)}s spike producers 0x 60s`;
+    const stop = `${untilSec - 15}s spike producers 0x 60s`;
     const sim = runOf(modelWith(knobs), seed, inputsOf([...inputs, stop]), untilSec);
     expect([...brokenIn(sim), ...restlessIn(sim)]).toEqual([]);
   });
@@ -205,7 +205,7 @@ function menuFor(model: Model, faults: RegExp): FaultMenu {
 const SEEDS = process.env.FAULTLINE_LONG === undefined ? 20 : 1_000;
 
 describe('random faults', { timeout: 1_200_000 }, () => {
-  it.each(FIELDS)(`${String(SEEDS)} seeds: $title`, ({ faults, knobs }) => {
+  it.each(FIELDS)(`${SEEDS} seeds: $title`, ({ faults, knobs }) => {
     const model = modelWith({ ...QUICK, ...knobs });
     const menu = menuFor(model, faults);
     const rules = { untilUs: FAULTS_SEC * US_PER_S, maxFaults: 8, healed: true };
@@ -214,7 +214,7 @@ describe('random faults', { timeout: 1_200_000 }, () => {
     for (let seed = 1; seed <= SEEDS && found.length < 5; seed++) {
       const sim = runOf(model, seed, [...drawSchedule(menu, rules, seed), stop], END_SEC);
       const wrong = [...brokenIn(sim), ...restlessIn(sim)];
-      if (wrong.length > 0) found.push(`seed ${String(seed)}: ${wrong.join('; ')}`);
+      if (wrong.length > 0) found.push(`seed ${seed}: ${wrong.join('; ')}`);
     }
     expect(found).toEqual([]);
   });

@@ -19,7 +19,7 @@ function chosen(run: RunView): string[] {
 function endsWith(values: readonly string[], takenOver: number): Claim {
   return (run) => {
     const [found, taken] = [chosen(run), count(run, 'valuesTakenOver')];
-    const ballots = found.length === 1 ? 'One ballot' : `${String(found.length)} ballots`;
+    const ballots = found.length === 1 ? 'One ballot' : `${found.length} ballots`;
     return {
       held: isSafe(run) && found.join() === values.join() && taken === takenOver,
       says: `${ballots} chose ${[...new Set(found)].join(' and ')}, and s3 proposed ${taken > 0 ? 'the value of s1' : 'its own value'}.`,
@@ -42,7 +42,7 @@ export const claims: Claims = {
     const [taken, failed] = [count(run, 'valuesTakenOver', 1.5), count(run, 'errorsPerSec')];
     return {
       held: isSafe(run) && taken > 0 && failed === 0 && count(run, 'requests.completed', 3) > 0,
-      says: `Values that the next leader took over: ${String(taken)}. Requests that failed: ${String(failed)}.`,
+      says: `Values that the next leader took over: ${taken}. Requests that failed: ${failed}.`,
     };
   },
   'chosen-first': endsWith(['apple', 'apple'], 1),
@@ -50,7 +50,7 @@ export const claims: Claims = {
   'vote-unseen': endsWith(['plum'], 0),
   duel: (run, other) => {
     const [own, beside] = [run, other].map(
-      (view) => `${String(count(view, 'ballotsStarted'))} ballots chose ${chosen(view).at(0) ?? 'nothing'}`,
+      (view) => `${count(view, 'ballotsStarted')} ballots chose ${chosen(view).at(0) ?? 'nothing'}`,
     );
     return {
       held: chosen(run).length === 0 && count(run, 'ballotsStarted') > 30 && chosen(other).length > 0,
@@ -61,7 +61,7 @@ export const claims: Claims = {
     const [own, beside] = [run, other].map((view) => count(view, 'requests.completed', 1.2));
     return {
       held: isSafe(run) && own > 5 && beside === 0,
-      says: `With three servers down, ${String(own)} requests were answered; in the run beside, ${String(beside)}.`,
+      says: `With three servers down, ${own} requests were answered; in the run beside, ${beside}.`,
     };
   },
   'b-without-a': (run) => {

@@ -37,7 +37,7 @@ function firstMs(session: Session, untilMs: number, isTrue: () => boolean): numb
 }
 
 function chosenMs(session: Session, slots: number, untilMs = 1000): number | null {
-  return firstMs(session, untilMs, () => standings(session.sim)[0].says.includes(`value: ${String(slots)}.`));
+  return firstMs(session, untilMs, () => standings(session.sim)[0].says.includes(`value: ${slots}.`));
 }
 
 describe.each([3, 5, 7])('%i servers', (n) => {
@@ -74,7 +74,7 @@ describe.each([3, 5])('GT P-4: a duel among %i servers, the second rival half a 
     const knobs = { ...DUEL, 'servers.present': n, 's1.patienceMs': patienceMs, 's2.patienceMs': patienceMs };
     return sessionOf(lab, {
       knobs,
-      inputs: ['1ms do s1 propose', `${String(1 + patienceMs / 2)}ms do s2 propose`],
+      inputs: ['1ms do s1 propose', `${1 + patienceMs / 2}ms do s2 propose`],
     });
   }
 
@@ -161,8 +161,6 @@ it('the first break aims at the leader, and the line names the vote that binds t
     13_000,
     () => stateOf(nodeIn(calm.sim, 's4'), PAXOS_SERVER)?.proposals.size === 1,
   );
-  const told = tell(
-    runFor(lab, Number(atMs) / 1000 + 1, { inputs: [`${String(Number(atMs) + 1)}ms crash s4`] }),
-  );
+  const told = tell(runFor(lab, Number(atMs) / 1000 + 1, { inputs: [`${Number(atMs) + 1}ms crash s4`] }));
   expect(textOf(told?.parts ?? [])).toMatch(/^s4 crashed\. s\d leads with ballot 2\. It saw a vote for “.+”/);
 });

@@ -14,7 +14,7 @@ const THREE = { ...HASTY, 'servers.present': 3 };
 const plan = { lab, promises: lab.invariants, faultsEndMs: 1200, answersWithinMs: 5000 };
 const PATIENT = { timeout: 1_200_000 };
 
-it(`${String(SCHEDULES)} random schedules break no promise, and the cluster recovers`, PATIENT, () => {
+it(`${SCHEDULES} random schedules break no promise, and the cluster recovers`, PATIENT, () => {
   const settings = [
     THREE,
     { ...THREE, 'servers.diskMs': 5 },

@@ -61,11 +61,9 @@ function reports(event: Event, part: string): boolean {
   if (chosen)
     return +chosen[1] === fromOf(event) && +(chosen.at(2) ?? chosen[1]) === event.after.learnt.length;
   const votes = openVotes(event);
-  if (votes.length > 1) return part === `its votes in ${String(votes.length)} slots`;
+  if (votes.length > 1) return part === `its votes in ${votes.length} slots`;
   const [{ value, slot, ballot }] = votes;
-  return `its vote for “${valueText(value)}” in slot ${String(slot)}, from ballot ${String(ballot.round)}`.startsWith(
-    part,
-  );
+  return `its vote for “${valueText(value)}” in slot ${slot}, from ballot ${ballot.round}`.startsWith(part);
 }
 
 const PHASE_1: readonly Law<Server>[] = [

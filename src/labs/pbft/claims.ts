@@ -33,7 +33,7 @@ export const claims: Claims = {
     const [later, failed] = [count(run, 'requests.completed', 2.5), count(run, 'errorsPerSec')];
     return {
       held: isSafe(run) && count(run, 'r2.viewsBegun') === 1 && later > 0 && failed === 0,
-      says: `Requests answered under the new primary: ${String(later)}. Requests that failed: ${String(failed)}.`,
+      says: `Requests answered under the new primary: ${later}. Requests that failed: ${failed}.`,
     };
   },
   'two-faced': (run) => {
@@ -42,14 +42,14 @@ export const claims: Claims = {
     );
     return {
       held: isSafe(run) && lies > 20 && both === 0 && catchUps > 0,
-      says: `${String(lies)} numbers had two requests, and under ${String(both)} of them both were committed. Checkpoints from which a replica caught up: ${String(catchUps)}.`,
+      says: `${lies} numbers had two requests, and under ${both} of them both were committed. Checkpoints from which a replica caught up: ${catchUps}.`,
     };
   },
   'silent-primary': (run) => {
     const tookMs = Math.round(run.mean('responseTimeMs'));
     return {
       held: isSafe(run) && count(run, 'r2.viewsBegun') === 1 && tookMs === 1180,
-      says: `The answer took ${String(tookMs)} ms.`,
+      says: `The answer took ${tookMs} ms.`,
     };
   },
   'slow-primary': (run, other) => {
@@ -57,14 +57,14 @@ export const claims: Claims = {
     const changes = count(run, 'r2.viewsBegun');
     return {
       held: isSafe(run) && changes === 0 && own > 0 && 2 * own < beside,
-      says: `${String(own)} requests were answered, with ${String(changes)} changes of the primary; in the run beside, ${String(beside)} requests.`,
+      says: `${own} requests were answered, with ${changes} changes of the primary; in the run beside, ${beside} requests.`,
     };
   },
   'two-silent': (run, other) => {
     const [own, beside] = [run, other].map((view) => count(view, 'requests.completed'));
     return {
       held: isSafe(run) && own === 0 && !run.held(IN_TIME) && other.held(IN_TIME),
-      says: `${String(own)} requests were answered; in the run beside, ${String(beside)}.`,
+      says: `${own} requests were answered; in the run beside, ${beside}.`,
     };
   },
   accomplice: differ,

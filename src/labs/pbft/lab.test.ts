@@ -27,7 +27,7 @@ const CLIENT_MS = 400;
 const VIEW_MS = 600;
 
 /** The ground truths go up to 13 replicas. */
-const ids = Array.from({ length: 13 }, (_, index) => `r${String(index + 1)}`);
+const ids = Array.from({ length: 13 }, (_, index) => `r${index + 1}`);
 const large = clusterOf(
   { kind: 'pbft-replica', group: 'replicas', ids, present: 13, latencyMs: D, params: {} },
   { kind: 'pbft-client', latencyMs: D, params: {} },
@@ -58,7 +58,7 @@ describe.each([
   { n: 10, f: 3, all: 191, change: 90 },
   { n: 13, f: 4, all: 326, change: 156 },
 ])('$n replicas', ({ n, f, all, change }) => {
-  it(`GT P-1: a request takes ${String(all)} messages and five delays`, () => {
+  it(`GT P-1: a request takes ${all} messages and five delays`, () => {
     const session = runOf(n, {});
     // The request and the reply of the primary are a call, and no notes.
     expect(notesByType(session)).toEqual({
@@ -72,7 +72,7 @@ describe.each([
     expect(tookMs(session)).toBe(5 * D);
   });
 
-  it(`GT P-16: a silent primary costs ${String(change)} messages, both timeouts and six delays`, () => {
+  it(`GT P-16: a silent primary costs ${change} messages, both timeouts and six delays`, () => {
     const session = runOf(n, behave('silent', ['r1']));
     const notes = notesByType(session);
     expect(notes['view-change'] + notes['new-view']).toBe(change);
@@ -148,7 +148,7 @@ describe('GT P-2, P-18: too few replicas', () => {
         agree(attacked(3 * f, ['r2', 'r9'].slice(0, f - 1), { 'replicas.threeFAreEnough': false })),
       ).toBe(true);
       const silent = runOf(3 * f, behave('silent', ids.slice(1, 1 + f)));
-      expect(boardOf(silent).frame?.note).toContain(`when ${String(2 * f + 1)} of the ${String(3 * f)}`);
+      expect(boardOf(silent).frame?.note).toContain(`when ${2 * f + 1} of the ${3 * f}`);
       expect([agree(silent), viewOf(silent).count('requests.completed')]).toEqual([true, 0]);
     },
   );

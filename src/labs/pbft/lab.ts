@@ -2,7 +2,7 @@ import type { Lab } from '../../scenario/types';
 import { clusterOf } from '../clusters';
 import { BY_HAND, experiments, THREE } from './experiments';
 
-const REPLICAS = Array.from({ length: 10 }, (_, index) => `r${String(index + 1)}`);
+const REPLICAS = Array.from({ length: 10 }, (_, index) => `r${index + 1}`);
 
 export const lab: Lab = {
   invitation: {

@@ -18,7 +18,7 @@ const plan = { lab, promises, faultsEndMs: 1200, answersWithinMs: 8000 };
 const PATIENT = { timeout: 1_200_000 };
 
 it(
-  `${String(SCHEDULES)} random schedules with up to f liars break no promise, and the cluster recovers`,
+  `${SCHEDULES} random schedules with up to f liars break no promise, and the cluster recovers`,
   PATIENT,
   () => {
     const settings = [

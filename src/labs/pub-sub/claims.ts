@@ -5,7 +5,7 @@ const ageMs = (run: RunView, id: string, from: number, to: number): number =>
   run.mean(`${id}.ageMs`, from, to);
 
 function messages(count: number): string {
-  return count === 1 ? '1 message' : `${String(count)} messages`;
+  return count === 1 ? '1 message' : `${count} messages`;
 }
 
 function time(ms: number): string {
@@ -18,7 +18,7 @@ export const claims: Claims = {
     const [screen, durable, mail] = [missed(run, 'screen'), missed(other, 'screen'), missed(run, 'mail')];
     return {
       held: meanwhile > 30 && Math.abs(screen - meanwhile) <= 5 && mail === 0 && durable === 0,
-      says: `${messages(meanwhile)} were published during the outage. The screen missed ${String(screen)}, mail ${String(mail)}, and a durable screen ${String(durable)}.`,
+      says: `${messages(meanwhile)} were published during the outage. The screen missed ${screen}, mail ${mail}, and a durable screen ${durable}.`,
     };
   },
   'slow-one': (run, other) => {
@@ -47,14 +47,14 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map((view) => missed(view, 'screen'));
     return {
       held: own > 60 && instead === 0 && missed(run, 'mail') === 0,
-      says: `The screen missed ${messages(own)}, and mail ${String(missed(run, 'mail'))}. A screen that is fast enough missed ${String(instead)}.`,
+      says: `The screen missed ${messages(own)}, and mail ${missed(run, 'mail')}. A screen that is fast enough missed ${instead}.`,
     };
   },
   resume: (run, other) => {
     const [own, instead] = [run, other].map((view) => missed(view, 'phone'));
     return {
       held: own === 0 && instead > 40,
-      says: `The phone missed ${messages(own)} with a resuming subscription, and ${String(instead)} with an ephemeral one.`,
+      says: `The phone missed ${messages(own)} with a resuming subscription, and ${instead} with an ephemeral one.`,
     };
   },
   'short-history': (run, other) => {
@@ -77,7 +77,7 @@ export const claims: Claims = {
     const durable = missed(run, 'mail') + missed(run, 'stock');
     return {
       held: run.count('screen.missed', 10, 14) === own && own > 10 && instead === 0 && durable === 0,
-      says: `The screen missed ${messages(own)}, mail and stock ${String(durable)}. A durable screen missed ${String(instead)}.`,
+      says: `The screen missed ${messages(own)}, mail and stock ${durable}. A durable screen missed ${instead}.`,
     };
   },
   'done-when-sent': (run, other) => {

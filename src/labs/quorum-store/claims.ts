@@ -55,7 +55,7 @@ export const claims: Claims = {
     );
     return {
       held: own < others / 2 && !run.held(FRESH) && other.held(FRESH),
-      says: `${String(own)} operations got no good answer instead of ${String(others)}. The promise that reads find the newest write is ${kept(run, FRESH)}, and ${kept(other, FRESH)} with a strict quorum.`,
+      says: `${own} operations got no good answer instead of ${others}. The promise that reads find the newest write is ${kept(run, FRESH)}, and ${kept(other, FRESH)} with a strict quorum.`,
     };
   },
   split: (run, other) => {
@@ -65,7 +65,7 @@ export const claims: Claims = {
     const back = run.count('c1.answered', 15, run.untilSec);
     return {
       held: few === 0 && many > 0 && back > 0 && both && run.held(LINEARIZABLE) && !other.held(FRESH),
-      says: `From 7 s to 12 s c1 got ${String(few)} good answers and c2 ${String(many)}. With ONE both sides went on, and the promise that reads find the newest write is ${kept(other, FRESH)}.`,
+      says: `From 7 s to 12 s c1 got ${few} good answers and c2 ${many}. With ONE both sides went on, and the promise that reads find the newest write is ${kept(other, FRESH)}.`,
     };
   },
   handoff: (run, other) => {
@@ -75,7 +75,7 @@ export const claims: Claims = {
     const missed = sum(run, NODES, 'quorumsMissed') + sum(run, NODES, 'unavailable');
     return {
       held: own > 5 && others === 0 && delivered > 10 && left === 0 && missed === 0,
-      says: `${String(own)} writes were stored as hints, ${String(delivered)} versions were delivered, and no hint is left. ${String(missed)} quorums were missed.`,
+      says: `${own} writes were stored as hints, ${delivered} versions were delivered, and no hint is left. ${missed} quorums were missed.`,
     };
   },
   'hint-window': (run, other) => {
@@ -85,14 +85,14 @@ export const claims: Claims = {
     const others = sum(other, NODES, 'hintsNotWritten');
     return {
       held: kept > 0 && delivered === kept && missed > kept && others === 0,
-      says: `${String(kept)} hints were stored and ${String(delivered)} delivered. For ${String(missed)} writes there was no hint; without a limit for ${String(others)}.`,
+      says: `${kept} hints were stored and ${delivered} delivered. For ${missed} writes there was no hint; without a limit for ${others}.`,
     };
   },
   'deleted-value-returns': (run, other) => {
     const [own, others] = [run, other].map((one) => sum(one, NODES, 'revived'));
     return {
       held: own > 0 && others === 0 && !run.held(FRESH) && other.held(FRESH) && other.held(LINEARIZABLE),
-      says: `Replicas took back ${String(own)} deleted values, and ${String(others)} with a longer tombstone lifetime. The promise that reads find the newest write is ${kept(run, FRESH)}, and ${kept(other, FRESH)}.`,
+      says: `Replicas took back ${own} deleted values, and ${others} with a longer tombstone lifetime. The promise that reads find the newest write is ${kept(run, FRESH)}, and ${kept(other, FRESH)}.`,
     };
   },
   'anti-entropy': (run, other) => {
@@ -100,7 +100,7 @@ export const claims: Claims = {
     const digests = sum(run, NODES, 'digestsSent');
     return {
       held: own > 5 && others === 0 && run.count('s3.repairs') === 0,
-      says: `Anti-entropy sent s3 ${String(own)} keys that differed, found with ${String(digests)} digests. Without it s3 got ${String(others)}.`,
+      says: `Anti-entropy sent s3 ${own} keys that differed, found with ${digests} digests. Without it s3 got ${others}.`,
     };
   },
   'skewed-clock': (run, other) => breaks(run, other, KEPT),
@@ -108,7 +108,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((one) => sum(one, CLIENTS, 'ownWritesMissed'));
     return {
       held: own === 0 && others > 20,
-      says: `${String(own)} reads missed a write of their own session; with reads from any replica ${String(others)} did.`,
+      says: `${own} reads missed a write of their own session; with reads from any replica ${others} did.`,
     };
   },
   'first-acknowledgement': (run, other) => breaks(run, other, KEPT),

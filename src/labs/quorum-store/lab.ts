@@ -11,7 +11,7 @@ const CORNERS = [
 ] as const;
 
 const nodes = CORNERS.map((at, index): ScenarioNode => ({
-  id: `s${String(index + 1)}`,
+  id: `s${index + 1}`,
   kind: 'quorum-node',
   group: 'nodes',
   at,
@@ -19,7 +19,7 @@ const nodes = CORNERS.map((at, index): ScenarioNode => ({
 }));
 
 const clients = ([-180, 180] as const).map((x, index): ScenarioNode => ({
-  id: `c${String(index + 1)}`,
+  id: `c${index + 1}`,
   kind: 'store-client',
   group: 'clients',
   at: [x, 460],

@@ -35,7 +35,7 @@ function faultOf(pick: Pick): string {
     `cut ${one}->${other}`,
     `partition s1,s2,c1 | s3,s4,s5,c2`,
   ];
-  return `${String(fromMs)}ms..${String(toMs)}ms ${faults[pick(faults.length)]}`;
+  return `${fromMs}ms..${toMs}ms ${faults[pick(faults.length)]}`;
 }
 
 /** Settings under which the store promises such an order. */
@@ -79,7 +79,7 @@ function toldSeveral(sim: Simulation): unknown[] {
   });
 }
 
-describe(`${String(SCHEDULES)} random settings and faults`, { timeout: 600_000 }, () => {
+describe(`${SCHEDULES} random settings and faults`, { timeout: 600_000 }, () => {
   it('every promise holds, and no write is read as two', () => {
     let reads = 0;
     for (let seed = 1; seed <= SCHEDULES; seed++) {
@@ -87,7 +87,7 @@ describe(`${String(SCHEDULES)} random settings and faults`, { timeout: 600_000 }
       const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants));
       sim.setInputs(inputsOf(inputs));
       sim.advance(END_SEC * US_PER_S, 15_000);
-      const says = `seed ${String(seed)}: ${JSON.stringify(knobs)} ${inputs.join('; ')}`;
+      const says = `seed ${seed}: ${JSON.stringify(knobs)} ${inputs.join('; ')}`;
       expect(toldSeveral(sim), says).toEqual([]);
       expect(
         standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0),

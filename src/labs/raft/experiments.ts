@@ -32,8 +32,8 @@ const elections: Experiment[] = [
       'The leader crashes six times. With timeouts from 300 to 310 ms, more than five times as many elections end without a leader as with 300 to 600 ms.',
     knobs: { 'servers.electionTimeoutMaxMs': 310 },
     inputs: [0, 1, 2, 3, 4, 5].flatMap((round) => [
-      `${String(round * 5 + 0.1)}s do s1 forceTimeout`,
-      `${String(round * 5 + 1)}s..${String(round * 5 + 4)}s crash s1`,
+      `${round * 5 + 0.1}s do s1 forceTimeout`,
+      `${round * 5 + 1}s..${round * 5 + 4}s crash s1`,
     ]),
     beside: { title: '300 to 600 ms', knobs: { 'servers.electionTimeoutMaxMs': 600 } },
     pace: 1,

@@ -259,7 +259,7 @@ describe('over other seeds', BUSY, () => {
   it.each(sure)('%s: what it expects happens', (id) => {
     for (const seed of SEEDS) {
       const { held, says } = judgeExperiment(lab, { ...experiment(id), seed }, claims);
-      expect(held, `seed ${String(seed)}: ${says}`).toBe(true);
+      expect(held, `seed ${seed}: ${says}`).toBe(true);
     }
   });
 

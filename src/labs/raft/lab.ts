@@ -18,7 +18,7 @@ const CORNERS = [
 ] as const;
 
 const servers = CORNERS.map((at, index): ScenarioNode => ({
-  id: `s${String(index + 1)}`,
+  id: `s${index + 1}`,
   kind: 'raft-server',
   group: 'servers',
   present: index < 5,
@@ -33,7 +33,7 @@ const servers = CORNERS.map((at, index): ScenarioNode => ({
 }));
 
 const clients = ([-155, 155] as const).map((x, index): ScenarioNode => ({
-  id: `c${String(index + 1)}`,
+  id: `c${index + 1}`,
   kind: 'raft-client',
   group: 'clients',
   at: [x, 450],

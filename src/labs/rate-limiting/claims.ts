@@ -81,7 +81,7 @@ export const claims: Claims = {
         others === 20 &&
         !run.held('no-crowded-window') &&
         other.held('no-crowded-window'),
-      says: `${String(own)} requests were accepted, and ${String(others)} with the sliding log.`,
+      says: `${own} requests were accepted, and ${others} with the sliding log.`,
     };
   },
   'two-counts': (run, other) => {
@@ -92,7 +92,7 @@ export const claims: Claims = {
     return {
       held:
         isNear(others, LIMIT_PER_SEC, 0.4) && own <= others && peak < 0.7 * peakOfLog && own > 0.9 * others,
-      says: `The bot got ${perSec(own)}, and ${perSec(others)} with the sliding log. In one second it got at most ${String(peak)}, and ${String(peakOfLog)}.`,
+      says: `The bot got ${perSec(own)}, and ${perSec(others)} with the sliding log. In one second it got at most ${peak}, and ${peakOfLog}.`,
     };
   },
   smooth: (run, other) => {
@@ -115,7 +115,7 @@ export const claims: Claims = {
     const served = other.count('requests.completed', 7, 14);
     return {
       held: own === 0 && others > 100 && served === 0 && !other.held('no-needless-refusal'),
-      says: `${String(own)} requests failed, and ${String(others)} where gateways fail closed.`,
+      says: `${own} requests failed, and ${others} where gateways fail closed.`,
     };
   },
   'open-to-the-flood': (run, other) => {
@@ -149,7 +149,7 @@ export const claims: Claims = {
     const [refused, instead] = [run, other].map(refusedRate);
     return {
       held: own === others && refused === 0 && isNear(instead, 55, 0.5),
-      says: `The bot got ${String(own)} answers, and ${String(others)} without its own limit. The gateways refused ${perSec(refused)} instead of ${perSec(instead)}.`,
+      says: `The bot got ${own} answers, and ${others} without its own limit. The gateways refused ${perSec(refused)} instead of ${perSec(instead)}.`,
     };
   },
 };

@@ -152,10 +152,10 @@ describe('figures of the story', BUSY, () => {
   it('say what the API serves, who shares it, and what a round trip costs', () => {
     const params = (id: string) => lab.scenario.nodes.find((node) => node.id === id)?.params ?? {};
     const { workers, serviceTimeMs } = params('api');
-    expect(story).toContain(`serves ${String((Number(workers) * 1000) / Number(serviceTimeMs))} requests`);
+    expect(story).toContain(`serves ${(Number(workers) * 1000) / Number(serviceTimeMs)} requests`);
     expect(params('clients').clients).toBe(20);
     expect(story).toContain('Twenty-one clients');
     const link = lab.scenario.links.find(({ between }) => between.includes('store'));
-    expect(story).toContain(`round trip of ${String(2 * (link?.latencyMs ?? 0))} ms`);
+    expect(story).toContain(`round trip of ${2 * (link?.latencyMs ?? 0)} ms`);
   });
 });

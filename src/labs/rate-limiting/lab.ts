@@ -3,7 +3,7 @@ import { experiments } from './experiments';
 
 /** Four gateways, of which three are present at the start. */
 const gateways: ScenarioNode[] = [1, 2, 3, 4].map((i) => ({
-  id: `g${String(i)}`,
+  id: `g${i}`,
   kind: 'gateway',
   group: 'gateways',
   present: i <= 3,

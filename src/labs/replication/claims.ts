@@ -25,12 +25,12 @@ function ownReads(run: RunView): { all: number; missed: number } {
 
 const splitBrain: Claims[string] = (run, other) => ({
   held: !run.held(ONE) && other.held(ONE) && lost(run) > lost(other) + 10,
-  says: `${run.held(ONE) ? 'At most one primary acknowledged writes at a time' : 'Two primaries acknowledged writes at the same time'}, and ${String(lost(run))} acknowledged writes were lost instead of ${String(lost(other))}.`,
+  says: `${run.held(ONE) ? 'At most one primary acknowledged writes at a time' : 'Two primaries acknowledged writes at the same time'}, and ${lost(run)} acknowledged writes were lost instead of ${lost(other)}.`,
 });
 
 const lostBeside: Claims[string] = (run, other) => ({
   held: lost(run) > 3 && lost(other) === 0 && !run.held(KEPT) && other.held(KEPT),
-  says: `${String(lost(run))} acknowledged writes were lost, and ${String(lost(other))} in the run beside.`,
+  says: `${lost(run)} acknowledged writes were lost, and ${lost(other)} in the run beside.`,
 });
 
 export const claims: Claims = {
@@ -40,7 +40,7 @@ export const claims: Claims = {
       lost(other) === 0 &&
       other.held(KEPT) &&
       [run, other].every((one) => one.mean('outageMs') < 4000 && addsUp(one)),
-    says: `No write was accepted for ${seconds(run.mean('outageMs'))}, and ${String(lost(run))} acknowledged writes were lost; semi-synchronous, ${String(lost(other))}.`,
+    says: `No write was accepted for ${seconds(run.mean('outageMs'))}, and ${lost(run)} acknowledged writes were lost; semi-synchronous, ${lost(other)}.`,
   }),
   lease: (run, other) => {
     const [whole, detection] = ['outageMs', 'detectionMs'].map((part) => run.mean(part) - other.mean(part));
@@ -57,7 +57,7 @@ export const claims: Claims = {
   'at-once': (run, other) => ({
     held:
       lost(run) > 0 && lost(other) === 0 && other.held(KEPT) && [run, other].every((one) => one.held(ONE)),
-    says: `${String(lost(run))} acknowledged writes were lost; semi-synchronous, ${String(lost(other))}.`,
+    says: `${lost(run)} acknowledged writes were lost; semi-synchronous, ${lost(other)}.`,
   }),
   'send-buffer': (run, other) => {
     const { held, says } = lostBeside(run, other);
@@ -79,7 +79,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((one) => one.count('writesAcknowledged', 9, 16));
     return {
       held: own === 0 && others > 50 && other.count('errorsPerSec') === 0,
-      says: `${String(own)} writes were acknowledged while db3 was down, and ${String(others)} when one replica was enough.`,
+      says: `${own} writes were acknowledged while db3 was down, and ${others} when one replica was enough.`,
     };
   },
   stale: (run, other) => {
@@ -93,7 +93,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map(ownReads);
     return {
       held: own.all > 30 && own.missed === 0 && others.missed > 1,
-      says: `${String(own.missed)} of ${String(own.all)} reads missed the client’s own write, and ${String(others.missed)} of ${String(others.all)} without a token.`,
+      says: `${own.missed} of ${own.all} reads missed the client’s own write, and ${others.missed} of ${others.all} without a token.`,
     };
   },
   'split-brain': splitBrain,

@@ -75,7 +75,7 @@ describe('GT 14.3: a failover, by the event log', BUSY, () => {
     const { store } = (nodeOf(sim.world, writes.at(-1)?.from ?? '')?.state as ReplicaState).durable;
     const lost = writes.filter(({ term, index }) => termAt(store, index) !== term).length;
     expect(lost).toBeGreaterThan(0);
-    expect(standings(sim)[1].says).toContain(`${String(lost)} acknowledged writes are lost`);
+    expect(standings(sim)[1].says).toContain(`${lost} acknowledged writes are lost`);
     const session = runFor(lab, 24, { inputs: ['8s crash db1', '16s restart db1'] });
     expect(viewOf(session).count('lostWrites')).toBe(lost);
   });

@@ -9,7 +9,7 @@ const PLACES = [
 ] as const;
 
 const databases = PLACES.map((at, index): ScenarioNode => ({
-  id: `db${String(index + 1)}`,
+  id: `db${index + 1}`,
   kind: 'replica',
   group: 'dbs',
   at,

@@ -36,7 +36,7 @@ function recovers(run: RunView, other: RunView, withinSec: number): { held: bool
   const [own, others] = [run, other].map((view) => answeredShare(view, fromSec));
   return {
     held: unanswered(run, fromSec) === 0 && own > 0.9 && neverRecovers(other),
-    says: `From ${String(withinSec)} s after the stall on ${percent(own)} of the calls were answered in time, and ${percent(others)} in the run beside.`,
+    says: `From ${withinSec} s after the stall on ${percent(own)} of the calls were answered in time, and ${percent(others)} in the run beside.`,
   };
 }
 
@@ -98,7 +98,7 @@ export const claims: Claims = {
     const share = answeredShare(run, STALL_ENDS_SEC + 40);
     return {
       held: late === 0 && answeredShare(run, 15, 25) < 0.2 && share > 0.9 && neverRecovers(other),
-      says: `From five seconds after the stall on the service answered ${String(late)} requests too late. At the end ${percent(share)} of the calls were answered in time, and none without throttling.`,
+      says: `From five seconds after the stall on the service answered ${late} requests too late. At the end ${percent(share)} of the calls were answered in time, and none without throttling.`,
     };
   },
   'one-row': (run, other) => {
@@ -106,7 +106,7 @@ export const claims: Claims = {
     const [took, tookBeside] = [run, other].map((view) => view.mean('updaters.roundTimeMs') / 1000);
     return {
       held: own > 2 * others && took < tookBeside,
-      says: `${String(own)} writes in ${took.toFixed(1)} s, and ${String(others)} writes in ${tookBeside.toFixed(1)} s with full jitter.`,
+      says: `${own} writes in ${took.toFixed(1)} s, and ${others} writes in ${tookBeside.toFixed(1)} s with full jitter.`,
     };
   },
   'no-jitter': (run, other) => {
@@ -114,14 +114,14 @@ export const claims: Claims = {
     const [writes, writesBeside] = [run, other].map((view) => view.mean('updaters.roundWrites'));
     return {
       held: own > 3 * others && writes > writesBeside,
-      says: `${own.toFixed(1)} s and ${String(writes)} writes, and ${others.toFixed(1)} s and ${String(writesBeside)} writes with jitter.`,
+      says: `${own.toFixed(1)} s and ${writes} writes, and ${others.toFixed(1)} s and ${writesBeside} writes with jitter.`,
     };
   },
   'lost-update': (run, other) => {
     const [own, others] = [run, other].map((view) => view.count('store.conflicts'));
     return {
       held: own === 0 && others > 0 && !run.held('no-lost-update') && other.held('no-lost-update'),
-      says: `${String(own)} writes were refused and updates were lost. In the run beside ${String(others)} writes were refused and no update was lost.`,
+      says: `${own} writes were refused and updates were lost. In the run beside ${others} writes were refused and no update was lost.`,
     };
   },
   'restarting-deadline': (run, other) => {

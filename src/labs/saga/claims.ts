@@ -6,7 +6,7 @@ function heldAtEnd(run: RunView): number {
 }
 
 function sagas(count: number): string {
-  return count === 1 ? '1 saga' : `${String(Math.round(count))} sagas`;
+  return count === 1 ? '1 saga' : `${Math.round(count)} sagas`;
 }
 
 function kept(holds: boolean): string {
@@ -38,7 +38,7 @@ export const claims: Claims = {
     const share = back / (done + back);
     return {
       held: Math.abs(share - 0.5) < 0.2 && heldAtEnd(run) === 0 && run.held('undone-in-reverse'),
-      says: `${sagas(back)} of ${String(done + back)} were undone. The promise of reverse order was ${kept(run.held('undone-in-reverse'))}, and money is held for ${sagas(heldAtEnd(run))}.`,
+      says: `${sagas(back)} of ${done + back} were undone. The promise of reverse order was ${kept(run.held('undone-in-reverse'))}, and money is held for ${sagas(heldAtEnd(run))}.`,
     };
   },
   'two-ways': (run) => {
@@ -53,7 +53,7 @@ export const claims: Claims = {
     const [others, slowMs] = [run.count('orders.sagasCompensated'), run.quantile('orders.sagaMs', 0.99)];
     return {
       held: cancelled > 3 && others === 0 && slowMs > 6000 && heldAtEnd(run) === 0,
-      says: `The orchestrator cancelled ${sagas(cancelled)}. Of the choreographed sagas ${String(others)} were cancelled, and the slowest hundredth took ${(slowMs / 1000).toFixed(1)} s.`,
+      says: `The orchestrator cancelled ${sagas(cancelled)}. Of the choreographed sagas ${others} were cancelled, and the slowest hundredth took ${(slowMs / 1000).toFixed(1)} s.`,
     };
   },
   'needs-a-person': (run) => {
@@ -65,14 +65,14 @@ export const claims: Claims = {
     return {
       held:
         listed > 2 && before === listed && after === 0 && heldAtEnd(run) === 0 && run.held('sagas-end-whole'),
-      says: `${sagas(listed)} needed a person, and ${String(after)} after the person retried. Money is held for ${sagas(heldAtEnd(run))}.`,
+      says: `${sagas(listed)} needed a person, and ${after} after the person retried. Money is held for ${sagas(heldAtEnd(run))}.`,
     };
   },
   'no-keys': (run, other) => {
     const [own, keys] = [run, other].map((view) => view.held('money-and-stock'));
     return {
       held: !own && keys,
-      says: `The promise that money and stock are conserved was ${kept(own)} without keys, and ${kept(keys)} with keys, which stopped ${String(other.count('payments.repeats'))} repeated commands.`,
+      says: `The promise that money and stock are conserved was ${kept(own)} without keys, and ${kept(keys)} with keys, which stopped ${other.count('payments.repeats')} repeated commands.`,
     };
   },
   'dirty-read': (run, other) => {
@@ -81,7 +81,7 @@ export const claims: Claims = {
     return {
       held:
         own > 1 && locked === 0 && pending > 0 && !run.held('no-dirty-read') && other.held('no-dirty-read'),
-      says: `${String(own)} orders were shown as confirmed and cancelled later, and ${String(locked)} with the lock. Then ${String(pending)} readers were shown a pending order.`,
+      says: `${own} orders were shown as confirmed and cancelled later, and ${locked} with the lock. Then ${pending} readers were shown a pending order.`,
     };
   },
   'at-once': (run, other) => {

@@ -2,7 +2,7 @@ import type { Experiment } from '../../scenario/types';
 
 /** No new orders, so that the sagas in progress can end. */
 function quiet(fromSec: number, untilSec: number): string[] {
-  return ['web', 'app'].map((id) => `${String(fromSec)}s..${String(untilSec)}s spike ${id} 0x`);
+  return ['web', 'app'].map((id) => `${fromSec}s..${untilSec}s spike ${id} 0x`);
 }
 
 const SOME_GO_BACK = { 'payments.refusalRatio': 0.2, 'shipping.refusalRatio': 0.3 };

@@ -48,7 +48,7 @@ describe('a crash of the orchestrator', BUSY, () => {
   it('at any point of a saga leaves it to be taken up again', () => {
     // A saga takes about a second. The crashes come every 10 ms, so some come while the disk writes.
     for (let ms = 3000; ms < 4000; ms += 10) {
-      const crash = [`${String(ms / 1000)}s..${String(ms / 1000 + 0.3)}s crash orchestrator`];
+      const crash = [`${ms / 1000}s..${ms / 1000 + 0.3}s crash orchestrator`];
       const quiet = ['web', 'app'].map((id) => `4.5s spike ${id} 0x 600s`);
       const session = runFor(lab, 12, { inputs: [...crash, ...quiet] });
       const { sagas, ended } = orchestrator(session);

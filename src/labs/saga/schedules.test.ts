@@ -40,7 +40,7 @@ function faultOf(pick: Pick): string {
     `latency ${link} 700ms`,
   ];
   const [from, to] = [fromUs, Math.min(HEAL_SEC * US_PER_S - 1, fromUs + forUs)];
-  return `${String(from / US_PER_S)}s..${String(to / US_PER_S)}s ${faults[pick(faults.length)]}`;
+  return `${from / US_PER_S}s..${to / US_PER_S}s ${faults[pick(faults.length)]}`;
 }
 
 /** Knobs, faults and seed of a schedule. */
@@ -62,8 +62,8 @@ function scheduleOf(seed: number): { knobs: KnobValues; inputs: string[] } {
     'participants.failureRatio': pick(2) * 0.1,
   };
   const faults = Array.from({ length: 1 + pick(5) }, () => faultOf(pick));
-  const stop = ['web', 'app'].map((id) => `${String(LAST_SEC)}s spike ${id} 0x 1000s`);
-  return { knobs, inputs: [...faults, ...stop, `${String(HEAL_SEC)}s heal`] };
+  const stop = ['web', 'app'].map((id) => `${LAST_SEC}s spike ${id} 0x 1000s`);
+  return { knobs, inputs: [...faults, ...stop, `${HEAL_SEC}s heal`] };
 }
 
 /** Open orders that are not in the list, and sagas that have not ended. */
@@ -74,9 +74,9 @@ function unfinished(world: World): string[] {
   for (const { id, mode } of sagas.values()) if (mode === 'needsPerson') listed.add(id);
   const open = [...disks[0].books.held].filter((saga) => !listed.has(saga));
   return [
-    ...open.map((saga) => `order ${String(saga)} is open`),
+    ...open.map((saga) => `order ${saga} is open`),
     ...[...sagas.values()].flatMap(({ id, mode }) =>
-      mode === 'needsPerson' ? [] : [`saga ${String(id)} is ${mode}`],
+      mode === 'needsPerson' ? [] : [`saga ${id} is ${mode}`],
     ),
     ...disks.flatMap(({ outbox }, i) => (outbox.size > 0 ? [`${NODES[i + 1]} has events to send`] : [])),
   ];
@@ -90,12 +90,12 @@ function run(seed: number): Simulation {
   return sim;
 }
 
-describe(`${String(SCHEDULES)} random schedules of failures and crashes`, { timeout: 120_000 }, () => {
+describe(`${SCHEDULES} random schedules of failures and crashes`, { timeout: 120_000 }, () => {
   it('every saga ends done, compensated in reverse order, or on a list that names what is left', () => {
     let [done, compensated, listed, resumed] = [0, 0, 0, 0];
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const sim = run(seed);
-      const says = () => `seed ${String(seed)}: ${scheduleOf(seed).inputs.join('; ')}`;
+      const says = () => `seed ${seed}: ${scheduleOf(seed).inputs.join('; ')}`;
       expect(unfinished(sim.world), says()).toEqual([]);
       const broken = standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
       expect(broken, says()).toEqual([]);

@@ -30,9 +30,9 @@ function note(world: World) {
   for (const node of world.nodes) {
     const disk = diskOf(node, SAGA_PARTICIPANT);
     for (const [saga, holding] of disk?.books.holdings ?? [])
-      holdings.set(`${node.id} order ${String(saga)}`, holding);
+      holdings.set(`${node.id} order ${saga}`, holding);
     for (const { news, attempts } of disk?.outbox.values() ?? [])
-      count(`${node.id} order ${String(news.saga)}`, attempts);
+      count(`${node.id} order ${news.saga}`, attempts);
     for (const [key, made] of stateOf(node, SAGA_ORCHESTRATOR)?.underway ?? [])
       count(`${node.id} order ${key.split(' ')[0]}`, made);
   }

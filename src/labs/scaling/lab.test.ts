@@ -52,7 +52,7 @@ describe('a server that dies', BUSY, () => {
   };
 
   it.each([1, 2, 3])('%i of four small ones: so many quarters of the capacity are gone', (dead) => {
-    const inputs = Array.from({ length: dead }, (_, i) => `20s crash s${String(i + 1)}`);
+    const inputs = Array.from({ length: dead }, (_, i) => `20s crash s${i + 1}`);
     const run = view(60, { knobs, inputs });
     const left = run.rate('clients.answers', 24, 60) / run.rate('clients.answers', 4, 20);
     expect(Math.abs(left - (1 - dead / 4))).toBeLessThan(0.05);

@@ -6,7 +6,7 @@ const SERVER = { serviceTimeMs: 125, serviceShape: 'exponential', queueCapacity:
 
 /** Eight small servers, of which four are present at the start: together they are as fast as the big one. */
 const servers: ScenarioNode[] = Array.from({ length: 8 }, (_, i) => ({
-  id: `s${String(i + 1)}`,
+  id: `s${i + 1}`,
   kind: 'session-server',
   group: 'servers',
   present: i < 4,

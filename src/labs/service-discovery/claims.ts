@@ -27,12 +27,12 @@ export const claims: Claims = {
         run.held('gone-is-forgotten-in-time') &&
         evictions(run) === 1 &&
         Math.abs(share - 1 / 3) < 0.03,
-      says: `Callers asked s2 for ${askedSec.toFixed(0)} s after its crash. ${String(errors(run))} requests failed, ${percent(share)} of those in that time.`,
+      says: `Callers asked s2 for ${askedSec.toFixed(0)} s after its crash. ${errors(run)} requests failed, ${percent(share)} of those in that time.`,
     };
   },
   shutdown: (run, other) => ({
     held: errors(run) === 0 && run.count('s2.requests.arrived', 12) === 0 && errors(other) > 5,
-    says: `${String(errors(run))} requests failed with the drain, and ${String(errors(other))} without it.`,
+    says: `${errors(run)} requests failed with the drain, and ${errors(other)} without it.`,
   }),
   'registry-down': (run) => {
     const [newcomer, failed] = [run.count('s4.requests.arrived'), run.count('app.requests.failed', 15)];
@@ -43,7 +43,7 @@ export const claims: Claims = {
         failed > 0 &&
         run.count('app.requests.completed', 15) === 0 &&
         run.count('balancer.requests.completed', 15) > 0,
-      says: `${String(errors(run, 0, 14))} requests failed before app restarted, and s4 got ${String(newcomer)}. After its restart app failed ${String(failed)}.`,
+      says: `${errors(run, 0, 14)} requests failed before app restarted, and s4 got ${newcomer}. After its restart app failed ${failed}.`,
     };
   },
   'empty-answer': (run, other) => ({
@@ -52,7 +52,7 @@ export const claims: Claims = {
   }),
   'cut-off': (run, other) => ({
     held: evictions(run) === 3 && failing(run, 26) === 1 && evictions(other) === 0 && errors(other) === 0,
-    says: `${String(evictions(run))} instances were removed and ${String(errors(run))} requests failed; with self-preservation, ${String(evictions(other))} and ${String(errors(other))}.`,
+    says: `${evictions(run)} instances were removed and ${errors(run)} requests failed; with self-preservation, ${evictions(other)} and ${errors(other)}.`,
   }),
   'price-of-preservation': (run, other) => ({
     held:

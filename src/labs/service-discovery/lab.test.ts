@@ -41,7 +41,7 @@ describe('GT SD-1: without a sweep interval', BUSY, () => {
     // Crashes at the middles of 30 equal parts of one heartbeat interval.
     const delays = seeds(30).map((part) => {
       const crashMs = 2950 + 100 * part;
-      const [first] = changesOf(traced(lab, 13, knobs, [`${String(crashMs)}ms crash s2`]), 's2');
+      const [first] = changesOf(traced(lab, 13, knobs, [`${crashMs}ms crash s2`]), 's2');
       return parseFloat(first) - crashMs;
     });
     expect(delays).toEqual(seeds(30).map((part) => 9000 + DELAY_MS + 50 - 100 * part));
@@ -75,7 +75,7 @@ describe('a crashed instance', BUSY, () => {
   function askedMs(knobs: KnobValues, count: number): number[] {
     return seeds(count).map((seed) => {
       const all = { 'users.ratePerSec': 20, 'instances.heartbeatMs': 1000, ...knobs };
-      const sim = traced(withSeed(seed), 40, all, [`${String(1500 + ((seed * 1000) % 6000))}ms crash s2`]);
+      const sim = traced(withSeed(seed), 40, all, [`${1500 + ((seed * 1000) % 6000)}ms crash s2`]);
       const beatMs = lastSentMs(sim, ({ from, type }) => from === 's2' && type === 'heartbeat');
       return lastSentMs(sim, ({ to, role }) => to === 's2' && role === 'request') - beatMs;
     });
@@ -118,7 +118,7 @@ describe('an instance that deregisters', BUSY, () => {
   /** Failed requests for many phases of cache and fetch. */
   const failures = (drainMs: number, count: number): number[] =>
     seeds(count).map((seed) => {
-      const inputs = [`${String(1000 + (3000 * seed) / count)}ms do s2 shutDown`];
+      const inputs = [`${1000 + (3000 * seed) / count}ms do s2 shutDown`];
       const session = runFor(lab, 13, { seed, inputs, knobs: { 'instances.drainMs': drainMs } });
       expect(session.sim.node('s2').up).toBe(false);
       return errorsOf(session);

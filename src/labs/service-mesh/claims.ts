@@ -2,7 +2,7 @@ import type { Claims, RunView } from '../../scenario/types';
 
 const errors = (run: RunView, fromSec?: number, toSec?: number): number =>
   run.count('errorsPerSec', fromSec, toSec);
-const percent = (share: number): string => `${String(Number((100 * share).toFixed(1)))} %`;
+const percent = (share: number): string => `${Number((100 * share).toFixed(1))} %`;
 const checks = (run: RunView, verdict: string): number => run.count(`control.${verdict}Checks`);
 const rollbacks = (run: RunView): number => run.count('control.rollbacks');
 
@@ -14,7 +14,7 @@ function failing(run: RunView, fromSec: number, toSec = run.untilSec): number {
 
 /** Calls to the bank for each request to web, once the bank fails. */
 function callsToBank(run: RunView): number {
-  const calls = [1, 2, 3].reduce((sum, n) => sum + run.count(`bank${String(n)}.requests.arrived`, 5), 0);
+  const calls = [1, 2, 3].reduce((sum, n) => sum + run.count(`bank${n}.requests.arrived`, 5), 0);
   return calls / run.count('web.requests.arrived', 5);
 }
 
@@ -24,7 +24,7 @@ export const claims: Claims = {
     const newcomer = run.count('orders3.requests.arrived');
     return {
       held: errors(run, 0, 15) === 0 && newcomer === 0 && lastSec < 20.2 && failing(run, 26) === 1,
-      says: `${String(errors(run, 0, 15))} requests failed in the first 10 s, and orders3 got ${String(newcomer)}. The last good answer came ${lastSec.toFixed(0)} s after the crash.`,
+      says: `${errors(run, 0, 15)} requests failed in the first 10 s, and orders3 got ${newcomer}. The last good answer came ${lastSec.toFixed(0)} s after the crash.`,
     };
   },
   canary: (run, other) => {
@@ -42,7 +42,7 @@ export const claims: Claims = {
   },
   'too-few': (run, other) => ({
     held: checks(run, 'unknown') === 10 && checks(run, 'good') === 0 && checks(other, 'good') > 5,
-    says: `${String(checks(run, 'unknown'))} of 10 checks said “not known”. With any number of requests, ${String(checks(other, 'good'))} called the canary good.`,
+    says: `${checks(run, 'unknown')} of 10 checks said “not known”. With any number of requests, ${checks(other, 'good')} called the canary good.`,
   }),
   retries: (run, other) => ({
     held: Math.round(callsToBank(run)) === 27 && callsToBank(other) <= 1.73,
@@ -65,14 +65,14 @@ export const claims: Claims = {
         without === 0 &&
         run.held('last-good-kept') &&
         !other.held('last-good-kept'),
-      says: `After its restart orders1 served ${String(served)} requests; with the file in memory only, ${String(without)}.`,
+      says: `After its restart orders1 served ${served} requests; with the file in memory only, ${without}.`,
     };
   },
   'no-sidecar': (run, other) => {
     const [strict, open] = [run, other].map((one) => one.count('legacy.requests.completed'));
     return {
       held: strict === 0 && open > 0 && run.held('only-known-peers') && !other.held('only-known-peers'),
-      says: `legacy got ${String(strict)} good answers, and ${String(open)} when plain calls are accepted.`,
+      says: `legacy got ${strict} good answers, and ${open} when plain calls are accepted.`,
     };
   },
 };

@@ -99,7 +99,7 @@ describe('a canary that fails every fifth request', BUSY, () => {
     const sim = traced(lab, 10, { ...BAD, 'control.badChecks': checks, 'control.checkMs': everyMs });
     expect(changesOf(sim, 'canary trial')).toEqual([
       '0 everywhere onTrial',
-      `${String(checks * everyMs)} onTrial rolledBack`,
+      `${checks * everyMs} onTrial rolledBack`,
     ]);
   });
 
@@ -137,7 +137,7 @@ describe('while the control plane is down', BUSY, () => {
       const leftMs = [0, 1, 2, 3, 4, 5, 6, 7].flatMap((i) => {
         const crashMs = 11_000 + 1370 * i;
         const knobs = { 'control.certificateMs': lifeMs, 'users.ratePerSec': 0 };
-        const { sim } = runFor(lab, 22, { knobs, inputs: [`${String(crashMs)}ms crash control`] });
+        const { sim } = runFor(lab, 22, { knobs, inputs: [`${crashMs}ms crash control`] });
         return instances.map(
           (id) => (sidecarOf(sim.node(id))?.certificate?.untilUs ?? NaN) / US_PER_MS - crashMs,
         );

@@ -6,7 +6,7 @@ const KEYS = 4000;
 
 /** Six machines, of which four are in use. */
 const shards: ScenarioNode[] = Array.from({ length: 6 }, (_, i) => ({
-  id: `s${String(i + 1)}`,
+  id: `s${i + 1}`,
   kind: 'shard',
   group: 'shards',
   present: i < 4,

@@ -36,9 +36,9 @@ function scheduleOf(seed: number): { knobs: KnobValues; inputs: string[] } {
     'shards.duringSwitch': pick(2) === 0 ? 'wait' : 'refuse',
   };
   const faults = Array.from({ length: 1 + pick(4) }, () => faultOf(pick));
-  const splits = ['s1', 's2'].map((id) => `${String(SPLIT_SEC)}s do ${id} split`);
-  const quiet = ['app', 'pairs'].map((id) => `${String(LAST_SEC)}s spike ${id} 0x 100s`);
-  return { knobs, inputs: [...faults.sort(), ...splits, `${String(HEAL_SEC)}s heal`, ...quiet] };
+  const splits = ['s1', 's2'].map((id) => `${SPLIT_SEC}s do ${id} split`);
+  const quiet = ['app', 'pairs'].map((id) => `${LAST_SEC}s spike ${id} 0x 100s`);
+  return { knobs, inputs: [...faults.sort(), ...splits, `${HEAL_SEC}s heal`, ...quiet] };
 }
 
 function faultOf(pick: Pick): string {
@@ -59,19 +59,19 @@ function faultOf(pick: Pick): string {
   ];
   const fromUs = SPLIT_SEC * US_PER_S + 100_000 + pick(3_000_000);
   const toUs = Math.min(HEAL_SEC * US_PER_S - 1, fromUs + 20_000 + pick(1_000_000));
-  return `${String(fromUs / US_PER_S)}s..${String(toUs / US_PER_S)}s ${faults[pick(faults.length)]}`;
+  return `${fromUs / US_PER_S}s..${toUs / US_PER_S}s ${faults[pick(faults.length)]}`;
 }
 
 function plannerOf(world: World): PlannerState['durable'] {
   return (nodeOf(world, 'planner')?.state as PlannerState).durable;
 }
 
-describe(`${String(SCHEDULES)} random schedules around a split`, { timeout: 120_000 }, () => {
+describe(`${SCHEDULES} random schedules around a split`, { timeout: 120_000 }, () => {
   it('lose no acknowledged write, and end with one owner for every key', () => {
     const struck = new Map<MoveMode, number>();
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const { knobs, inputs } = scheduleOf(seed);
-      const says = () => `seed ${String(seed)}: ${inputs.join('; ')} ${JSON.stringify(knobs)}`;
+      const says = () => `seed ${seed}: ${inputs.join('; ')} ${JSON.stringify(knobs)}`;
       const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants), {
         without: ['windows', 'hash'],
       });

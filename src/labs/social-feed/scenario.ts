@@ -11,7 +11,7 @@ function group(
   params: Params,
 ): ScenarioNode[] {
   return Array.from({ length: size }, (_, i) => ({
-    id: `${name[0]}${String(i + 1)}`,
+    id: `${name[0]}${i + 1}`,
     kind,
     group: name,
     at: [x, y + 150 * i],

@@ -61,7 +61,7 @@ export function testCauses(opened: OpenedLab): void {
       const { seed = lab.scenario.seed, needsSeed } = experiment;
       const failures = OTHER_SEEDS.flatMap((more) => {
         const { held, says } = judgeExperiment(lab, { ...experiment, seed: seed + more }, claims);
-        return held ? [] : [`Seed ${String(seed + more)}: ${says}`];
+        return held ? [] : [`Seed ${seed + more}: ${says}`];
       });
       if (needsSeed === undefined) expect(failures).toEqual([]);
       else expect(failures, 'It holds with all five seeds, so it does not need its own.').not.toEqual([]);

@@ -311,7 +311,7 @@ function testUserActions({ lab }: OpenedLab): void {
 
   it.each(actions)('$name: shows or is explained, and heals', ({ inputs, heals, showsOn, marks }) => {
     adopt(session, createLog());
-    adopt(session, createLog(inputsOf([...inputs, `${String(HEALED_SEC)}s heal`])));
+    adopt(session, createLog(inputsOf([...inputs, `${HEALED_SEC}s heal`])));
     session.refusals.take();
     session.advance(HEALED_SEC * US_PER_S - 1);
     const refusals = session.refusals.take().map(({ sentence }) => sentence);
@@ -341,7 +341,7 @@ function testUserActions({ lab }: OpenedLab): void {
     const inputs = nodes.flatMap(({ id }, i) =>
       [3, 8].flatMap((sec) => {
         const atMs = sec * 1000 + i * 150;
-        return [`${String(atMs)}ms crash ${id}`, `${String(atMs + 20)}ms restart ${id}`];
+        return [`${atMs}ms crash ${id}`, `${atMs + 20}ms restart ${id}`];
       }),
     );
     // In the chat 20,000 clients connect anew, and the writers wait in line with them.

@@ -52,7 +52,7 @@ export function randomFaults(pick: Pick, { scenario }: Lab, nodes: readonly stri
     const faults = [`crash ${node}`, `crash ${node}`, `pause ${node}`, `cut ${link}`, `loss ${link} 40%`];
     const fault = pick([...faults, `duplicate ${link} 50%`, `latency ${link} 900ms`]);
     const from = pick(tenths);
-    return `${String(from * 100)}ms..${String((from + pick(tenths)) * 100)}ms ${fault}`;
+    return `${from * 100}ms..${(from + pick(tenths)) * 100}ms ${fault}`;
   });
 }
 
@@ -91,7 +91,7 @@ export function expectTrueClaims<F>({ lab, seeds, seconds, scheduleOf, note, cla
       for (const step of steps) {
         const told = { step, me, got, sent, before, after, world: sim.world };
         for (const problem of problemsOf(told, claims, unmade))
-          wrong.set(problem, `seed ${String(seed)}, ${String(next.atUs)} µs: ${step.says}`);
+          wrong.set(problem, `seed ${seed}, ${next.atUs} µs: ${step.says}`);
       }
       before = after;
     }

@@ -14,7 +14,7 @@ export function part(id: string, kind: string, params: KnobValues = {}): Scenari
 /** The members `name1`, `name2` … of a group. */
 export function team(name: string, size: number, kind: string, params: KnobValues = {}, present = size) {
   return Array.from({ length: size }, (_, i): ScenarioNode => {
-    return { ...part(`${name}${String(i + 1)}`, kind, params), group: name, present: i < present };
+    return { ...part(`${name}${i + 1}`, kind, params), group: name, present: i < present };
   });
 }
 

@@ -64,7 +64,7 @@ export function troubleIn(plan: Plan, schedules = SCHEDULES): string[] {
     sim.advance(plan.faultsEndMs * US_PER_MS);
     const recovers = recoversInTime(sim, plan);
     const broken = standings(sim).find(({ brokenAtUs }) => brokenAtUs >= 0);
-    if (broken || !recovers) found.push(`seed ${String(seed)}: ${broken?.says ?? 'no recovery in time'}`);
+    if (broken || !recovers) found.push(`seed ${seed}: ${broken?.says ?? 'no recovery in time'}`);
   }
   return found;
 }

@@ -45,7 +45,7 @@ export function randomCase(seed: number, labs: readonly Lab[]): RandomCase {
 function drawn(dice: Dice): Scenario {
   const parts = Array.from({ length: 2 + dice.below(5) }, (_, i) => {
     const kind = i === 0 && dice.oneIn(2) ? 'traffic-source' : dice.pick([...nodeKinds.keys()]);
-    const group = `p${String(i)}`;
+    const group = `p${i}`;
     if (!dice.oneIn(3)) return [{ id: group, kind, at: [0, 0] } satisfies ScenarioNode];
     return ['a', 'b', 'c'].map((letter): ScenarioNode => {
       return { id: group + letter, kind, group, at: [0, 0], present: !dice.oneIn(5) };
@@ -126,12 +126,12 @@ function valueFor(dice: Dice, spec: ParamSpec, nodes: readonly ScenarioNode[]): 
 function inputFor(dice: Dice, nodes: readonly ScenarioNode[]): string {
   const { id, kind } = dice.pick(nodes);
   const atMs = 100 + dice.below(2000);
-  const at = `${String(atMs)}ms`;
+  const at = `${atMs}ms`;
   const actions = Object.keys(nodeKinds.get(kind)?.actions ?? {});
   if (actions.length > 0 && dice.oneIn(2)) return `${at} do ${id} ${dice.pick(actions)}`;
   const [name, spec] = dice.pick(specsOf(kind));
   const value = String(valueFor(dice, spec, nodes));
   if (value !== '' && dice.oneIn(3)) return `${at} set ${id}.${name} ${value}`;
   if (dice.oneIn(3)) return `${at} ${dice.pick(['join', 'leave'])} ${id}`;
-  return `${at}..${String(atMs + 500)}ms ${dice.pick(['crash', 'pause', 'isolate'])} ${id}`;
+  return `${at}..${atMs + 500}ms ${dice.pick(['crash', 'pause', 'isolate'])} ${id}`;
 }

@@ -21,7 +21,7 @@ interface Pace {
 
 function paced(words: string, { fromMs, stepMs }: Pace): string {
   return words.replace(/^(\d+)s/, (_whole, sec: string) => {
-    return `${String(fromMs + (Number(sec) - ACTION_SEC) * stepMs)}ms`;
+    return `${fromMs + (Number(sec) - ACTION_SEC) * stepMs}ms`;
   });
 }
 
@@ -44,7 +44,7 @@ function partsFor({ lab }: OpenedLab): fc.Arbitrary<RunParts> {
         ...turns.flatMap(([values, at]) =>
           Object.entries(values)
             .filter(([target]) => target !== LATENCY_KNOB)
-            .map(([target, value]) => paced(`${String(ACTION_SEC)}s set ${target} ${String(value)}`, at)),
+            .map(([target, value]) => paced(`${ACTION_SEC}s set ${target} ${String(value)}`, at)),
         ),
       ],
       seed,

@@ -122,7 +122,7 @@ export function firstDifference(kept: Recording, events: readonly ToldEvent[]): 
     );
   }
   const now = events.slice(from, from + STRETCH).map((event) => `  + ${line(event)}`);
-  if (now.length === 0) return `The run now ends after ${String(events.length)} events; it had more.`;
+  if (now.length === 0) return `The run now ends after ${events.length} events; it had more.`;
   return ['The first event that differs is one of these, as they happen now:', ...now].join('\n');
 }
 

@@ -91,7 +91,7 @@ export function drawTrial({ id, scenario, turns }: System, number: number): Tria
     const { target, values, ...fault } = pick(pick([onNodes, onNodes, ...others]));
     const action = fault.action === 'crash' ? pick(['crash', 'kill']) : fault.action;
     const fromSec = pick([10, 10, 15, 20]);
-    const when = `${String(fromSec)}s..${String(pick([fromSec + 1, fromSec + 5, HEALED_SEC, HEALED_SEC]))}s`;
+    const when = `${fromSec}s..${pick([fromSec + 1, fromSec + 5, HEALED_SEC, HEALED_SEC])}s`;
     const value = values.length === 0 ? '' : ` ${String(pick(values))}`;
     const unit = action === 'skew' || action === 'latency' ? 'us' : '';
     const ids = target.split(',');
@@ -166,7 +166,7 @@ function isAskedLessByChance(calm: Done, healed: Done): boolean {
 function compare({ groups }: Model, calm: Done, healed: Done, isLongest: boolean): Shortfall[] {
   const found: Shortfall[] = [];
   if (healed.answers < LEAST_ANSWERS * calm.answers && !(isLongest && isAskedLessByChance(calm, healed)))
-    found.push({ of: 'answers', says: `${String(healed.answers)} answers for ${String(calm.answers)}` });
+    found.push({ of: 'answers', says: `${healed.answers} answers for ${calm.answers}` });
   for (const [name, members] of groups) {
     // Another member may lead now, so members are compared by their rank.
     const [usual, now] = [calm, healed].map(({ work }) => sharesOf(members.map((index) => work[index])));

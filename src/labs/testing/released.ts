@@ -43,7 +43,7 @@ function namesOfParams(kind: string, params: ParamSpecs): string[] {
 
 function valuesOf(spec: ParamSpec): string[] {
   if (spec.type === 'choice') return spec.options.map(({ value }) => value);
-  return spec.type === 'number' ? [`from ${String(spec.min)}`, `to ${String(spec.max)}`] : [];
+  return spec.type === 'number' ? [`from ${spec.min}`, `to ${spec.max}`] : [];
 }
 
 /** Names of a lab that commands, links and files may contain, one per line. */

@@ -20,7 +20,7 @@ import type { Usage } from './user-actions';
 /** Inputs in the words of the command line. @throws Error when one is invalid */
 export function inputsOf(texts: readonly string[]): Input[] {
   return texts.map((text, index) => {
-    const parsed = parseInput(text, `i${String(index + 1)}`);
+    const parsed = parseInput(text, `i${index + 1}`);
     if (!parsed.ok) throw new Error(parsed.problem);
     return parsed.value;
   });

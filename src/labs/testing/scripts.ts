@@ -75,7 +75,7 @@ export function differentLines(before: string, now: string): string {
   const marked = (mark: string, lines: readonly string[]): string[] =>
     lines.map((line) => `  ${mark} ${line}`);
   return [
-    `The first line that differs is line ${String(first + 1)} (- before, + now):`,
+    `The first line that differs is line ${first + 1} (- before, + now):`,
     ...marked(' ', are.slice(Math.max(0, first - AROUND), first)),
     ...marked('-', were.slice(first, first + AROUND)),
     ...marked('+', are.slice(first, first + AROUND)),

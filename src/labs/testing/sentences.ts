@@ -72,8 +72,7 @@ export function expectTrueSteps<S>(hearing: Hearing<S>): void {
           unused.delete(pattern);
           return true;
         });
-        if (!isTrue)
-          problems.push(`seed ${String(seed)}, event ${String(sim.world.events)}: ${plain} (in: ${says})`);
+        if (!isTrue) problems.push(`seed ${seed}, event ${sim.world.events}: ${plain} (in: ${says})`);
       }
     });
   }
@@ -158,7 +157,7 @@ export function stepsAfter(
   const calm = new Simulation(buildModel(lab.scenario, {}, seed, []));
   calm.advance(CALM_US);
   const target = calm.world.nodes.find(({ mode }) => mode === role)?.id ?? '';
-  const text = `${String(CALM_US / US_PER_MS)}ms ${does.includes('*') ? does.replace('*', target) : `${does} ${target}`}`;
+  const text = `${CALM_US / US_PER_MS}ms ${does.includes('*') ? does.replace('*', target) : `${does} ${target}`}`;
   const session = sessionOf(lab, { seed, inputs: [text] });
   session.advance(CALM_US + 1);
   const first = stepThrough(session, CALM_US);

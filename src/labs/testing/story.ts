@@ -22,7 +22,7 @@ export interface StoryPart {
 
 /** The parts below the headings of a level: 2 for `##`. Text before the first heading is left out. */
 export function partsOf(text: string, level: number): StoryPart[] {
-  const heading = new RegExp(`^#{${String(level)}} +(.+)$`, 'm');
+  const heading = new RegExp(`^#{${level}} +(.+)$`, 'm');
   const [, ...pieces] = text.split(heading);
   return pieces.flatMap((piece, index) =>
     index % 2 === 0 ? [{ title: piece.trim(), text: pieces[index + 1].trim() }] : [],

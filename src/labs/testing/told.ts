@@ -47,7 +47,7 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
     const givenUp = sum(sums.map((one) => one.givenUp));
     if (/ waits? for an answer/.test(text))
       return count <= sum(sums.map((one) => one.asked - one.answered)) ? [] : ['fewer requests wait'];
-    if (count !== givenUp) return [`${String(givenUp)} requests have failed`];
+    if (count !== givenUp) return [`${givenUp} requests have failed`];
     // Before the deed, other clients may have lost requests by an older fault.
     const fromUs = Math.max(link.asked[0], deedUs);
     const own = sum(clients.map(({ index }) => askedBetween(metrics, fromUs, Infinity, index).givenUp));
@@ -55,7 +55,7 @@ function wrongCounts(session: Session, { parts, aboutInput }: Told): string[] {
     // The cards count the last seconds. *So far* says that this is their number.
     const onCards = failedSince(session, Math.max(0, session.playheadUs - TALLY_US));
     const isSoFar = /(failed|answer|error|refused( by \S+)?|dropped|lost) so far/.test(text.split(words)[1]);
-    return isSoFar && count !== onCards ? [`the cards show ${String(onCards)} failed requests`] : [];
+    return isSoFar && count !== onCards ? [`the cards show ${onCards} failed requests`] : [];
   });
 }
 
@@ -91,7 +91,7 @@ function wrongWords({ sim, playheadUs }: Session, { parts }: Told): string[] {
   const faces = sim.world.nodes.map((node) => showFace(sim, node, playheadUs));
   const cards = faces.flatMap(({ chip, slots, note }) => [chip?.text ?? '', slots?.label ?? '', note]);
   const twice = faces
-    .filter(({ headline: { value, unit }, slots }) => slots?.label === `${String(value)} ${unit}`)
+    .filter(({ headline: { value, unit }, slots }) => slots?.label === `${value} ${unit}`)
     .map(({ id }) => `${id} says the same twice`);
   return [...[textOf(parts), ...cards].filter((text) => BAD_WORDS.test(text)), ...twice];
 }

@@ -37,6 +37,6 @@ export function changesOf(sim: Simulation, name: string): string[] {
   return entriesOf(sim, 'mode').flatMap(({ atUs, subject }) => {
     const { machine, change } = subject as { machine: string; change: ModeChange };
     if (machine !== name || change.from === change.to) return [];
-    return [`${String(atUs / US_PER_MS)} ${change.from} ${change.to}`];
+    return [`${atUs / US_PER_MS} ${change.from} ${change.to}`];
   });
 }

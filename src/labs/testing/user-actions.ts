@@ -35,7 +35,7 @@ export interface UserAction {
 
 /** A fault that lasts until `heal`, or that does not last. There is one second between steps. */
 function fault(...steps: readonly string[]): UserAction {
-  const inputs = steps.map((words, index) => `${String(ACTION_SEC + index)}s ${words}`);
+  const inputs = steps.map((words, index) => `${ACTION_SEC + index}s ${words}`);
   return { name: steps.join(', then '), inputs, heals: true };
 }
 
@@ -155,7 +155,7 @@ function linkActions(
 ): UserAction[] {
   const whole = oneWay ? `${a}->${b}` : `${a}<->${b}`;
   const ways = oneWay ? [whole] : [`${a}->${b}`, `${b}->${a}`];
-  const share = (percent: number): string => `${String(isQuiet ? 100 : percent)}%`;
+  const share = (percent: number): string => `${isQuiet ? 100 : percent}%`;
   const onUse = (action: UserAction, used = ways): UserAction =>
     mayBeIdle ? { ...action, showsOn: { ways: used } } : action;
   return [

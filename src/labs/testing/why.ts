@@ -15,7 +15,7 @@ function rowsOf({ model, recorder }: Session): TraceRow[] {
 function why(session: Session, { event, later, text }: TraceRow): Why {
   const found = explainWhy(session, { about: 'event', event, entry: { later } });
   // The chain must begin with the requested row.
-  if (found?.steps[0]?.text !== text) throw new Error(`Nothing is known of event ${String(event)}: ${text}`);
+  if (found?.steps[0]?.text !== text) throw new Error(`Nothing is known of event ${event}: ${text}`);
   return found;
 }
 
@@ -46,7 +46,7 @@ function troubles(session: Session): string[] {
   const { nodes, links } = session.spec.scenario;
   const crashes = nodes
     .filter(({ present, kind }) => present !== false && kind !== 'traffic-source')
-    .map(({ id }, i) => `${String(1 + i)}s..${String(1.8 + i)}s crash ${id}`);
+    .map(({ id }, i) => `${1 + i}s..${1.8 + i}s crash ${id}`);
   const [{ between }] = links;
   return [
     ...crashes.slice(0, 4),

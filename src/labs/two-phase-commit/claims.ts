@@ -31,7 +31,7 @@ export const claims: Claims = {
     const turnedAway = run.count('hotel.lockTimeouts', 5, 12);
     return {
       held: down >= 3 && later === 0 && turnedAway > 0 && run.held('all-or-none'),
-      says: `While the coordinator was down ${down.toFixed(0)} participants were blocked, and ${later.toFixed(0)} after its restart. ${String(turnedAway)} requests gave up waiting for a lock at the hotel.`,
+      says: `While the coordinator was down ${down.toFixed(0)} participants were blocked, and ${later.toFixed(0)} after its restart. ${turnedAway} requests gave up waiting for a lock at the hotel.`,
     };
   },
   'one-knows': (run, other) => {
@@ -46,7 +46,7 @@ export const claims: Claims = {
     const told = run.count('coordinator.committed') - run.count('hotel.committed');
     return {
       held: down === 0 && Math.abs(told) < 2 && later < 2 && run.held('all-or-none'),
-      says: `The hotel committed ${String(run.count('hotel.committed'))} trips and the coordinator ${String(run.count('coordinator.committed'))}; “All or none” was ${kept(run)}.`,
+      says: `The hotel committed ${run.count('hotel.committed')} trips and the coordinator ${run.count('coordinator.committed')}; “All or none” was ${kept(run)}.`,
     };
   },
   majority: (run, other) => ({
@@ -78,7 +78,7 @@ export const claims: Claims = {
     const [messages, otherMessages] = [run, other].map((one) => all(one, 'messages'));
     return {
       held: writes < 0.75 * otherWrites && messages < otherMessages,
-      says: `${String(writes)} forced writes and ${String(messages)} messages, instead of ${String(otherWrites)} and ${String(otherMessages)}.`,
+      says: `${writes} forced writes and ${messages} messages, instead of ${otherWrites} and ${otherMessages}.`,
     };
   },
   'decides-alone': (run, other) => {

@@ -25,7 +25,7 @@ type Pick = (n: number) => number;
 function stretch(pick: Pick, fault: string): string {
   const fromUs = 200_000 + pick(2_000_000);
   const untilUs = Math.min(HEAL_SEC * US_PER_S - 1, fromUs + 50_000 + pick(2_000_000));
-  return `${String(fromUs / US_PER_S)}s..${String(untilUs / US_PER_S)}s ${fault}`;
+  return `${fromUs / US_PER_S}s..${untilUs / US_PER_S}s ${fault}`;
 }
 
 /** A crash at a random microsecond, or just before or after a write or a message. */
@@ -33,7 +33,7 @@ function crashOf(pick: Pick): string {
   const node = NODES[pick(NODES.length)];
   if (pick(2) === 0) return stretch(pick, `crash ${node}`);
   const points = Object.keys(node === 'coordinator' ? coordinatorPoints : participantPoints);
-  return `${String(0.2 + pick(1400) / 1000)}s set ${node}.crashAt ${points[pick(points.length)]}`;
+  return `${0.2 + pick(1400) / 1000}s set ${node}.crashAt ${points[pick(points.length)]}`;
 }
 
 function faultOf(pick: Pick): string {
@@ -64,29 +64,27 @@ function run(
   const pick: Pick = (n) => nextBelow(streams.words, offset, n);
   const small = { 'trips.ratePerSec': 8, 'guests.ratePerSec': 1, 'hotel.refusalRatio': pick(3) * 0.15 };
   const back = Object.fromEntries(NODES.map((id) => [`${id}.backAfterSec`, 1 + pick(3)]));
-  const stop = ['trips', 'guests'].map((id) => `${String(LAST_SEC)}s spike ${id} 0x 1000s`);
+  const stop = ['trips', 'guests'].map((id) => `${LAST_SEC}s spike ${id} 0x 1000s`);
   const faults = faultsOf(pick);
   const model = buildModel(lab.scenario, { ...small, ...back, ...knobs }, seed, lab.invariants);
   const sim = new Simulation(model);
-  sim.setInputs(inputsOf([...faults, ...stop, `${String(HEAL_SEC)}s heal`]));
+  sim.setInputs(inputsOf([...faults, ...stop, `${HEAL_SEC}s heal`]));
   sim.advance(untilSec * US_PER_S);
   // In rare cases a node reaches a crash point only after that time.
   if (leftovers(sim.world).length > 0) sim.advance(LATEST_SEC * US_PER_S);
   const broken = standings(sim).filter(({ brokenAtUs }) => brokenAtUs >= 0);
-  expect(broken, `seed ${String(seed)}: ${faults.join('; ')}`).toEqual([]);
+  expect(broken, `seed ${seed}: ${faults.join('; ')}`).toEqual([]);
   return sim;
 }
 
 /** Transactions and locks that are left at the end. There should be none. */
 function leftovers(world: World): string[] {
   const { open } = nodeOf(world, 'coordinator')?.state as CoordinatorState;
-  const left = [...open.values()].map(({ id, coordination }) => `T${String(id)} is ${coordination.mode}`);
+  const left = [...open.values()].map(({ id, coordination }) => `T${id} is ${coordination.mode}`);
   for (const id of PARTICIPANTS) {
     const { parts, locks } = nodeOf(world, id)?.state as ParticipantState;
-    for (const part of parts.values())
-      left.push(`T${String(part.id)} is ${part.participation.mode} at ${id}`);
-    for (const [row, { holder }] of locks)
-      if (holder !== 0) left.push(`row ${String(row)} is locked at ${id}`);
+    for (const part of parts.values()) left.push(`T${part.id} is ${part.participation.mode} at ${id}`);
+    for (const [row, { holder }] of locks) if (holder !== 0) left.push(`row ${row} is locked at ${id}`);
   }
   return left;
 }
@@ -104,7 +102,7 @@ describe('two-phase commit', BUSY, () => {
         'participants.cooperative': seed % 4 !== 0,
       };
       const { world } = run(seed, 7, faultsOf, knobs);
-      expect(leftovers(world), `seed ${String(seed)}`).toEqual([]);
+      expect(leftovers(world), `seed ${seed}`).toEqual([]);
       const { durable } = nodeOf(world, 'coordinator')?.state as CoordinatorState;
       for (let i = 0; i < durable.ended.length; i++) {
         if (durable.ended.items[i].committed) committed++;
@@ -127,7 +125,7 @@ describe('three-phase commit', BUSY, () => {
     for (let seed = 1; seed <= 150; seed++) {
       const faultsOf = (pick: Pick): string[] => Array.from({ length: 1 + pick(3) }, () => crashOf(pick));
       const { world } = run(seed, 14, faultsOf, { 'coordinator.protocol': 'threePhase' });
-      expect(leftovers(world), `seed ${String(seed)}`).toEqual([]);
+      expect(leftovers(world), `seed ${seed}`).toEqual([]);
     }
   });
 });

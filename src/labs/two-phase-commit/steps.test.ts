@@ -36,13 +36,12 @@ function note(world: World) {
   for (const node of world.nodes) {
     const participant = stateOf(node, COMMIT_PARTICIPANT);
     for (const [id, { coordination }] of stateOf(node, COMMIT_COORDINATOR)?.open ?? []) {
-      modes.set(`${node.id} trip ${String(id)}`, coordination.mode);
-      yes.set(`trip ${String(id)}`, coordination.yes);
+      modes.set(`${node.id} trip ${id}`, coordination.mode);
+      yes.set(`trip ${id}`, coordination.yes);
     }
     for (const [id, part] of participant?.parts ?? [])
-      modes.set(`${node.id} trip ${String(id)}`, part.participation.mode);
-    for (const [row, { holder }] of participant?.locks ?? [])
-      holders.set(`${node.id} ${String(row)}`, holder);
+      modes.set(`${node.id} trip ${id}`, part.participation.mode);
+    for (const [row, { holder }] of participant?.locks ?? []) holders.set(`${node.id} ${row}`, holder);
   }
   return { modes, yes, holders };
 }

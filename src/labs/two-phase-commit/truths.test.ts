@@ -14,8 +14,7 @@ import { lab } from './lab';
 
 const DELAY_MS = 100;
 
-const names = (participants: number): string[] =>
-  Array.from({ length: participants }, (_, i) => `p${String(i + 1)}`);
+const names = (participants: number): string[] => Array.from({ length: participants }, (_, i) => `p${i + 1}`);
 
 /** A coordinator and participants, and a client that sends one request per second from the first second on. */
 function scenarioOf(participants: number, asked: string): Scenario {

@@ -7,7 +7,7 @@ function stopped(run: RunView, attack: string): number {
 }
 
 function outcome(run: RunView, attack: string): string {
-  return `${String(stopped(run, attack))} of ${String(stopped(run, attack) + run.count(`${attack}.through`))}`;
+  return `${stopped(run, attack)} of ${stopped(run, attack) + run.count(`${attack}.through`)}`;
 }
 
 function isPartly(run: RunView, attack: string): boolean {
@@ -25,7 +25,7 @@ export const claims: Claims = {
   }),
   validation: (run) => ({
     held: isWholly(run, 'injection') && run.count('shop.honest.validation') > 0,
-    says: `Validation stopped ${outcome(run, 'injection')} injections, and refused ${String(run.count('users.requests.rejected'))} honest requests.`,
+    says: `Validation stopped ${outcome(run, 'injection')} injections, and refused ${run.count('users.requests.rejected')} honest requests.`,
   }),
   'unsafe-inline': (strict, loose) => ({
     held: loose.count('script.through') === 20 && isWholly(strict, 'script'),
@@ -42,7 +42,7 @@ export const claims: Claims = {
     const lockedOut = run.count('shop.honest.loginLimit');
     return {
       held: own === 0 && others === ATTACKS.length && lockedOut > 0,
-      says: `${String(own)} attacks did harm instead of ${String(others)}. The login limit refused ${String(lockedOut)} logins of the real user.`,
+      says: `${own} attacks did harm instead of ${others}. The login limit refused ${lockedOut} logins of the real user.`,
     };
   },
 };

@@ -18,7 +18,7 @@ function processCrashes(run: RunView): number {
 }
 
 function messages(count: number): string {
-  return count === 1 ? '1 message' : `${String(count)} messages`;
+  return count === 1 ? '1 message' : `${count} messages`;
 }
 
 function seconds(ms: number): string {
@@ -34,7 +34,7 @@ export const claims: Claims = {
     const done = run.count('queue.done') === run.count('queue.accepted');
     return {
       held: done && redelivered > 0 && missing === 0 && instead > 0,
-      says: `${messages(redelivered)} were delivered again and all ${String(run.count('queue.done'))} were done. With at most once, ${messages(instead)} never took effect.`,
+      says: `${messages(redelivered)} were delivered again and all ${run.count('queue.done')} were done. With at most once, ${messages(instead)} never took effect.`,
     };
   },
   'hidden-too-short': (run, other) => {
@@ -43,7 +43,7 @@ export const claims: Claims = {
     return {
       held:
         share > 0.5 && own === 0 && instead > 100 && run.held('effects-once') && !other.held('effects-once'),
-      says: `There were ${(share * 100).toFixed(0)} redeliveries per 100 messages. ${String(own)} messages took effect twice, and ${String(instead)} with consumers that are not idempotent.`,
+      says: `There were ${(share * 100).toFixed(0)} redeliveries per 100 messages. ${own} messages took effect twice, and ${instead} with consumers that are not idempotent.`,
     };
   },
   poison: (run, other) => {
@@ -51,7 +51,7 @@ export const claims: Claims = {
     const deadSec = run.lastSec('queue.deaths');
     return {
       held: own === 3 && Math.abs(deadSec - 17) < 1 && instead >= 8 && other.count('queue.deaths') === 0,
-      says: `The message went to the dead-letter queue at ${deadSec.toFixed(1)} s, after ${String(own)} crashes. With 1,000 attempts there were ${String(instead)} crashes by the end.`,
+      says: `The message went to the dead-letter queue at ${deadSec.toFixed(1)} s, after ${own} crashes. With 1,000 attempts there were ${instead} crashes by the end.`,
     };
   },
   'ledger-outage': (run, other) => {
@@ -59,7 +59,7 @@ export const claims: Claims = {
     const [missing, none] = [run, other].map(withoutEffect);
     return {
       held: deaths > 0 && missing === deaths && instead === 0 && none === 0,
-      says: `${messages(deaths)} went to the dead-letter queue, and ${String(missing)} never took effect. With six attempts ${String(instead)} went there.`,
+      says: `${messages(deaths)} went to the dead-letter queue, and ${missing} never took effect. With six attempts ${instead} went there.`,
     };
   },
   redrive: (run) => {
@@ -68,7 +68,7 @@ export const claims: Claims = {
     const twice = run.count('ledger.duplicateEffects');
     return {
       held: deaths > 0 && redriven === deaths && done === accepted && withoutEffect(run) === 0 && twice === 0,
-      says: `${messages(redriven)} of ${String(deaths)} dead ones were redriven. ${String(done)} of ${String(accepted)} are done, and ${String(twice)} took effect twice.`,
+      says: `${messages(redriven)} of ${deaths} dead ones were redriven. ${done} of ${accepted} are done, and ${twice} took effect twice.`,
     };
   },
   burst: (run, other) => {
@@ -111,7 +111,7 @@ export const claims: Claims = {
     const [gone, stored] = [run, other].map(withoutEffect);
     return {
       held: gone > 10 && stored === 0 && !run.held('messages-conserved') && other.held('messages-conserved'),
-      says: `${messages(gone)} acknowledged and lost, and ${String(stored)} when they were stored first.`,
+      says: `${messages(gone)} acknowledged and lost, and ${stored} when they were stored first.`,
     };
   },
 };

@@ -1,8 +1,7 @@
 import type { Experiment } from '../../scenario/types';
 
 /** No new messages, so that the consumers can finish the others. */
-const QUIET = (fromSec: number, forSec: number): string =>
-  `${String(fromSec)}s spike producers 0x ${String(forSec)}s`;
+const QUIET = (fromSec: number, forSec: number): string => `${fromSec}s spike producers 0x ${forSec}s`;
 
 export const experiments: readonly Experiment[] = [
   {

@@ -3,7 +3,7 @@ import { experiments } from './experiments';
 
 /** Six consumers, of which three are present at the start. */
 const consumers: ScenarioNode[] = [1, 2, 3, 4, 5, 6].map((i) => ({
-  id: `c${String(i)}`,
+  id: `c${i}`,
   kind: 'consumer',
   group: 'consumers',
   present: i <= 3,

@@ -42,7 +42,7 @@ export const claims: Claims = {
     const messages = sum(run, 'broadcastMessages') / applied(run, 's5');
     return {
       held: leader === 80 && follower === 160 && messages === 12,
-      says: `a write took ${String(leader)} ms at the leader and ${String(follower)} ms at a follower, and cost ${String(messages)} messages.`,
+      says: `a write took ${leader} ms at the leader and ${follower} ms at a follower, and cost ${messages} messages.`,
     };
   },
   'in-flight': (run) => {
@@ -50,14 +50,14 @@ export const claims: Claims = {
     const [told, dropped] = [run.count('requests.completed'), run.count('s5.truncated')];
     return {
       held: run.count('s1.leaders') === 1 && having === 5 && told === 0 && dropped === 1 && isSafe(run),
-      says: `${String(having)} servers applied the first change, ${String(told)} clients were told, and s5 dropped ${String(dropped)} change.`,
+      says: `${having} servers applied the first change, ${told} clients were told, and s5 dropped ${dropped} change.`,
     };
   },
   'b-without-a': (run) => {
     const [dropped, kept, leaders] = [run.count('s3.truncated'), applied(run, 's3'), sum(run, 'leaders')];
     return {
       held: dropped === 2 && kept === 1 && leaders === 3 && isSafe(run),
-      says: `after ${String(leaders)} leaders, s3 has dropped ${String(dropped)} changes and applied ${String(kept)}.`,
+      says: `after ${leaders} leaders, s3 has dropped ${dropped} changes and applied ${kept}.`,
     };
   },
   snapshot: (run, other) => {
@@ -65,14 +65,14 @@ export const claims: Claims = {
     const caughtUp = [run, other].every((view) => applied(view, 's5') - applied(view, 's3') < 3);
     return {
       held: own === 1 && beside === 0 && sum(other, 'differencesSent', 4) === 1 && caughtUp && isSafe(run),
-      says: `the leader sent ${String(own)} snapshot, and ${String(beside)} with 500 changes in its log.`,
+      says: `the leader sent ${own} snapshot, and ${beside} with 500 changes in its log.`,
     };
   },
   'old-reads': (run) => {
     const [reads, old] = run.picture<Matrix>('matrix').rows.map(({ cells }) => Number(cells[0]?.text));
     return {
       held: old > 0 && isSafe(run),
-      says: `${String(old)} of ${String(reads)} reads of c1 missed a confirmed write, and no session went back.`,
+      says: `${old} of ${reads} reads of c1 missed a confirmed write, and no session went back.`,
     };
   },
   'counter-full': (run, other) => {
@@ -80,7 +80,7 @@ export const claims: Claims = {
     const changes = Math.max(...SERVERS.map((id) => applied(run, id)));
     return {
       held: own > 1 && changes >= 15 * (own - 1) && changes <= 15 * own && beside === 1 && isSafe(run),
-      says: `${String(changes)} changes took ${String(own)} epochs; with 32 bits there was ${String(beside)}.`,
+      says: `${changes} changes took ${own} epochs; with 32 bits there was ${beside}.`,
     };
   },
   'acks-early': breaks(

@@ -59,7 +59,7 @@ function brokenIn({ sim }: Session): string[] {
 }
 
 describe.each([3, 5, 7])('%i servers', (servers) => {
-  const knobs = { ...QUIET, 'servers.present': servers, 'c2.firstServer': `s${String(servers)}` };
+  const knobs = { ...QUIET, 'servers.present': servers, 'c2.firstServer': `s${servers}` };
 
   it('GT P-17 [ZAB11] the leader opens five delays after the election, and its followers after six', () => {
     const session = runFor(lab, 1, { knobs });
@@ -90,7 +90,7 @@ describe.each([3, 5, 7])('%i servers', (servers) => {
     const session = runFor(lab, 2, { knobs, inputs: ['1s do c2 write', '1.5s do c1 write'] });
     const each = 2 * (servers - 1);
     expect(notesByType(session)).toMatchObject({ proposal: each, ack: each, commit: each, request: 1 });
-    const tookMs = [`s${String(servers)}`, 's1'].map((id) => viewOf(session).mean(`${id}.writeMs`));
+    const tookMs = [`s${servers}`, 's1'].map((id) => viewOf(session).mean(`${id}.writeMs`));
     expect(tookMs).toEqual([2 * DELAY_MS, 4 * DELAY_MS]);
   });
 });
@@ -106,7 +106,7 @@ describe('a new leader', () => {
     expect(serversOf(runOf('in-flight', 1.19)).map(({ delivered }) => delivered)).toEqual([0, 0, 0, 0, 0]);
     const session = runOf('in-flight');
     expect(logsOf(session)).toEqual(Object.fromEntries(FIVE.map((id) => [id, '1.1'])));
-    expect(serversOf(session).map(({ role, delivered }) => `${role} ${String(delivered)}`)).toEqual([
+    expect(serversOf(session).map(({ role, delivered }) => `${role} ${delivered}`)).toEqual([
       'leader 1',
       ...Array<string>(4).fill('follower 1'),
     ]);

@@ -42,8 +42,8 @@ function simulationOf(seed: number, broken: KnobValues, fault = 'crash'): Simula
   const crashes = Array.from({ length: below(12) }, (_, i) => {
     const fromMs = below(FAULTS_END_MS - 60);
     return {
-      ...during(fromMs, fromMs + 1 + below(50), fault, `s${String(1 + below(servers))}`),
-      id: `c${String(i)}`,
+      ...during(fromMs, fromMs + 1 + below(50), fault, `s${1 + below(servers)}`),
+      id: `c${i}`,
     };
   });
   const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants), {
@@ -73,11 +73,11 @@ function trouble(seed: number, broken: KnobValues = {}, fault?: string): string 
 }
 
 describe('random schedules', { timeout: 1_200_000 }, () => {
-  it(`break no promise, and afterwards all servers go on: ${String(SCHEDULES)} seeds`, () => {
+  it(`break no promise, and afterwards all servers go on: ${SCHEDULES} seeds`, () => {
     const found: string[] = [];
     for (let seed = 1; seed <= SCHEDULES && found.length < 5; seed++) {
       const what = trouble(seed);
-      if (what !== '') found.push(`seed ${String(seed)}: ${what}`);
+      if (what !== '') found.push(`seed ${seed}: ${what}`);
     }
     expect(found).toEqual([]);
   });
@@ -120,7 +120,7 @@ it('the picture of the election agrees with the servers after every event', () =
         };
         if (role === 'looking' || why.includes('majority')) reasons.add(why);
         if (to.join() !== vote.leader || (role === 'looking' && !claims[why]))
-          expect.fail(`seed ${String(seed)}: ${id} does not vote for ${to.join()}, or not since ${why}`);
+          expect.fail(`seed ${seed}: ${id} does not vote for ${to.join()}, or not since ${why}`);
       }
     }
   }

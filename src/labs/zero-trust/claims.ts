@@ -46,7 +46,7 @@ export const claims: Claims = {
       isNear(thiefUntil(run), 13) &&
       run.count('gateway.highRisk') > 0 &&
       run.count('gateway.status401') === 0,
-    says: `The thief got his last answer at ${at(thiefUntil(run))}, and then ${String(run.count('gateway.highRisk'))} × 403.`,
+    says: `The thief got his last answer at ${at(thiefUntil(run))}, and then ${run.count('gateway.highRisk')} × 403.`,
   }),
   'wrong-tokens': (run, other) => {
     const [refused, beside] = [run, other].map((view) => view.count('ann.requests.rejected'));
@@ -58,7 +58,7 @@ export const claims: Claims = {
         beside === 3 &&
         run.held('nobody-beyond-rights') &&
         !other.held('nobody-beyond-rights'),
-      says: `${String(refused)} requests were refused, and ${String(beside)} with the checks off.`,
+      says: `${refused} requests were refused, and ${beside} with the checks off.`,
     };
   },
   'policy-down': (run, other) => {
@@ -70,7 +70,7 @@ export const claims: Claims = {
         run.count('requests.completed', 15, 20) === 0 &&
         run.held('nobody-beyond-rights') &&
         !other.held('nobody-beyond-rights'),
-      says: `The last cached decision was used at ${at(lastKept)}. Failing open, ${String(undecided)} requests passed without a decision.`,
+      says: `The last cached decision was used at ${at(lastKept)}. Failing open, ${undecided} requests passed without a decision.`,
     };
   },
   'audit-down': (run, other) => {
@@ -78,7 +78,7 @@ export const claims: Claims = {
     const lost = other.count('gateway.unrecorded');
     return {
       held: records === requests && run.held('one-record-each') && lost > 0 && !other.held('one-record-each'),
-      says: `${String(requests)} requests have ${String(records)} records. With room for 100, ${String(lost)} records were lost.`,
+      says: `${requests} requests have ${records} records. With room for 100, ${lost} records were lost.`,
     };
   },
   'lost-confirmation': (run, other) => {
@@ -90,7 +90,7 @@ export const claims: Claims = {
         run.held('one-record-each') &&
         beside > requests &&
         !other.held('one-record-each'),
-      says: `${String(requests)} requests have ${String(records)} records, and ${String(beside)} when repeats are written.`,
+      says: `${requests} requests have ${records} records, and ${beside} when repeats are written.`,
     };
   },
 };

@@ -110,7 +110,7 @@ describe('a stolen token', BUSY, () => {
   ])(
     'works until its expiry + %i s of allowed skew + %i s that the clock is behind',
     (leewaySec, behindSec) => {
-      const skew = behindSec > 0 ? [`2s skew gateway -${String(behindSec)}s`] : [];
+      const skew = behindSec > 0 ? [`2s skew gateway -${behindSec}s`] : [];
       const answers = theft(17, skew, { 'gateway.leewaySec': leewaySec });
       const expiry = readToken(bearerOf(answers[0].request) ?? '')?.claims.exp ?? NaN;
       expectEndAt(answers, expiry + leewaySec + behindSec, 'expired');
@@ -169,7 +169,7 @@ describe('while the policy engine is down', BUSY, () => {
   it.each([2000, 4000])('each decision serves for %i ms, and then the gateway is closed', (decisionMs) => {
     const sim = traced(lab, 12, { 'gateway.decisionMs': decisionMs }, ['5s crash policy']);
     const answers = answersIn(sim).filter(({ request }) => request.target !== '/login');
-    const kindOf = ({ request }: Answer): string => `${String(request.client)} ${permissionOf(request)}`;
+    const kindOf = ({ request }: Answer): string => `${request.client} ${permissionOf(request)}`;
     const during = answers.filter(between(5));
     // A decision comes 80 ms and more after its request, and is used after the timeout of 300 ms.
     const refusedAtAgeMs = during

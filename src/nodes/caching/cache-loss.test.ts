@@ -118,7 +118,7 @@ function lose(perSec: number, defence: Defence, watchSec: number, goesOn = false
 
 /** Fails unless a number is within 15 %: the tolerance of the rows. */
 function expectNear(value: number, expected: number): void {
-  expect(Math.abs(value / expected - 1), `${String(value)} for ${String(expected)}`).toBeLessThan(0.15);
+  expect(Math.abs(value / expected - 1), `${value} for ${expected}`).toBeLessThan(0.15);
 }
 
 describe('GT M-2: the cache is lost', { timeout: 120_000 }, () => {

@@ -55,7 +55,7 @@ function letterOf(message: Said, wish: string): Letter | null {
     const booked = message.status === 'completed' ? 'booked' : 'not booked';
     return {
       title: 'Answer',
-      says: `${from} tells ${to} that trip ${String(trip)} is ${booked}`,
+      says: `${from} tells ${to} that trip ${trip} is ${booked}`,
       fields: [
         ['trip', trip],
         ['result', booked],
@@ -72,7 +72,7 @@ function letterOf(message: Said, wish: string): Letter | null {
 }
 
 function noteLetter({ transaction, says, terms }: CommitNote, from: string, to: string): Letter {
-  const trip = `trip ${String(transaction)}`;
+  const trip = `trip ${transaction}`;
   const wants: Record<CommitMessage, string> = {
     begin: `votes yes for ${trip}, and asks ${to} to get the other votes`,
     prepare: `asks ${to} to prepare ${trip}`,

@@ -13,7 +13,7 @@ import { TITLES } from './letters';
 const REMINDER_US = 5 * US_PER_S;
 
 export function tripName(transaction: number): string {
-  return `trip ${String(transaction)}`;
+  return `trip ${transaction}`;
 }
 
 /** Tells whether the attempt after so long a wait is told again. */

@@ -16,7 +16,7 @@ export function revocationsOf(revoked: Keys['revoked']): Statement[] {
     const serial = revoked.get(user);
     return {
       about: `tokens of ${user}`,
-      says: serial === undefined ? 'valid' : `revoked up to #${String(serial)}`,
+      says: serial === undefined ? 'valid' : `revoked up to #${serial}`,
     };
   });
 }

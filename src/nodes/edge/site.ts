@@ -11,7 +11,7 @@ export const LOGIN = 'login';
 const NAMES = ['ann', 'bob', 'cleo', 'dan'];
 
 export function userName(number: number): string {
-  return NAMES.at(number) ?? `user${String(number)}`;
+  return NAMES.at(number) ?? `user${number}`;
 }
 
 /** The users of a lab have passwords that everybody can guess. */
@@ -37,5 +37,5 @@ export function ownerOf({ body }: HttpResponse): string {
 
 /** A request and its reply have the same name. */
 export function attemptName({ role, from, to, call, attempt }: Message): string {
-  return `${role === 'reply' ? `${to}->${from}` : `${from}->${to}`} ${String(call)}.${String(attempt)}`;
+  return `${role === 'reply' ? `${to}->${from}` : `${from}->${to}`} ${call}.${attempt}`;
 }

@@ -48,7 +48,7 @@ function rowOf(node: SeenNode, state: Readonly<ClientState>, world: SeenWorld): 
     missed: faults.flatMap(({ missed }) => missed).length,
     overwrote: count('overwrote'),
   }).filter(([, times]) => times > 0);
-  const words = wrongs.map(([what, times]) => `${String(times)} ${what}`).join(', ');
+  const words = wrongs.map(([what, times]) => `${times} ${what}`).join(', ');
   const [refused, conflicts] = [count('refused'), count('triedAgain')];
   return [
     cell(count('good'), 'calm'),
@@ -66,7 +66,7 @@ function rowOf(node: SeenNode, state: Readonly<ClientState>, world: SeenWorld): 
 /** Clients by the statuses of their responses, and by the harm that no status shows. */
 export function drawResponses(world: SeenWorld): MatrixPicture {
   return {
-    title: `Responses, last ${String(LATELY_SEC)} s`,
+    title: `Responses, last ${LATELY_SEC} s`,
     columns: [
       { title: '2xx', help: 'OK' },
       { title: '304', help: 'same' },

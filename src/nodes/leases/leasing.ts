@@ -116,7 +116,7 @@ function ask(ctx: Owner, leasing: Leasing, terms: LeaseTerms): void {
   const { lease, lock, request } = leasing;
   const servers = ctx.members(terms.locks);
   const type = lease.mode === 'holding' ? 'renew' : 'acquire';
-  const owner = `${ctx.id}#${String(ctx.below('owner', OWNERS))}`;
+  const owner = `${ctx.id}#${ctx.below('owner', OWNERS)}`;
   const round = askServers(lease, servers.length, ctx.clockUs(), owner);
   const body = { lock, owner: lease.owner, ttlMs: terms.ttlMs };
   for (const server of servers) ctx.call(server, type, body, { policies: POLICIES, request, data: round });

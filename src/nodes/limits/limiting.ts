@@ -72,7 +72,7 @@ export function limitSlots({ tightest }: Deciding, nodes: readonly SeenNode[]): 
   const left = Math.ceil((remaining / room) * drawn);
   const tones = Array.from({ length: drawn }, (_, i): Tone => (i < left ? 'calm' : 'muted'));
   return {
-    label: `${keyTitle(key, nodes)}: ${String(remaining)} of ${String(room)} left`,
+    label: `${keyTitle(key, nodes)}: ${remaining} of ${room} left`,
     tones,
     hidden: room - drawn,
   };
@@ -85,7 +85,7 @@ export const EVERYONE = -1;
 export function keyTitle(key: number, nodes: readonly SeenNode[] = []): string {
   const sender = senderOf({ client: key }, nodes);
   if (sender?.isAlone) return sender.name;
-  return key === EVERYONE ? 'everyone' : `client ${String(key)}`;
+  return key === EVERYONE ? 'everyone' : `client ${key}`;
 }
 
 /** The last verdict for the inspector. */

@@ -56,7 +56,7 @@ function tracedIn({ recent }: Watched): [Map<number, Traced>, number[]] {
     if (message.type === 'booking' && message.role === 'reply' && kind === 'send')
       one.ignored += Number(message.body?.repeated === true && message.body.times === 1);
     if (message.type !== 'event') continue;
-    const id = `${String(message.link)} ${String(message.number)}`;
+    const id = `${message.link} ${message.number}`;
     if (kind === 'send') travelling.set(id, request);
     else travelling.delete(id);
     if (lost?.why === 'down' && message.role === 'request') one.metDown = true;
@@ -90,7 +90,7 @@ function ordersIn(seen: Watched): Order[] {
       ...one,
       key,
       waits: disk.outbox.has(key),
-      parcels: Math.max(0, ...ledgers.map(({ times }) => times.get(`request ${String(key)}`) ?? 0)),
+      parcels: Math.max(0, ...ledgers.map(({ times }) => times.get(`request ${key}`) ?? 0)),
       trouble: troubleOf(key, one),
     }))
     .sort((a, b) => a.key - b.key);

@@ -11,7 +11,7 @@ export function withoutConsumer({ gone, nodes, count }: Absence): string | null 
   if (!group || group.members.length === 0) return null;
   if (group.joining) return 'its heartbeats have stopped, so the partitions are assigned again';
   if (group.members.some(({ id }) => id === gone.id)) {
-    const owned = ownedBy(group, gone.id).map((partition) => `p${String(partition)}`);
+    const owned = ownedBy(group, gone.id).map((partition) => `p${partition}`);
     const sec = String(Number(coordinator.params.sessionTimeoutMs) / 1000);
     return owned.length > 0
       ? `nobody reads ${listed(owned)}. The group notices that after ${sec} s without a heartbeat`
@@ -30,7 +30,7 @@ export function withoutConsumer({ gone, nodes, count }: Absence): string | null 
 export function withoutBroker({ gone, nodes }: Absence): string | null {
   const controller = nodes.find(({ id }) => id === gone.params.controller);
   const partitions = (controller && diskOf(controller, LOG_CONTROLLER)?.map.partitions) ?? [];
-  const led = partitions.flatMap(({ leader }, i) => (leader === gone.id ? [`p${String(i)}`] : []));
+  const led = partitions.flatMap(({ leader }, i) => (leader === gone.id ? [`p${i}`] : []));
   if (led.length > 0) return `nobody can write or read ${listed(led)} until another broker takes over`;
   const heirs = partitions.filter(({ replicas }) => replicas[0] === gone.id).map(({ leader }) => leader);
   if (heirs.length === 0 || heirs.includes('')) return null;

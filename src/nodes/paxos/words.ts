@@ -13,10 +13,10 @@ export function quoted(value: Value): string {
 
 /** `slot 7`, `slots 7 to 12`. The first is also the case to which steps about that slot belong. */
 export function slotsText(from: number, to = from): string {
-  return from === to ? `slot ${String(from)}` : `slots ${String(from)} to ${String(to)}`;
+  return from === to ? `slot ${from}` : `slots ${from} to ${to}`;
 }
 
 /** `ballot 3 of s2`. */
 export function ballotText({ round, by }: Ballot): string {
-  return `ballot ${String(round)} of ${by}`;
+  return `ballot ${round} of ${by}`;
 }

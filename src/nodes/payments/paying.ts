@@ -4,7 +4,7 @@ import type { Payment } from './messages';
 
 /** A hash of the content of a payment. */
 export function fingerprintOf({ order, customer, cents }: Payment): number {
-  return murmur3(`${String(order)} ${String(customer)} ${String(cents)}`);
+  return murmur3(`${order} ${customer} ${cents}`);
 }
 
 /** An amount in euros. */

@@ -2,7 +2,7 @@ import type { Request } from '../../patterns/pbft/index';
 
 /** `c1 adds 7`. */
 export function requestText({ client, amount }: Request): string {
-  return client === '' ? 'no-op' : `${client} adds ${String(amount)}`;
+  return client === '' ? 'no-op' : `${client} adds ${amount}`;
 }
 
 /** A request in a sentence. */
@@ -12,5 +12,5 @@ export function quoted(request: Request): string {
 
 /** The case to which the steps about a request belong. */
 export function caseOf({ id }: Request): string {
-  return `request ${String(id)}`;
+  return `request ${id}`;
 }

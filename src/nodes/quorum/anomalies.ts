@@ -50,11 +50,7 @@ function judge(store: Judged, record: OperationRecord): void {
     return;
   }
   if (typeof value === 'object') {
-    noteAnomaly(
-      store,
-      `${client} was told two values of key ${String(key)} at once: ${value.join(' and ')}.`,
-      value,
-    );
+    noteAnomaly(store, `${client} was told two values of key ${key} at once: ${value.join(' and ')}.`, value);
     return;
   }
   const other = contradicted(register, value, invokedUs, returnedUs);
@@ -63,14 +59,14 @@ function judge(store: Judged, record: OperationRecord): void {
     typeof one === 'string' ? 'a delete' : one === NOTHING ? 'nothing' : String(one);
   noteAnomaly(
     store,
-    `${client} was told that key ${String(key)} holds ${held(value)}, after ${held(other)} had taken its place.`,
+    `${client} was told that key ${key} holds ${held(value)}, after ${held(other)} had taken its place.`,
     [value, other],
   );
 }
 
 /** The unique value of an operation in a register. */
 export function writtenBy(operation: Exclude<ClientOperation, { kind: 'read' }>): number | string {
-  return operation.kind === 'delete' ? `delete ${String(operation.value)}` : operation.value;
+  return operation.kind === 'delete' ? `delete ${operation.value}` : operation.value;
 }
 
 function noteAnomaly(store: Judged, says: string, values: Judged['firstValues']): void {

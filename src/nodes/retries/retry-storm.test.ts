@@ -87,7 +87,7 @@ const PATIENT = { timeout: 60_000 };
 
 /** Fails unless a number is within 15 %, the tolerance of the rows. */
 function expectNear(value: number, expected: number): void {
-  expect(Math.abs(value / expected - 1), `${String(value)} for ${String(expected)}`).toBeLessThan(0.15);
+  expect(Math.abs(value / expected - 1), `${value} for ${expected}`).toBeLessThan(0.15);
 }
 
 function expectNever({ recoverySec, goodPerSec }: Outcome): void {

@@ -12,7 +12,7 @@ type Params = Readonly<Record<string, ParamValue>>;
 
 /** A chain: clients and services, each of which calls the next one. */
 function chain(clients: Params, services: readonly Params[], seed = 7): Scenario {
-  const ids = services.map((_, i) => `s${String(i + 1)}`);
+  const ids = services.map((_, i) => `s${i + 1}`);
   const free = { workers: 1000, serviceTimeMs: 0, serviceShape: 'constant', queueCapacity: 0 };
   return {
     version: 1,
@@ -70,7 +70,7 @@ describe('GT 10.2: attempts', BUSY, () => {
     const services = Array.from({ length: layers }, (_, i) => (i < layers - 1 ? own : { failureRatio: 1 }));
     const sim = run(chain({ ...own, ratePerSec: 1, arrivals: 'even', timeoutMs: 0 }, services), 10.95);
     const requests = counted(sim, 'clients.requests.arrived');
-    expect(counted(sim, `s${String(layers)}.requests.arrived`)).toBe(requests * calls);
+    expect(counted(sim, `s${layers}.requests.arrived`)).toBe(requests * calls);
   });
 
   it('a budget of 10 % keeps the load within 1.1 times, instead of three', () => {

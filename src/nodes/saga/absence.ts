@@ -17,7 +17,7 @@ export function withoutOrchestrator({ gone, nodes }: Absence): string | null {
   const paid = open.filter((id) => ['held', 'taken'].includes(holdings?.get(id)?.state ?? '')).length;
   const stuck = `${counted(open.length, 'order is', 'orders are')} stuck halfway`;
   if (paid === 0) return stuck;
-  return `${stuck}, ${paid === open.length ? '' : `${String(paid)} `}with the customer’s money held or taken`;
+  return `${stuck}, ${paid === open.length ? '' : `${paid} `}with the customer’s money held or taken`;
 }
 
 export function orchestratorIsBack({ gone, count }: Absence): string | null {
@@ -29,5 +29,5 @@ export function withoutService({ nodes }: Absence): string {
   const sagas = nodes.flatMap((node) => [...(stateOf(node, SAGA_ORCHESTRATOR)?.sagas.values() ?? [])]);
   const undoing = sagas.filter(({ mode }) => mode === 'compensating').length;
   const stuck = 'even orders that were answered get stuck at its step';
-  return undoing > 0 ? `${stuck}. The orchestrator tries to undo ${String(undoing)} of them` : stuck;
+  return undoing > 0 ? `${stuck}. The orchestrator tries to undo ${undoing} of them` : stuck;
 }

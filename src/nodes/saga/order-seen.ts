@@ -35,5 +35,5 @@ export function orderSeen({ world, nowUs, secondUs, asked }: Watched): SeenOrder
     all.at(-1);
   if (!saga) return undefined;
   const isAbandoned = saga.mode === 'compensating' && node.params.compensates === false;
-  return { saga, price: `€${String(orderIn(saga).price)}`, isAbandoned };
+  return { saga, price: `€${orderIn(saga).price}`, isAbandoned };
 }

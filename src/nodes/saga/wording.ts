@@ -16,12 +16,12 @@ const OBJECTS: Readonly<Record<string, string>> = {
 };
 
 export function orderName(saga: number): string {
-  return `order ${String(saga)}`;
+  return `order ${saga}`;
 }
 
 /** `step 2 of 7`. */
 export function stepName(step: number): string {
-  return `step ${String(step + 1)} of ${String(ORDER_SAGA.length)}`;
+  return `step ${step + 1} of ${ORDER_SAGA.length}`;
 }
 
 /** What a step or its compensation does: `hold the money`, `release the money`. With a saga: `… of order 12`. */
@@ -62,7 +62,7 @@ export function failureWords(
         ? 'a refusal from'
         : 'an error from';
   const down = downAmong([end.to], nodes);
-  return `{${me}} gets ${got} {${end.to}} for ${orderName(saga)}, in attempt ${String(made)} of ${String(most)}.${down && ` ${down}.`}`;
+  return `{${me}} gets ${got} {${end.to}} for ${orderName(saga)}, in attempt ${made} of ${most}.${down && ` ${down}.`}`;
 }
 
 export function sagaLetter(message: Sent<SagaMessages>): Letter | null {

@@ -78,7 +78,7 @@ export type Sessions = {
 
 /** A new session. */
 export function openSession({ durable }: Sessions, client: string): Session {
-  return { id: `${client}/${String(++durable.sessionsMade)}`, serial: 0, attempts: 0 };
+  return { id: `${client}/${++durable.sessionsMade}`, serial: 0, attempts: 0 };
 }
 
 /** Ends all operations that were open at a crash. Their outcome is unknown, because no answer can arrive any more. */
@@ -104,7 +104,7 @@ export function startSessions(ctx: SessionContext, state: Sessions): void {
 
 /** The purpose of a random draw. Clients with the same script draw the same numbers. */
 export function scripted(script: number, purpose: string): string {
-  return script === 0 ? purpose : `=script ${String(script)} ${purpose}`;
+  return script === 0 ? purpose : `=script ${script} ${purpose}`;
 }
 
 export function think(ctx: SessionContext, state: Sessions, place: number): void {

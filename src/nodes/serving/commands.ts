@@ -96,23 +96,23 @@ export function answerCommand(ctx: Answering, open: OpenCommands, token: number,
 
 /** An operation in about eight letters. Key 0 is not named, since most labs have no other. */
 export function shortOperation(operation: Operation): string {
-  const key = operation.key === 0 ? '' : ` k${String(operation.key)}`;
+  const key = operation.key === 0 ? '' : ` k${operation.key}`;
   if (operation.kind === 'read') return `read${key}`;
-  return `${operation.kind === 'write' ? 'write' : 'swap'} ${String(operation.value)}${key}`;
+  return `${operation.kind === 'write' ? 'write' : 'swap'} ${operation.value}${key}`;
 }
 
 const KEY_NAMES = 'xyzabcdefghuvw';
 
 /** The name of a key in a cell or a step: `x`, `y`, `z`, … */
 export function keyName(key: number): string {
-  return KEY_NAMES.charAt(key) || `k${String(key)}`;
+  return KEY_NAMES.charAt(key) || `k${key}`;
 }
 
 /** An operation as an entry of a log: `x=3`, `read x`. A compare-and-set may fail, so it has a question mark. */
 export function shortCommand(operation: Operation): string {
   const key = keyName(operation.key);
   if (operation.kind === 'read') return `read ${key}`;
-  return `${key}=${String(operation.value)}${operation.kind === 'cas' ? '?' : ''}`;
+  return `${key}=${operation.value}${operation.kind === 'cas' ? '?' : ''}`;
 }
 
 /** A scenario may connect any nodes, and others have reads and writes of their own. */
@@ -133,7 +133,7 @@ export function commandLetter(message: Sent<CommandMessages>): Letter | null {
     if (operation.kind === 'read')
       return { title: 'Read', says: `${from} asks ${to} for ${key}`, fields: [['key', key]] };
     const { value } = operation;
-    const sets = `${from} asks ${to} to set ${key} to ${String(value)}`;
+    const sets = `${from} asks ${to} to set ${key} to ${value}`;
     const fields = [
       ['key', key],
       ['value', value],

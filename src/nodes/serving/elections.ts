@@ -39,7 +39,7 @@ export function votesText(count: number): string {
 export function majorityText({ needs, voters }: Pick<VoteSeats, 'needs' | 'voters'>): string {
   if (needs === null) return 'Old and new members must agree';
   const what = 2 * needs > voters ? 'a\u00a0majority' : 'enough: no\u00a0majority';
-  return `${String(needs)} of ${String(voters)} ${needs === 1 ? 'is' : 'are'} ${what}`;
+  return `${needs} of ${voters} ${needs === 1 ? 'is' : 'are'} ${what}`;
 }
 
 const PAST: Readonly<Record<string, string>> = {

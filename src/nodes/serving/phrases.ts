@@ -4,7 +4,7 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 
 /** `1 order`, `3 orders`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
-  return `${String(count)} ${count === 1 ? one : many}`;
+  return `${count} ${count === 1 ? one : many}`;
 }
 
 /** A whole number with commas: `100,000`. */
@@ -24,7 +24,7 @@ export function linked(ids: readonly string[]): string {
 
 /** `2 of the 3 votes it needs`. */
 export function ofNeeded(has: number, needs: number, one: string, many = `${one}s`): string {
-  return `${String(has)} of the ${counted(needs, one, many)} it needs`;
+  return `${has} of the ${counted(needs, one, many)} it needs`;
 }
 
 /** Those of some nodes that are down, as a clause: `{s1} is down`. Empty when all of them run. */
@@ -35,11 +35,11 @@ export function downAmong(ids: readonly string[], nodes: readonly SeenNode[]): s
 
 /** A length of time: `200 ms`, `1.8 s`. */
 export function lasting(us: number): string {
-  if (us < US_PER_S) return `${String(Math.round(us / US_PER_MS))} ms`;
-  return `${String(Math.round((10 * us) / US_PER_S) / 10)} s`;
+  if (us < US_PER_S) return `${Math.round(us / US_PER_MS)} ms`;
+  return `${Math.round((10 * us) / US_PER_S) / 10} s`;
 }
 
 /** A whole amount: `€30`, `−€30`. */
 export function euros(cents: number): string {
-  return `${cents < 0 ? '−' : ''}€${String(Math.round(Math.abs(cents) / 100))}`;
+  return `${cents < 0 ? '−' : ''}€${Math.round(Math.abs(cents) / 100)}`;
 }

@@ -242,7 +242,7 @@ export function queueSlots(
   const tone: Tone = waiting >= capacity ? 'bad' : waiting >= capacity * 0.75 ? 'warn' : 'calm';
   const tones = Array.from({ length: drawn }, (_, i): Tone => (i < waiting ? tone : 'muted'));
   return {
-    label: `queue ${String(waiting)} of ${String(capacity)}`,
+    label: `queue ${waiting} of ${capacity}`,
     tones,
     hidden: Math.max(0, waiting - drawn),
   };

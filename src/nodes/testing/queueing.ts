@@ -84,7 +84,7 @@ function scaledOf({ seed = 1, speed = 1, servers = 1, strategy }: System, source
     const nodes = [clients, node('server', 'session-server', { params })];
     return { ...scenario, nodes, links: [{ between: ['clients', 'server'] }] };
   }
-  const ids = Array.from({ length: servers }, (_, i) => `s${String(i + 1)}`);
+  const ids = Array.from({ length: servers }, (_, i) => `s${i + 1}`);
   const balancer: ParamValues = {
     servers: 'servers',
     probes: false,

@@ -18,7 +18,7 @@ export function keepNewest(kept: Map<number, Report>, reports: readonly Report[]
 export function namesOf(partitions: readonly number[]): string {
   return partitions.length > 3
     ? counted(partitions.length, 'partition')
-    : partitions.map((partition) => `p${String(partition)}`).join(', ');
+    : partitions.map((partition) => `p${partition}`).join(', ');
 }
 
 export function total(counts: readonly number[]): number {

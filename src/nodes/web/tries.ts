@@ -17,8 +17,8 @@ export function exchangesOf({ recent, nowUs, secondUs }: Watched): Exchange[] {
     if (kind !== 'deliver' || atUs < nowUs - SHOWN_SEC * secondUs) continue;
     const message = subject as Message;
     const { role, from, to, call, body } = message;
-    if (role === 'request') asked.set(`${from} ${String(call)}`, httpRequestIn(message));
-    const [request, response] = [asked.get(`${to} ${String(call)}`), httpResponseIn(body)];
+    if (role === 'request') asked.set(`${from} ${call}`, httpRequestIn(message));
+    const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
     if (role === 'reply' && request && response) all.push({ from: to, request, response });
   }
   return all;

@@ -61,7 +61,7 @@ it.each([1, 3, 8])('[AP5] a query without the shard key asks all of %d shards', 
 it('[AP6] all rules give what SQLite gives', async () => {
   const db = new (await init()).Database();
   const pairs = (people: number[], of: (person: number) => number[]): string =>
-    people.flatMap((person) => of(person).map((id) => `(${String(person)}, ${String(id)})`)).join();
+    people.flatMap((person) => of(person).map((id) => `(${person}, ${id})`)).join();
   const all = Array.from({ length: PEOPLE }, (_, person) => person);
   db.run(`CREATE TABLE friends (person, friend); INSERT INTO friends VALUES ${pairs(all, friendsOf)}`);
   db.run(`CREATE TABLE orders (customer, id); INSERT INTO orders VALUES ${pairs([6, 7, 8], ordersOf)}`);

@@ -15,7 +15,7 @@ const candidates = fc
     }),
     { minLength: 0, maxLength: 8 },
   )
-  .map((rows) => rows.map((row, place): Candidate => ({ id: `s${String(place)}`, ...row })));
+  .map((rows) => rows.map((row, place): Candidate => ({ id: `s${place}`, ...row })));
 const clients = fc.integer({ min: 0, max: 0xffffffff });
 
 describe('every strategy', () => {
@@ -93,7 +93,7 @@ describe('every strategy', () => {
   it.each([0, -1, 1.5, NaN, Infinity])('[LB3] refuses a weight of %s and names the server', (weight) => {
     const list = [server('a'), server('b', { weight })];
     expect(() => pick(createBalancer('random'), list, { client: 0, nowUs: 0 }, noChance)).toThrow(
-      `The weight of b must be a whole number from 1, not ${String(weight)}.`,
+      `The weight of b must be a whole number from 1, not ${weight}.`,
     );
   });
 

@@ -24,9 +24,9 @@ export type BoundedRing = {
  */
 export function createBoundedRing(virtualNodes: number, loadFactor: number): BoundedRing {
   if (!Number.isInteger(virtualNodes) || virtualNodes < 1) {
-    throw new Error(`virtualNodes must be a whole number from 1, not ${String(virtualNodes)}.`);
+    throw new Error(`virtualNodes must be a whole number from 1, not ${virtualNodes}.`);
   }
-  if (!(loadFactor >= 1)) throw new Error(`loadFactor must be at least 1, not ${String(loadFactor)}.`);
+  if (!(loadFactor >= 1)) throw new Error(`loadFactor must be at least 1, not ${loadFactor}.`);
   const ring = createRing([], 'murmur3', virtualNodes);
   return { strategy: 'consistentHashBounded', virtualNodes, loadFactor, ring };
 }

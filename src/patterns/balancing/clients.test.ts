@@ -25,7 +25,7 @@ function naiveOwner(client: number, virtualNodes: number, ids: readonly string[]
   let nearest = Infinity;
   for (const id of ids) {
     for (let number = 0; number < virtualNodes; number++) {
-      const distance = (murmur3(`${id}#${String(number)}`) - start + 2 ** 32) % 2 ** 32;
+      const distance = (murmur3(`${id}#${number}`) - start + 2 ** 32) % 2 ** 32;
       if (distance < nearest) [owner, nearest] = [id, distance];
     }
   }
@@ -176,13 +176,13 @@ describe('consistent hashing with bounded load', () => {
   });
 
   it('[LB18] GT H-3: ten nodes with ten points each own exactly these keys', () => {
-    const list = Array.from({ length: 10 }, (_, node) => server(`node-${String(node)}`));
+    const list = Array.from({ length: 10 }, (_, node) => server(`node-${node}`));
     const { memory } = placed(createBalancer('consistentHashBounded', { virtualNodes: 10 }), list);
     if (memory.strategy !== 'consistentHashBounded') throw new Error('not a ring');
     const { points, owners } = memory.ring;
     const counts = list.map(() => 0);
     for (let key = 0; key < 100_000; key++) {
-      const hash = murmur3(`key-${String(key)}`);
+      const hash = murmur3(`key-${key}`);
       const index = points.findIndex((point) => point >= hash);
       counts[owners[index === -1 ? 0 : index]]++;
     }

@@ -18,7 +18,7 @@ export type PeakEwma = {
 
 /** Estimates without measurements. @throws Error for a decay time that is not above 0 */
 export function createPeakEwma(decayMs: number): PeakEwma {
-  if (!(decayMs > 0)) throw new Error(`decayMs must be above 0, not ${String(decayMs)}.`);
+  if (!(decayMs > 0)) throw new Error(`decayMs must be above 0, not ${decayMs}.`);
   const estimatesMs = new Float64Array(0);
   return { strategy: 'peakEwma', decayMs, estimatesMs, observedAtUs: new Float64Array(0) };
 }

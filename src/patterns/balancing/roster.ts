@@ -48,7 +48,7 @@ export function isRosterOf(roster: Roster, candidates: readonly Candidate[]): bo
 export function enrol(roster: Roster, candidates: readonly Candidate[]): void {
   for (const { id, weight } of candidates) {
     if (!Number.isInteger(weight) || weight < 1) {
-      throw new Error(`The weight of ${id} must be a whole number from 1, not ${String(weight)}.`);
+      throw new Error(`The weight of ${id} must be a whole number from 1, not ${weight}.`);
     }
   }
   roster.ids = candidates.map(({ id }) => id);

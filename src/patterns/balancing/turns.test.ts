@@ -60,7 +60,7 @@ describe('weighted round robin', () => {
     (strategy) => {
       fc.assert(
         fc.property(weights, (all) => {
-          const list = all.map((weight, place) => server(`s${String(place)}`, { weight }));
+          const list = all.map((weight, place) => server(`s${place}`, { weight }));
           const state = createBalancer(strategy);
           const cycle = all.reduce((sum, weight) => sum + weight, 0);
           for (let round = 0; round < 3; round++) {

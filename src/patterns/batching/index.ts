@@ -40,7 +40,7 @@ export function sharedSlot(
   { caches }: LoaderSettings,
   { loader, key, isAlone }: Load<string>,
 ): string | null {
-  return caches && !isAlone ? `${loader} ${String(key)}` : null;
+  return caches && !isAlone ? `${loader} ${key}` : null;
 }
 
 /** [BA1] The rows of a load; null when they come with the next round. */

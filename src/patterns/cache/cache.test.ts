@@ -23,7 +23,7 @@ const noChance = (): number => {
 
 function cacheWith(options: Partial<CacheOptions>, keys: readonly CacheKey[] = []): CacheState<string> {
   const state = createCache<string>({ policy: 'lru', capacity: 3, ...options });
-  for (const key of keys) store(state, key, `value of ${String(key)}`, 0, noChance);
+  for (const key of keys) store(state, key, `value of ${key}`, 0, noChance);
   return state;
 }
 

@@ -86,7 +86,7 @@ export const REFUSED: StoreResult = Object.freeze({ stored: false, evicted: null
 export function createCache<V extends Plain = Plain>(options: CacheOptions): CacheState<V> {
   const { policy, capacity, ttlUs = Infinity, ttlMode = 'absolute' } = options;
   checkCapacity(capacity);
-  if (!(ttlUs > 0)) throw new Error(`The TTL of a cache must be more than 0 µs, not ${String(ttlUs)}.`);
+  if (!(ttlUs > 0)) throw new Error(`The TTL of a cache must be more than 0 µs, not ${ttlUs}.`);
   return {
     policy,
     capacity,
@@ -107,7 +107,7 @@ export function createCache<V extends Plain = Plain>(options: CacheOptions): Cac
 
 function checkCapacity(capacity: number): void {
   if (capacity === Infinity || (Number.isInteger(capacity) && capacity >= 1)) return;
-  throw new Error(`The capacity of a cache must be a whole number from 1, not ${String(capacity)}.`);
+  throw new Error(`The capacity of a cache must be a whole number from 1, not ${capacity}.`);
 }
 
 /** Reads a key. A hit counts as a use and, with a sliding TTL, starts the TTL again. An expired entry is removed. */

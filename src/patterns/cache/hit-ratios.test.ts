@@ -208,7 +208,7 @@ describe('GT C-1/C-2: independent reads by popularity', () => {
       ).entries()) {
         const late = policy === 'sieve' && capacity === 1000;
         const ratio = hitRatio(policy, capacity, stream, late ? MORE : READS);
-        expect(Math.abs(ratio - expected[i]), `${policy} ${String(ratio)}`).toBeLessThan(0.003);
+        expect(Math.abs(ratio - expected[i]), `${policy} ${ratio}`).toBeLessThan(0.003);
       }
     },
   );
@@ -261,7 +261,7 @@ describe.runIf(process.env.FAULTLINE_LONG !== undefined)('GT C-1/C-2: the whole 
     const expected = { lru, fifo, random: fifo, allTimeLfu: ideal } as const;
     for (const [policy, ratio] of Object.entries(expected)) {
       const found = hitRatio(policy as RacePolicy, capacity, stream);
-      expect(Math.abs(found - ratio), `${policy} ${String(found)}`).toBeLessThan(0.003);
+      expect(Math.abs(found - ratio), `${policy} ${found}`).toBeLessThan(0.003);
     }
     streams.clear();
   });

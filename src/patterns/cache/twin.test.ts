@@ -66,12 +66,12 @@ class Twin {
     if (!entry) return 'miss';
     if (!this.live(key, nowUs)) {
       this.drop(key);
-      return `expired ${String(entry.value)}`;
+      return `expired ${entry.value}`;
     }
     const sliding = this.options.ttlMode === 'sliding';
     use(this.known, key, sliding);
     if (sliding) entry.expiresAtUs = nowUs + this.options.ttlUs;
-    return `hit ${String(entry.value)}`;
+    return `hit ${entry.value}`;
   }
 
   /** @param chosen the key that the tested cache evicted; the reference cache uses it only under `random` */
@@ -163,7 +163,7 @@ class Pair {
       expect(evicted.map((key) => twin.evict(Number(key), null))).toEqual(evicted);
     } else if (op.do === 'lookup') {
       const found = lookup(state, op.key, nowUs);
-      const says = found.outcome === 'miss' ? 'miss' : `${found.outcome} ${String(found.entry.value)}`;
+      const says = found.outcome === 'miss' ? 'miss' : `${found.outcome} ${found.entry.value}`;
       expect(says).toBe(twin.lookup(op.key, nowUs));
     } else if (op.do === 'remove') {
       twin.leases.delete(op.key);

@@ -84,7 +84,7 @@ describe('GT CB-1: independent failures, window 100, minimum 100, 50 %', () => {
     opens: (at: number) => boolean,
   ): number => {
     const streams = createStreams();
-    const offset = streamOffset(streams, 1, `failures ${String(failureRatio)}`);
+    const offset = streamOffset(streams, 1, `failures ${failureRatio}`);
     let open = 0;
     for (let run = 0; run < runs; run++) {
       const fails = (): boolean => nextUniform(streams.words, offset) < failureRatio;

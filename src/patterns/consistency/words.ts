@@ -13,11 +13,11 @@ export function tell(history: readonly Operation[], finding: Finding): string {
     case 'readYourWrites':
       return isDirect
         ? `${session} wrote ${before} and then read ${what}, which is older.`
-        : `${read} and missed ${String(missed)}, which came before its own ${before}.`;
+        : `${read} and missed ${missed}, which came before its own ${before}.`;
     case 'monotonicReads':
       return isDirect
         ? `${session} read ${before} and then ${what}, which is older.`
-        : `${read} and missed ${String(missed)}, which came before ${before} that it had read.`;
+        : `${read} and missed ${missed}, which came before ${before} that it had read.`;
     case 'monotonicWrites':
       return present === null
         ? `${session} wrote ${before} and then ${what}, and ${before} counts as the newer one.`
@@ -27,7 +27,7 @@ export function tell(history: readonly Operation[], finding: Finding): string {
         ? `${session} knew ${before} when it wrote ${what}, and ${before} counts as the newer one.`
         : `${didWhat(kind, session, what)} where ${after} was and ${before} was not, which its writer had read first.`;
     case 'oneOrder':
-      return `No order explains these ${String(events.length)}: each must come before another one of them.`;
+      return `No order explains these ${events.length}: each must come before another one of them.`;
     case 'newest':
       return kind === 'read'
         ? `${read}, though ${before} was known before it asked.`

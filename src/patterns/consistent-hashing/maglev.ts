@@ -16,9 +16,9 @@ export type Maglev = {
  * @throws Error for a table with fewer entries than nodes, and for a size that is not a prime number
  */
 export function createMaglev(members: readonly Member[], hash: HashName, size: number): Maglev {
-  if (!isPrime(size)) throw new Error(`The table size must be a prime, not ${String(size)}.`);
+  if (!isPrime(size)) throw new Error(`The table size must be a prime, not ${size}.`);
   if (size < members.length) {
-    throw new Error(`${String(size)} entries are too few for ${String(members.length)} nodes.`);
+    throw new Error(`${size} entries are too few for ${members.length} nodes.`);
   }
   const table = new Int32Array(size).fill(-1);
   const skips = members.map(({ id }) => (hashOf(hash, `${id}#skip`) % (size - 1)) + 1);

@@ -39,7 +39,7 @@ describe.each(SCHEMES)('%s', (name) => {
     fc.assert(
       fc.property(counts, fc.nat(100_000), (count, k) => {
         const placement = placementOf(nodes(count), options);
-        const key = `key-${String(k)}`;
+        const key = `key-${k}`;
         const asked: number[] = [];
         expect(firstThatTakes(placement, key, (place) => asked.push(place) === 0)).toBe(-1);
         expect(asked[0]).toBe(ownerOf(placement, key));
@@ -68,7 +68,7 @@ describe('GT H-2: who has to move', () => {
         const after = homes(nodes(count + 1), few, { scheme: name });
         const moved = after.filter((home, k) => home !== before[k]);
         expect(moved.length).toBeGreaterThan(0);
-        expect(new Set(moved)).toEqual(new Set([`node-${String(count)}`]));
+        expect(new Set(moved)).toEqual(new Set([`node-${count}`]));
       }),
       { numRuns: 20 },
     );
@@ -81,7 +81,7 @@ describe('GT H-2: who has to move', () => {
         const before = homes(nodes(count), few, { scheme: name });
         const after = homes(nodes(count).toSpliced(gone, 1), few, { scheme: name });
         for (const [k, home] of before.entries()) {
-          expect(after[k] !== home).toBe(home === `node-${String(gone)}`);
+          expect(after[k] !== home).toBe(home === `node-${gone}`);
         }
       }),
       { numRuns: 20 },
@@ -124,7 +124,7 @@ describe('the ring', () => {
     expect(firstFrom(points, points[14] + 1)).toBe(0);
     expect(firstFrom(points, points[3] + 1)).toBe(4);
     for (const [i, point] of points.entries()) {
-      const names = Array.from({ length: 5 }, (_, j) => `node-${String(owners[i])}#${String(j)}`);
+      const names = Array.from({ length: 5 }, (_, j) => `node-${owners[i]}#${j}`);
       expect(names.map((text) => hashOf('murmur3', text))).toContain(point);
     }
   });

@@ -25,7 +25,7 @@ export function createRing(
 ): Ring {
   const marks = members.flatMap(({ id, weight }, place) =>
     Array.from({ length: virtualNodes * weight }, (_, number) => ({
-      point: hashOf(hash, `${byPosition ? String(place) : id}#${String(number)}`),
+      point: hashOf(hash, `${byPosition ? String(place) : id}#${number}`),
       place,
       id,
     })),

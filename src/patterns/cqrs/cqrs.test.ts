@@ -37,12 +37,12 @@ function logOf(chance: () => number, length = 40): readonly StoredEvent[] {
   const store = createEventStore();
   for (let i = 0; i < length; i++) {
     const kinds = [
-      event('Renamed', { name: `name ${String(i)}` }),
+      event('Renamed', { name: `name ${i}` }),
       event('Followed'),
       event('Deposited', { cents: 100 + i }),
       event('Withdrawn', { cents: 10 + i }),
     ];
-    const stream = `account-${String(Math.floor(chance() * 3))}`;
+    const stream = `account-${Math.floor(chance() * 3)}`;
     const events = [kinds[Math.floor(chance() * kinds.length)]];
     append(store, { stream, expected: -1, events, command: 0, basedOn: 0 }, i);
   }

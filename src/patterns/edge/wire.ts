@@ -19,7 +19,7 @@ export function formatRequest(request: HttpRequest): string {
 }
 
 export function formatResponse({ status, headers, body }: HttpResponse): string {
-  return textOf(`${VERSION} ${String(status)} ${reasonOf(status)}`, headers, body);
+  return textOf(`${VERSION} ${status} ${reasonOf(status)}`, headers, body);
 }
 
 /** A request for editing. It has no version and no host, because typed texts are short. */
@@ -39,7 +39,7 @@ export function parseRequest(text: string): HttpRequest | string {
   const pairs = fields.map((line) => /^([A-Za-z][\w-]*):(.*)$/.exec(line.trim()));
   const headers = new Map<string, [name: string, value: string]>();
   for (const [index, pair] of pairs.entries()) {
-    if (pair === null) return `Line ${String(index + 2)} is no header: write it as Name: value.`;
+    if (pair === null) return `Line ${index + 2} is no header: write it as Name: value.`;
     const [, name, value] = pair;
     if (headers.has(name.toLowerCase())) return `The header ${name} is there twice.`;
     headers.set(name.toLowerCase(), [name, value.trim()]);

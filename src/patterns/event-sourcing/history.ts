@@ -4,7 +4,7 @@ import { append, createEventStore, type EventStore } from './store';
 
 /** The name of an account's stream. */
 export function accountStream(account: number): string {
-  return `account-${String(account)}`;
+  return `account-${account}`;
 }
 
 /** The shares of old events in schema 1 and in schema 2. The other events are in schema 3. */

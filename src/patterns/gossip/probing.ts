@@ -77,14 +77,14 @@ function help(turn: Turn, asker: string, number: number, target: string): void {
   const { member, settings, effects } = turn;
   sendWithNews(turn, target, { type: 'ping', probe: number, helps: asker });
   if (!settings.stretches || !settings.nacks) return;
-  member.helping.push(`${asker} ${String(number)}`);
+  member.helping.push(`${asker} ${number}`);
   // After a whole timeout the report would come when the asker's period is over.
   effects.push({ do: 'timer', afterMs: settings.probeTimeoutMs / 2, timer: { name: 'nack', number, asker } });
 }
 
 /** @returns whether the member still waited for this answer */
 function stopHelping({ member: { helping } }: Turn, asker: string, number: number): boolean {
-  const place = helping.indexOf(`${asker} ${String(number)}`);
+  const place = helping.indexOf(`${asker} ${number}`);
   return place >= 0 && helping.splice(place, 1).length > 0;
 }
 

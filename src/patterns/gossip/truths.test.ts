@@ -13,7 +13,7 @@ function meanOf(runs: number, run: () => number): number {
 }
 
 function expectWithin(share: number, found: number, wanted: number): void {
-  expect(Math.abs(found / wanted - 1), `${String(found)} for ${String(wanted)}`).toBeLessThan(share);
+  expect(Math.abs(found / wanted - 1), `${found} for ${wanted}`).toBeLessThan(share);
 }
 
 describe('the rounds until a member is first probed', () => {

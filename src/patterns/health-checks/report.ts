@@ -37,7 +37,7 @@ export function reportOf(checks: CheckResult[]): HealthReport {
 
 /** One check in words: `up after 104 ms`. */
 export function checkWords({ critical, outcome, tookUs }: CheckResult): string {
-  const ms = `${String(Math.round(tookUs / 1000))} ms`;
+  const ms = `${Math.round(tookUs / 1000)} ms`;
   const how = outcome === 'silent' ? `no answer in ${ms}` : `${outcome} after ${ms}`;
   return critical ? `${how}, critical` : how;
 }

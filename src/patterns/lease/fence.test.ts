@@ -16,7 +16,7 @@ const WRITES_ONLY: FenceRules = { ignoresTokens: false, readsDoNotCount: true };
 
 let names = 0;
 function add(object: FencedObject, token: number | null, basedOn: number, rules: FenceRules) {
-  return takeWrite(object, { id: `w${String(++names)}`, value: basedOn + 1, basedOn, token }, rules);
+  return takeWrite(object, { id: `w${++names}`, value: basedOn + 1, basedOn, token }, rules);
 }
 
 describe('a fence', () => {

@@ -118,7 +118,7 @@ function mostAtOnce(moves: readonly Move[], rates: readonly number[], ttlUs: num
     runOut(lease, clockUs);
     if (does === 'ask') {
       if (lease.mode === 'without') wantLease(lease);
-      holder.asked = askServers(lease, 1, clockUs, `${String(index)}#${String(lease.rounds)}`);
+      holder.asked = askServers(lease, 1, clockUs, `${index}#${lease.rounds}`);
       holder.answer = null;
     } else if (does === 'serve' && lease.round !== null && holder.answer === null) {
       const serve = lease.mode === 'holding' ? renew : acquire;

@@ -147,7 +147,7 @@ describe('effort', () => {
     got: string,
   ): Operation<{ key: string; do: 'append' | 'put'; value: string } | { key: string; do: 'get' }>[] => [
     ...Array.from('abcdefghij', (value, index) =>
-      op(`c${String(index + 1)}`, 0, 10, { do: 'append' as const, key: 'k', value }),
+      op(`c${index + 1}`, 0, 10, { do: 'append' as const, key: 'k', value }),
     ),
     op('c11', 0, 10, { do: 'put' as const, key: 'k', value: '' }),
     op('c1', 11, 12, { do: 'get' as const, key: 'k' }, got),
@@ -193,7 +193,7 @@ describe('effort', () => {
   it('[LIN1] [LIN13] so do values that leave a queue', () => {
     const values = Array.from({ length: 10 }, (_, index) => index);
     const operations = [
-      ...values.map((value) => op(`c${String(value)}`, 0, 10, { do: 'enqueue' as const, value })),
+      ...values.map((value) => op(`c${value}`, 0, 10, { do: 'enqueue' as const, value })),
       ...values.map((value) => op('c1', 40 - 2 * value, 41 - 2 * value, { do: 'dequeue' as const }, value)),
     ];
     const verdict = checkHistory(queueModel(), operations);

@@ -91,8 +91,8 @@ function checkInstants(operations: readonly Operation<unknown>[]): void {
     )
       continue;
     throw new Error(
-      `Operation ${String(index)} must be called at a number and return at or after it, or null: ` +
-        `called at ${String(calledAt)}, returned at ${String(returnedAt)}.`,
+      `Operation ${index} must be called at a number and return at or after it, or null: ` +
+        `called at ${calledAt}, returned at ${String(returnedAt)}.`,
     );
   }
 }

@@ -28,7 +28,7 @@ export function tellMisfit<S, C>(
 
 /** The reason why there is no verdict. */
 export function tellGivingUp(configurations: number): string {
-  return `Unknown: gave up after ${String(configurations)} states, with no order found and not all of them ruled out.`;
+  return `Unknown: gave up after ${configurations} states, with no order found and not all of them ruled out.`;
 }
 
 function tellOperation<S, C>(

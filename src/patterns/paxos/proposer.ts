@@ -92,7 +92,7 @@ export function onCommand(server: PaxosServer, { token, ...command }: ClientComm
     turn.effects.push({ type: 'respond', token, answer: { outcome: 'redirect', leader: server.leader } });
     return;
   }
-  const name = `${command.session}#${String(command.serial)}`;
+  const name = `${command.session}#${command.serial}`;
   propose(server, { $shared: true, name, command, round: server.durable.own.round }, token, turn);
 }
 

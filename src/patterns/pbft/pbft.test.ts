@@ -30,7 +30,7 @@ const request = (id: number): Request => ({
   $shared: true,
   id,
   client: 'c',
-  session: `c/${String(id)}`,
+  session: `c/${id}`,
   amount: id,
 });
 const proposal = (id: number, seq = 1, view = 0): Proposal => ({

@@ -38,5 +38,5 @@ export function mergeClocks(clocks: readonly Clock[]): Clock {
 /** A clock in the notation of papers: `[s1:2, s3:1]`. */
 export function showClock(clock: Clock): string {
   const parts = Object.keys(clock).sort();
-  return `[${parts.map((node) => `${node}:${String(clock[node])}`).join(', ')}]`;
+  return `[${parts.map((node) => `${node}:${clock[node]}`).join(', ')}]`;
 }

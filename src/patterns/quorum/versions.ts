@@ -127,6 +127,6 @@ const FEW = 8;
 /** Tells whether a version is in a list. There may be many siblings. */
 function among(list: readonly Version[]): (one: Version) => boolean {
   if (list.length <= FEW) return (one) => list.some((other) => isSame(one, other));
-  const dots = new Set(list.map(({ node, count }) => `${node}:${String(count)}`));
-  return ({ node, count }) => dots.has(`${node}:${String(count)}`);
+  const dots = new Set(list.map(({ node, count }) => `${node}:${count}`));
+  return ({ node, count }) => dots.has(`${node}:${count}`);
 }

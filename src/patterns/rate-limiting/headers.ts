@@ -35,10 +35,10 @@ function structured(
   quota: number,
   windowSec: number,
 ): RateLimitHeaders {
-  const window = Number.isInteger(windowSec) ? `;w=${String(windowSec)}` : '';
+  const window = Number.isInteger(windowSec) ? `;w=${windowSec}` : '';
   const moreInSec = secondsOf(remaining === 0 ? retryAfterUs : resetUs);
   return {
-    'RateLimit-Policy': `"default";q=${String(quota)}${window}`,
-    RateLimit: `"default";r=${String(remaining)};t=${String(moreInSec)}`,
+    'RateLimit-Policy': `"default";q=${quota}${window}`,
+    RateLimit: `"default";r=${remaining};t=${moreInSec}`,
   };
 }

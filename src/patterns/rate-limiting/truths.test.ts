@@ -119,7 +119,7 @@ describe('leaky bucket', () => {
 /** Share of the requests that a limiter refuses under Poisson arrivals, in batches after the first tenth. */
 function refusedUnder(settings: LimiterSettings, ratePerSec: number, samples: number): number[] {
   const random = createStreams();
-  const offset = streamOffset(random, 7, `arrivals ${String(ratePerSec)} ${String(settings.burst)}`);
+  const offset = streamOffset(random, 7, `arrivals ${ratePerSec} ${settings.burst}`);
   const limiter: Limiter = createLimiter(settings, 0);
   let exactUs = 0;
   const next = (): boolean => {

@@ -24,7 +24,7 @@ function expectMean({ total, squares }: Sum, truth: number): void {
 /** Runs sagas of n steps that can all be undone. */
 function runSagas(n: number, p: number) {
   const plan = Array.from({ length: n }, (_, i) => ({
-    id: `s${String(i)}`,
+    id: `s${i}`,
     at: 'somebody',
     nature: 'compensable' as const,
     does: 'reserve' as const,

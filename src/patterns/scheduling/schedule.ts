@@ -68,5 +68,5 @@ export function nextStep(due: readonly number[], now: number, catchUp: CatchUp):
 
 /** [SJ7] Every scheduler gives a run the same name, so a successor can ask what became of it. */
 export function runName(job: Job, due: number): string {
-  return `${job.name}, day ${String(dayAt(due) + 1)}, ${clockText(due)}`;
+  return `${job.name}, day ${dayAt(due) + 1}, ${clockText(due)}`;
 }

@@ -83,7 +83,7 @@ describe('a launch', () => {
 it('[SJ10] of 1,000 hourly jobs that are spread, about 27 share the worst minute', () => {
   const worst = Array.from({ length: 400 }, (_, team) => {
     const minutes = new Array<number>(60).fill(0);
-    for (let n = 0; n < 1000; n++) minutes[offsetOf(`team ${String(team)}, job ${String(n)}`, 60)]++;
+    for (let n = 0; n < 1000; n++) minutes[offsetOf(`team ${team}, job ${n}`, 60)]++;
     return Math.max(...minutes);
   });
   expect(Math.round(worst.reduce((sum, one) => sum + one, 0) / worst.length)).toBe(27);

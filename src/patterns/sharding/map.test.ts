@@ -42,7 +42,7 @@ describe('a map', () => {
     for (const shards of [FOUR, FIVE, FIVE.slice(0, 3)]) {
       const map = firstMap(rules('hash'), shards);
       for (let key = 0; key < 1000; key++)
-        expect(ownerOf(map, key)).toBe(shards[hashOf('murmur3', `key-${String(key)}`) % shards.length]);
+        expect(ownerOf(map, key)).toBe(shards[hashOf('murmur3', `key-${key}`) % shards.length]);
     }
   });
 
@@ -79,8 +79,8 @@ describe('a map', () => {
             Object.assign(known[key], { owner, epoch: map.version });
         }
         const told = known.map((_, key) => rangeAt(map, key));
-        expect(told.map(({ owner, epoch }) => `${owner} ${String(epoch)}`)).toEqual(
-          known.map(({ owner, epoch }) => `${owner} ${String(epoch)}`),
+        expect(told.map(({ owner, epoch }) => `${owner} ${epoch}`)).toEqual(
+          known.map(({ owner, epoch }) => `${owner} ${epoch}`),
         );
       }),
       { numRuns: 60 },

@@ -43,7 +43,7 @@ export const CIRCLE = 4294967296;
 
 /** The text that is hashed for a key. */
 function hashOfKey(key: number): number {
-  return hashOf('murmur3', `key-${String(key)}`);
+  return hashOf('murmur3', `key-${key}`);
 }
 
 type Rule = Pick<ShardMap, 'scheme' | 'keys' | 'entryKeys'>;

@@ -137,7 +137,7 @@ describe('a move of keys', () => {
     const modes = new Set<string>();
     for (let seed = 1; seed <= 400; seed++) {
       const ended = play(seed);
-      expect(ended, `seed ${String(seed)}`).toMatchObject({ moves: 4, lost: [], two: 0 });
+      expect(ended, `seed ${seed}`).toMatchObject({ moves: 4, lost: [], two: 0 });
       for (const mode of ended.modes) modes.add(mode);
     }
     expect(modes).toEqual(new Set(['copying', 'catchingUp', 'switching', 'telling', 'idle']));

@@ -12,13 +12,13 @@ export function sayPart({ scheme, ranges }: ShardMap, shard: NodeId): string {
   const size = own.reduce((sum, { from, to }) => sum + to - from, 0);
   switch (scheme) {
     case 'hash':
-      return `${String(size)} of ${String(HASH_SLOTS)} slots`;
+      return `${size} of ${HASH_SLOTS} slots`;
     case 'consistent':
-      return `${String(Math.round((100 * size) / CIRCLE))} % of the ring`;
+      return `${Math.round((100 * size) / CIRCLE)} % of the ring`;
     case 'directory':
-      return size === 1 ? '1 entry' : `${String(size)} entries`;
+      return size === 1 ? '1 entry' : `${size} entries`;
     case 'range': {
-      const named = own.slice(0, NAMED).map(({ from, to }) => `${String(from)} – ${String(to - 1)}`);
+      const named = own.slice(0, NAMED).map(({ from, to }) => `${from} – ${to - 1}`);
       return own.length > NAMED ? `${named.join(', ')} …` : named.join(', ');
     }
   }

@@ -14,7 +14,7 @@ export type Begun = Set<string>;
 const REMEMBERED = 1000;
 
 function nameOf({ from, call, attempt }: Copy): string {
-  return `${from} ${String(call)} ${String(attempt)}`;
+  return `${from} ${call} ${attempt}`;
 }
 
 /** [TT8] Another node has begun the other copy. This copy is not here, but may still arrive. */

@@ -48,7 +48,7 @@ describe('three-phase commit', BUSY, () => {
     for (let seed = 1; seed <= 1500; seed++) {
       const { ends: end, steps } = wander(three(3), 'bounded', seed, 80);
       ends.add(end);
-      expect(end, `seed ${String(seed)}: ${steps.join('; ')}`).not.toBe(3);
+      expect(end, `seed ${seed}: ${steps.join('; ')}`).not.toBe(3);
     }
     expect(ends).toEqual(new Set([0, 1, 2]));
   });

@@ -17,5 +17,5 @@ export function counterOf(zxid: Zxid): number {
 
 /** `2.17` is change 17 of epoch 2. */
 export function zxidText(zxid: Zxid): string {
-  return `${String(epochOf(zxid))}.${String(counterOf(zxid))}`;
+  return `${epochOf(zxid)}.${counterOf(zxid)}`;
 }

@@ -77,7 +77,7 @@ export function judgeBeats(lab: Lab, beats: Beats, press: Press): BeatVerdict[] 
     ];
     const atSec = beat.words?.atSec;
     if (atSec !== undefined && !bearsOut(beats, beat, now.at(atSec), before.at(atSec)))
-      flaws.push(`The claim does not hold after ${String(atSec)} s, when it is told.`);
+      flaws.push(`The claim does not hold after ${atSec} s, when it is told.`);
     const held = bearsOut(beats, beat, now, before) && flaws.length === 0;
     return {
       id: beat.id,

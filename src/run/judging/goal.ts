@@ -48,7 +48,7 @@ export class GoalJudge {
   /** @throws Error when the stop has no goal */
   constructor(lab: GuideLab, guide: Guide, index: number) {
     const stop = guide.stops.at(index);
-    if (!stop?.goal) throw new Error(`Stop ${String(index + 1)} has no goal.`);
+    if (!stop?.goal) throw new Error(`Stop ${index + 1} has no goal.`);
     this.begin = (knobs) => runTo(lab, guide, index, knobs);
     this.lab = lab;
     this.goal = stop.goal;
@@ -168,5 +168,5 @@ function unfairness(own: Measured, tried: Measured, inputs: readonly Input[]): s
       return `With these knobs another node leads, so “${words}” misses the leader.`;
   }
   if (tried.answers >= LEAST_ANSWERS * own.answers) return null;
-  return `Good answers fell from ${String(own.answers)} to ${String(tried.answers)}, and at least half must stay.`;
+  return `Good answers fell from ${own.answers} to ${tried.answers}, and at least half must stay.`;
 }

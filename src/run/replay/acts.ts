@@ -35,7 +35,7 @@ export function actOfLoss(acts: readonly Clip[], lost: LostMessage & { atUs: num
   const { from, to, number } = message;
   return acts.findLast((clip) => {
     const { action, target } = clip.input;
-    if (why === 'input') return action === 'drop' && target === `${from}->${to}#${String(number)}`;
+    if (why === 'input') return action === 'drop' && target === `${from}->${to}#${number}`;
     if (!LOSES[why].includes(action) || !overlaps(clip, atUs, atUs)) return false;
     return why === 'down' ? target === to : touchesLink(action, target, from, to);
   });

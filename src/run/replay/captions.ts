@@ -121,8 +121,7 @@ function turned(told: Case): Caption {
   }
   if (hop.end === 'rejected') {
     const isFull = isAtOnce && crowd?.isFull === true;
-    const full =
-      arrival.ahead > 0 ? `its queue is full, ${String(arrival.ahead)} wait` : 'all its workers are busy';
+    const full = arrival.ahead > 0 ? `its queue is full, ${arrival.ahead} wait` : 'all its workers are busy';
     return caption(answered, 'refused', isFull ? `${me} refuses it: ${full}.` : `${me} refuses it.`);
   }
   if (hop.end === 'failed' && hop.answeredUs !== null)
@@ -158,7 +157,7 @@ function ended({ model, scan, one, fate, trouble: { hops }, endUs, usualUs }: Ca
   const tries = hops.filter(({ parent, type }) => parent < 0 && type === hops[0].type);
   // Calls that follow a good one are further steps, and no retries.
   const isRetried = tries.length > 1 && !tries.slice(0, -1).some(wentWell);
-  const after = `${isRetried ? `${String(tries.length)} tries and ` : ''}${tookWords(endUs - start.atUs)}`;
+  const after = `${isRetried ? `${tries.length} tries and ` : ''}${tookWords(endUs - start.atUs)}`;
   if (!end)
     return caption(
       { node: start.node, atUs: endUs },

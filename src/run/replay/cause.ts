@@ -101,7 +101,7 @@ function crowded(told: Case): Cause | null {
     heldBy &&
     earlier.findLast((act) => overlaps(act, arrival.atUs, endUs) && hits(model, act.input, heldBy.node));
   if (isCrowded && heldBy && holder) {
-    const held = `${String(heldBy.workers)} of ${String(heldBy.of)} workers wait for {${heldBy.node}}`;
+    const held = `${heldBy.workers} of ${heldBy.of} workers wait for {${heldBy.node}}`;
     const { caption: said } = cause(
       holder,
       'no free worker',
@@ -112,7 +112,7 @@ function crowded(told: Case): Cause | null {
   }
   const act = earlier.findLast(({ input }) => hits(model, input, node)) ?? earlier.at(-1) ?? null;
   if (told.missed !== null && sameKey > 1) {
-    const herd = `{${node}} has ${String(sameKey + 1)} reads of this key`;
+    const herd = `{${node}} has ${sameKey + 1} reads of this key`;
     const emptied = earlier.findLast(({ input }) => hits(model, input, told.missed ?? ''));
     return cause(
       emptied ?? null,
@@ -133,7 +133,7 @@ function crowded(told: Case): Cause | null {
   const stuck =
     retries > arrival.ahead / 3
       ? `${countWords(retries, 'of them is a retry', 'of them are retries')}.`
-      : abandoned > arrival.ahead / 3 && `Nobody waits for ${String(abandoned)} of them.`;
+      : abandoned > arrival.ahead / 3 && `Nobody waits for ${abandoned} of them.`;
   if (!grew && !stuck) return null;
   return cause(
     grew ? act : null,

@@ -27,7 +27,7 @@ export function triesOf({ arrivals }: Followed, { hops }: Trouble, untilUs: numb
     return {
       fromUs: hop.sentUs,
       toUs,
-      says: `${isRetry ? `try ${String(i + 1)}: ` : ''}waits for ${hop.to}${where}`,
+      says: `${isRetry ? `try ${i + 1}: ` : ''}waits for ${hop.to}${where}`,
     };
   });
 }

@@ -38,7 +38,7 @@ export function tookWords(us: number): string {
 
 /** `{s1} or {s2}`; more than three are counted. */
 export function namesWords(ids: readonly string[]): string {
-  if (ids.length > 3) return `${String(ids.length)} other nodes`;
+  if (ids.length > 3) return `${ids.length} other nodes`;
   const names = ids.map((id) => `{${id}}`);
   return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names[names.length - 1]}` : names[0];
 }

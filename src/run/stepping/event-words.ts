@@ -67,7 +67,7 @@ function isNews({ kind, subject }: TraceEntry): boolean {
 function effectWords(model: Model, effect: TraceEntry, { entries, modes }: Heard): string {
   if (effect.kind === 'mode') return modeWords(model, effect, modes);
   const more = effect.kind === 'send' ? entries.filter(({ kind }) => kind === 'send').length - 1 : 0;
-  const others = more > 0 ? `, and sends ${String(more)} more ${more === 1 ? 'message' : 'messages'}` : '';
+  const others = more > 0 ? `, and sends ${more} more ${more === 1 ? 'message' : 'messages'}` : '';
   return entryWords(model, effect) + others;
 }
 

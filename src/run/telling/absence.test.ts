@@ -60,6 +60,6 @@ it.each([
     const journey = setOut(session, { kind: 'gauge', ...firstBreakWhen }, (sec + 3) * US_PER_S);
     while (journey.goOn(0, () => 0).state === 'going');
     const atSec = (session.playheadUs + 1) / US_PER_S;
-    expect(lineOf(lab, sec + 8, `${String(atSec)}s ${firstBreak}`)).toMatch(says);
+    expect(lineOf(lab, sec + 8, `${atSec}s ${firstBreak}`)).toMatch(says);
   }
 });

@@ -27,7 +27,7 @@ export function shareWords(share: number): string {
 /** The duration of an answer: `278 ms`, `1.4 s`. */
 export function timeWords(us: number): string {
   if (us >= 0.95 * US_PER_S) return `${(us / US_PER_S).toFixed(1)} s`;
-  return `${String(Math.round(us / US_PER_MS))} ms`;
+  return `${Math.round(us / US_PER_MS)} ms`;
 }
 
 /** A duration: `0.4 s`. */

@@ -27,7 +27,7 @@ const INKS: Readonly<Record<string, string>> = {
   i: 'ink',
 };
 
-const colour = (ink: string): string => `var(--${String(INKS[ink.toLowerCase()])})`;
+const colour = (ink: string): string => `var(--${INKS[ink.toLowerCase()]})`;
 
 /**
  * A small letter fills with its colour, and a capital outlines. `d` is dim blue, `n` dim grey, and `x` the dashed

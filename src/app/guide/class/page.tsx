@@ -46,7 +46,7 @@ export function ClassPage() {
           {done === null && results + unread.length > 0 && (
             <>
               {counted(results, 'result')} read
-              {tables.length > 1 && `, of ${String(tables.length)} different guides`}.{' '}
+              {tables.length > 1 && `, of ${tables.length} different guides`}.{' '}
               {unread.length > 0 && <b className={styles.bad}>{unread.length} not read.</b>} {notes.join(' ')}
             </>
           )}

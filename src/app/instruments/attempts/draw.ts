@@ -52,7 +52,7 @@ function rowMarks(row: Row, { along, room, height, nowUs }: Scale): Mark[] {
     const type = { ink: 'on-acc', isBold: true, align: 'middle' } as const;
     marks.push(
       box({ x, y: -height / 2, width, height }, 5, { fill: bar.try > 1 ? 'warn' : 'acc' }),
-      ...fitted([`try ${String(bar.try)}`, String(bar.try)], { x: x + width / 2, y: 0 }, width - 3, type),
+      ...fitted([`try ${bar.try}`, String(bar.try)], { x: x + width / 2, y: 0 }, width - 3, type),
     );
     end = x + width;
     if (bar.end !== 'error' || i === row.bars.length - 1 || end + 12 > room) continue;
@@ -96,9 +96,9 @@ function draw({ rows, spanUs }: Attempts, { width, height }: Size, nowUs: number
       height: Math.min(22, pitch - 5),
       nowUs,
     };
-    const name = fitted([`#${String(row.request)}`], { x: 0, y: 0 }, left - 4, { size: 12, ink: 'ink3' });
+    const name = fitted([`#${row.request}`], { x: 0, y: 0 }, left - 4, { size: 12, ink: 'ink3' });
     return [
-      group(`name ${String(row.request)}`, { x: 0, y }, name),
+      group(`name ${row.request}`, { x: 0, y }, name),
       { ...group(row.request, { x, y }, rowMarks(row, scale)), request: row.request },
     ];
   });
@@ -109,8 +109,8 @@ function say({ rows }: Attempts): string[] {
   return [
     'A sample of the last requests, with their tries.',
     ...rows.map(({ request, bars, end = 'waits', why }) => {
-      const tries = `${String(bars.length)} ${bars.length === 1 ? 'try' : 'tries'}`;
-      return `Request ${String(request)}: ${tries}, ${end}${why === undefined ? '' : `, ${why}`}.`;
+      const tries = `${bars.length} ${bars.length === 1 ? 'try' : 'tries'}`;
+      return `Request ${request}: ${tries}, ${end}${why === undefined ? '' : `, ${why}`}.`;
     }),
   ];
 }

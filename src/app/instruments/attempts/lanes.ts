@@ -137,7 +137,7 @@ export function sayLanes({ rows, word, spanUs, defence }: Lanes): string[] {
     `The ${word}s of the last ${formatSpan(spanUs)}${defence ? `; ${defence.says[0] ?? ''}` : ''}.`,
     ...rows.map(({ name, signs, note }) => {
       const failed = signs.filter(({ hasFailed }) => hasFailed).length;
-      return `${name}: ${String(signs.length - failed)} good, ${String(failed)} failed; ${note.words[0] ?? ''}.`;
+      return `${name}: ${signs.length - failed} good, ${failed} failed; ${note.words[0] ?? ''}.`;
     }),
   ];
 }

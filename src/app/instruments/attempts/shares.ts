@@ -13,7 +13,7 @@ const LABEL = { size: 15, isBold: true, align: 'middle' } as const;
 const CARD = { above: 42, below: 12 };
 const LEAST = 24;
 
-const percentOf = (share: number): string => `${String(Math.round(100 * share))} %`;
+const percentOf = (share: number): string => `${Math.round(100 * share)} %`;
 const labelOf = ({ name, share }: Row): string => (share === null ? name : `${name}: ${percentOf(share)}`);
 
 function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): [stream: Mark, rest: Mark] {
@@ -66,7 +66,7 @@ export function drawShares({ rows }: Shares, size: Size): Mark[] {
 export function sayShares({ rows }: Shares): string[] {
   const used = rows.filter(({ share }) => share !== null).length;
   return [
-    `${String(used)} of ${String(rows.length)} in use, with these shares of the requests.`,
+    `${used} of ${rows.length} in use, with these shares of the requests.`,
     ...rows.map((row) => `${[labelOf(row), ...(row.note?.words.slice(0, 1) ?? [])].join(', ')}.`),
   ];
 }

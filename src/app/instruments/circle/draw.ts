@@ -126,7 +126,7 @@ export const drawer: Drawer<Circle> = {
   wants: () => ({ least: 300, grows: 3 }),
   draw,
   say: ({ members, lines }) => [
-    `A circle of ${String(members.length)} members.`,
-    ...lines.map(({ count, says }) => `${String(count ?? '')} ${says}`.trim()),
+    `A circle of ${members.length} members.`,
+    ...lines.map(({ count, says }) => `${count ?? ''} ${says}`.trim()),
   ],
 };

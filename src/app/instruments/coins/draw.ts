@@ -74,7 +74,7 @@ function purseMarks({ amount, purses, are }: Coins, { width, height }: Size): Ma
     );
     return [...ends, coins, word];
   }
-  const label = are === 'given' ? `${String(amount)} coins` : 'coins stay';
+  const label = are === 'given' ? `${amount} coins` : 'coins stay';
   return [
     ...ends,
     coins,
@@ -95,7 +95,7 @@ function stepMarks({ name, pieces }: Coins['steps'][number], room: Box): Mark[] 
   const marks = pieces.flatMap((piece, i) => {
     const at = { x: x + (widths[i] ?? 0) / 2 - 2, y: middle + (isBeside ? 0 : 9) };
     x += widths[i] ?? 0;
-    return x > room.x + room.width + 12 ? [] : group(`${name} ${String(i)}`, at, pieceMarks(piece, size));
+    return x > room.x + room.width + 12 ? [] : group(`${name} ${i}`, at, pieceMarks(piece, size));
   });
   return [
     text(name, { x: room.x, y: middle - (isBeside ? 0 : 10) }, { ...BOLD, size: isBeside ? 15 : 13 }),
@@ -126,7 +126,7 @@ function lostMarks({ lost, amount }: Coins, { y, width, height }: Box): Mark[] {
   return [
     ...saidMarks(said, { x: 0, y: y + 15 }, 24),
     ...Array.from({ length: count }, (_, i) =>
-      group(`lost ${String(i)}`, { x: (i + 0.5) * pitch, y: y + height }, coins),
+      group(`lost ${i}`, { x: (i + 0.5) * pitch, y: y + height }, coins),
     ),
   ];
 }
@@ -167,7 +167,7 @@ export const drawer: Drawer<Coins> = {
   wants: () => ({ least: 190, grows: 1 }),
   draw,
   say: ({ amount, are, frame, steps, verdict, lost }) => [
-    `${frame.name}: ${String(amount)} coins are ${are}. ${verdict.words[0] ?? ''}. ${saidWords(lost)}.`,
+    `${frame.name}: ${amount} coins are ${are}. ${verdict.words[0] ?? ''}. ${saidWords(lost)}.`,
     ...steps.map(({ name, pieces }) => `${name}: ${pieces.map((piece) => piece.text).join(', ')}.`),
   ],
 };

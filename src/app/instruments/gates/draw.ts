@@ -194,9 +194,7 @@ function drawLanes(data: Gates, { width, height }: Size): Mark[] {
     const marks = postMarks(gate, lanes.length > 0 ? reached : [yOf(0)], grid.lane);
     return group(gate.name, { x: grid.xOf(at), y: 0 }, marks);
   });
-  const rows = lanes.map((lane, i) =>
-    group(`lane ${String(i)}`, { x: 0, y: yOf(i) }, laneMarks(lane, data, grid)),
-  );
+  const rows = lanes.map((lane, i) => group(`lane ${i}`, { x: 0, y: yOf(i) }, laneMarks(lane, data, grid)));
   return [...titles, ...posts, ...rows];
 }
 

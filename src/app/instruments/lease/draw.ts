@@ -186,7 +186,7 @@ function sayRow({ name = 'it', side, spans, idle, note }: Lease, nowUs: number):
       .slice(-SAID_SPANS)
       .map(({ token, says, ahead, end, stale, untilUs }) =>
         joined([
-          token === undefined ? '' : `token ${String(token)}`,
+          token === undefined ? '' : `token ${token}`,
           says[0],
           untilUs > nowUs ? ahead?.[0] : `${end ?? 'ended'} ${formatSince(nowUs - untilUs)} ago`,
           stale && 'believed after its end',

@@ -26,12 +26,7 @@ function sayEntries(entries: readonly Entry[]): string[] {
   return entries
     .filter(({ isFollowed }, i) => isFollowed === true || i >= entries.length - SAID_ENTRIES)
     .map(({ at, text, end, token, state }) =>
-      joined([
-        token === undefined ? '' : `token ${String(token)}`,
-        longest(text) ?? String(at),
-        end,
-        STATES[state],
-      ]),
+      joined([token === undefined ? '' : `token ${token}`, longest(text) ?? String(at), end, STATES[state]]),
     );
 }
 

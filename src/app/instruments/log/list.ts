@@ -67,7 +67,7 @@ function entriesMarks(list: List, { x, y: top, width, height }: Box, row: number
   return chosen(list, height, row + GAP).flatMap((entry, i, shown) => {
     const left = entry.at - (shown[i - 1]?.at ?? Infinity) - 1;
     const fold = { x: x + width / 2, y: y + FOLD / 2 - GAP / 2 };
-    const marks = left > 0 ? [text(`${String(left)} more`, fold, { size: 12, align: 'middle' })] : [];
+    const marks = left > 0 ? [text(`${left} more`, fold, { size: 12, align: 'middle' })] : [];
     const at = { x, y: y + (left > 0 ? FOLD : 0) };
     y = at.y + row + GAP;
     return [...marks, group(entry.at, at, entryMarks(entry, width, row))];

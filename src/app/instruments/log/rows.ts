@@ -186,7 +186,7 @@ function rowMarks(row: Row, grid: Grid, height: number, width: number): Mark[] {
   const cells = grid.columns.flatMap((column, i) => {
     const own = columnAt(grid, i);
     const at = { x: own.x, y: 0 };
-    if (isFold(column)) return group(`fold ${String(i)}`, at, foldMarks(row, column, own, height));
+    if (isFold(column)) return group(`fold ${i}`, at, foldMarks(row, column, own, height));
     const entry = row.entries.find((one) => one.at === column.from);
     return entry ? group(entry.at, at, entryMarks(entry, own, height)) : [];
   });

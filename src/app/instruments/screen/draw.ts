@@ -28,7 +28,7 @@ function itemsMarks(items: readonly Item[], { x, y: top, width, height }: Box): 
     if (!kept.includes(item)) return [];
     const [at, drawn] = [{ x, y }, drawItem(item, width)];
     y += drawn.height + GAP;
-    return group(item.id ?? `place ${String(i)}`, at, drawn.marks);
+    return group(item.id ?? `place ${i}`, at, drawn.marks);
   });
 }
 

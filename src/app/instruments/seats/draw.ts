@@ -137,7 +137,7 @@ export const drawer: Drawer<Seats> = {
       if (!seat) return [];
       const does = seat.waitsFor === undefined ? 'has worked' : `has waited for ${seat.waitsFor}`;
       const whom = seat.look === 'gone' ? ', for a caller who has given up' : '';
-      return `The ${data.word} ${String(i + 1)} ${does} for ${formatSince(nowUs - seat.sinceUs)}${whom}.`;
+      return `The ${data.word} ${i + 1} ${does} for ${formatSince(nowUs - seat.sinceUs)}${whom}.`;
     }),
   ],
 };

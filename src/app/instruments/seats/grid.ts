@@ -77,8 +77,8 @@ function wallMarks({ wall, word, seats }: Seats, walled: Box, below: number): Ma
     wall === 'none'
       ? ['no bulkhead: one pool for all', 'no bulkhead']
       : [
-          `bulkhead: at most ${String(wall.seats)} for ${wall.around}`,
-          `at most ${String(wall.seats)} for ${wall.around}`,
+          `bulkhead: at most ${wall.seats} for ${wall.around}`,
+          `at most ${wall.seats} for ${wall.around}`,
           'bulkhead',
         ];
   const rest =
@@ -128,7 +128,7 @@ export function gridOf(data: Seats, room: Size, nowUs: number): Grid {
           y: top + (Math.floor(i / across) + 0.5) * pitch,
         };
         return group(
-          `seat ${String(b)} ${String(i)}`,
+          `seat ${b} ${i}`,
           middle,
           seatMarks(seat, size, nowUs, data.taken >= NEARLY * data.count),
         );

@@ -51,13 +51,7 @@ export function envelopesMarks(
   const y = bar + gap + size.height / 2 - 2;
   const barOf = (slot: Slot | undefined, middle: number, high: number): Mark[] =>
     slot
-      ? [
-          group(
-            `slot ${String(slot.id)}`,
-            { x: width / 2, y: middle },
-            slotMarks(slot, { width, height: high }),
-          ),
-        ]
+      ? [group(`slot ${slot.id}`, { x: width / 2, y: middle }, slotMarks(slot, { width, height: high }))]
       : [];
   const marks = shown.flatMap((envelope, i) => {
     const [x, paint] = [((i + 0.5) * width) / shown.length, { stroke: 'ink2', thick: 2 } as const];
@@ -85,7 +79,7 @@ export function envelopesMarks(
       align: 'middle',
     });
     return [
-      group(`envelope ${String(i)}`, { x, y }, envelopeMarks(envelope, size)),
+      group(`envelope ${i}`, { x, y }, envelopeMarks(envelope, size)),
       ...(isHigh ? [...arrow, ...note] : []),
     ];
   });

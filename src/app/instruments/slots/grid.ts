@@ -52,7 +52,7 @@ export function gridMarks(slots: readonly Slot[], more: number, room: Box, wides
         const size = { width: wide * spanOf(slot) - GAP, height: high - GAP };
         x += size.width + GAP;
         const at = { x: x - GAP - size.width / 2, y: top + i * high + size.height / 2 };
-        return group(`slot ${String(slot.id)}`, at, slotMarks(slot, size));
+        return group(`slot ${slot.id}`, at, slotMarks(slot, size));
       });
     });
     const at = { x: room.x + wide * spansOf(rows) + 2, y: room.y + room.height / 2 };
@@ -69,7 +69,7 @@ export function columnMarks(slots: readonly Slot[], columns: number, { width, he
     const slot = slots.find(({ column }) => column === columns - count + i);
     const at = { x: ((i + 0.5) * width) / count, y: height / 2 };
     return slot
-      ? group(`slot ${String(slot.id)}`, at, slotMarks(slot, size))
+      ? group(`slot ${slot.id}`, at, slotMarks(slot, size))
       : box(around(at, 12, 2), 1, { fill: 'line2' });
   });
 }

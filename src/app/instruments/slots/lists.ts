@@ -37,11 +37,7 @@ function listMarks(list: List, size: number, rows: number, { x, y, width }: Box)
     ...fitted([note], { x: x + beside, y: y + 11 }, width - beside, { size: width > 360 ? 15 : 13 }),
     ...pieces.slice(0, places.length).map((piece, i) => {
       const { x: left = 0, row = 0 } = places[i] ?? {};
-      return group(
-        `${String(y)} ${String(i)}`,
-        { x: x + left, y: middleOf(row) },
-        pieceMarks(piece, size, width),
-      );
+      return group(`${y} ${i}`, { x: x + left, y: middleOf(row) }, pieceMarks(piece, size, width));
     }),
     ...(fits || rows === 0
       ? []

@@ -47,7 +47,7 @@ function outMarks(out: Shelf['out'], width: number, y: number): Mark[] {
   const marks = shown.map((slot, i): Mark => {
     const at = { x: width - (shown.length - i - 0.5) * pitch, y };
     return {
-      ...group(`slot ${String(slot.id)}`, at, slotMarks(slot, size)),
+      ...group(`slot ${slot.id}`, at, slotMarks(slot, size)),
       turn: i === shown.length - 1 ? 8 : 0,
     };
   });
@@ -67,7 +67,7 @@ function readMarks(reads: Shelf['reads'], width: number, top: number): Mark[] {
       x: (i + 0.5) * (width / Math.max(shown.length, Math.min(12, Math.floor(width / pitch)))),
       y: top + 42,
     };
-    return group(`read ${String(read.id)}`, at, [...pieceMarks(read), end]);
+    return group(`read ${read.id}`, at, [...pieceMarks(read), end]);
   });
   return [
     ...fitted(
@@ -106,17 +106,13 @@ function boardMarks(slots: readonly Slot[], shelf: Shelf, { width, height }: Siz
   const spare = (height - ends - out - reads - high * boards) / 3;
   const [wide, top] = [width / across, ends + spare];
   const free = Array.from({ length: Math.max(0, shelf.places - slots.length) }, (_, i): Slot => ({
-    id: `free ${String(i)}`,
+    id: `free ${i}`,
     title: 'free',
     state: 'absent',
   }));
   const places = [...slots, ...free].map((slot, i) => {
     const at = { x: ((i % across) + 0.5) * wide, y: top + (Math.floor(i / across) + 0.5) * high - 3 };
-    return group(
-      `slot ${String(slot.id)}`,
-      at,
-      slotMarks(slot, { width: wide - GAP / 2, height: high - GAP }),
-    );
+    return group(`slot ${slot.id}`, at, slotMarks(slot, { width: wide - GAP / 2, height: high - GAP }));
   });
   const floor = top + high * boards;
   return [

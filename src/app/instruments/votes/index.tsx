@@ -13,7 +13,7 @@ interface VoteRowProps extends VoteSeats {
 export function VoteRow({ seats, voters, needs, colour, size }: VoteRowProps) {
   const style: CSSProperties & Record<'--term' | '--size', string> = {
     '--term': colour,
-    '--size': `${String(size)}px`,
+    '--size': `${size}px`,
   };
   const counted = seats.filter(({ state }) => state === 'counted').map(({ id }) => id);
   return (

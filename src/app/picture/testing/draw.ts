@@ -13,12 +13,12 @@ const MARGIN = 24;
 const HEADING = 40;
 
 const text = (x: number, y: number, size: number, words: string, end = 'start'): string =>
-  `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" font-size="${String(size)}" text-anchor="${end}">${words}</text>`;
+  `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" font-size="${size}" text-anchor="${end}">${words}</text>`;
 
 /** The numbers are invented, their sizes are those of the page. */
 function drawCard(card: Card, isSource: boolean): string {
   const { x, y, width, height, level, id } = card;
-  const box = `<rect x="${x.toFixed(1)}" y="${y.toFixed(1)}" width="${width.toFixed(1)}" height="${String(height)}" rx="10" fill="#fff" stroke="${isSource ? '#0b6aa8' : '#b9b3a4'}"/>`;
+  const box = `<rect x="${x.toFixed(1)}" y="${y.toFixed(1)}" width="${width.toFixed(1)}" height="${height}" rx="10" fill="#fff" stroke="${isSource ? '#0b6aa8' : '#b9b3a4'}"/>`;
   const [middle, right] = [x + width / 2, x + width - 14];
   if (level === 'tile')
     return `${box}${text(middle, y + 20, 15, id, 'middle')}${text(middle, y + 46, 24, isSource ? '37 1' : '96', 'middle')}${text(middle, y + 64, 12, 'ms', 'middle')}`;
@@ -32,7 +32,7 @@ function drawCard(card: Card, isSource: boolean): string {
   }
   const word =
     width >= 176
-      ? text(right, y + 26, 12, level === 'team' ? `×${String(card.nodes.length)}` : '51 % busy', 'end')
+      ? text(right, y + 26, 12, level === 'team' ? `×${card.nodes.length}` : '51 % busy', 'end')
       : '';
   const size = isSource && height >= 120 ? 36 : 28;
   const number = text(x + 16, y + 44 + size / 2 + 4, size, isSource ? '377   16' : '104');
@@ -45,8 +45,8 @@ function drawPicture({ title, nodes, room, picture }: Drawn): string {
   const height = Math.max(room.height, picture.height);
   const corner = room.corner ?? { width: 0, height: 0 };
   const parts = [
-    `<rect width="${String(room.width)}" height="${height.toFixed(1)}" fill="#f5f3ee"/>`,
-    `<rect y="${String(room.height - corner.height)}" width="${String(corner.width)}" height="${String(corner.height)}" fill="#e4dfd2"/>`,
+    `<rect width="${room.width}" height="${height.toFixed(1)}" fill="#f5f3ee"/>`,
+    `<rect y="${room.height - corner.height}" width="${corner.width}" height="${corner.height}" fill="#e4dfd2"/>`,
     ...picture.frames.map(({ shape, x, y, width, height: high }) =>
       shape === 'ring'
         ? `<ellipse cx="${(x + width / 2).toFixed(1)}" cy="${(y + high / 2).toFixed(1)}" rx="${(width / 2).toFixed(1)}" ry="${(high / 2).toFixed(1)}" fill="none" stroke="#cfc9ba"/>`
@@ -63,7 +63,7 @@ function drawPicture({ title, nodes, room, picture }: Drawn): string {
     ),
   ];
   const bars = picture.cards.filter(({ bar }) => bar).length;
-  const says = `${title}${picture.pans ? ' PANS' : ''} · bars ${String(bars)}/${String(picture.cards.length)}`;
+  const says = `${title}${picture.pans ? ' PANS' : ''} · bars ${bars}/${picture.cards.length}`;
   return `${text(0, -12, 20, says)}${parts.join('')}`;
 }
 
@@ -76,11 +76,9 @@ export function drawSheet(drawn: readonly Drawn[], across: number): string {
   for (let first = 0; first < drawn.length; first += across) {
     const row = drawn.slice(first, first + across);
     for (const [i, one] of row.entries())
-      groups.push(
-        `<g transform="translate(${String(i * pitch + MARGIN)},${String(y + HEADING)})">${drawPicture(one)}</g>`,
-      );
+      groups.push(`<g transform="translate(${i * pitch + MARGIN},${y + HEADING})">${drawPicture(one)}</g>`);
     y += Math.max(...row.map(heightOf)) + HEADING + MARGIN;
   }
   const width = pitch * Math.min(across, drawn.length);
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${String(width)} ${y.toFixed(0)}" width="${String(width)}" height="${y.toFixed(0)}" font-family="Inter,Arial,sans-serif" font-weight="600" fill="#1b2230"><rect width="100%" height="100%" fill="#fff"/>${groups.join('')}</svg>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${y.toFixed(0)}" width="${width}" height="${y.toFixed(0)}" font-family="Inter,Arial,sans-serif" font-weight="600" fill="#1b2230"><rect width="100%" height="100%" fill="#fff"/>${groups.join('')}</svg>`;
 }

@@ -79,9 +79,7 @@ export function flawsOf(
     for (const [i, curve] of (curves ?? []).entries()) {
       const before = curves?.[i - 1];
       if (before && Math.hypot(before.to.x - curve.from.x, before.to.y - curve.from.y) > TOUCH)
-        found.push(
-          `a way is torn at ${String(Math.round(curve.from.x))}, ${String(Math.round(curve.from.y))}`,
-        );
+        found.push(`a way is torn at ${Math.round(curve.from.x)}, ${Math.round(curve.from.y)}`);
     }
   }
   return found;

@@ -25,7 +25,7 @@ function guarantee(
 function anomaly(atUs: number, ...requests: readonly number[]): ShownAnomaly {
   const events = requests.map((request) => ({
     request,
-    session: `c/${String(request)}`,
+    session: `c/${request}`,
     kind: 'read' as const,
     key: 0,
     value: null,

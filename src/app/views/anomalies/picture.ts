@@ -20,7 +20,7 @@ export function standingOf({ promised, count }: ShownGuarantee): Standing {
 }
 
 export function sayStanding(guarantee: ShownGuarantee): string {
-  const times = `${String(guarantee.count)}×`;
+  const times = `${guarantee.count}×`;
   return { kept: 'kept', broken: `broken ${times}`, seen: `violated ${times}`, unseen: '–' }[
     standingOf(guarantee)
   ];
@@ -43,7 +43,7 @@ function titleOf({ title }: ShownGuarantee): string {
 
 /** An operation in words: `c/2 wrote 31 at s1`. */
 export function sayEvent({ session, kind, value, replica }: AnomalyEvent): string {
-  return `${session} ${kind === 'read' ? 'read' : 'wrote'} ${String(value ?? 'nothing')} at ${replica}`;
+  return `${session} ${kind === 'read' ? 'read' : 'wrote'} ${value ?? 'nothing'} at ${replica}`;
 }
 
 /** The anomaly to show first: it has the fewest operations, and is the newest of these. */

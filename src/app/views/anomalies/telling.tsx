@@ -53,7 +53,7 @@ export function Telling({
             key={event.request}
             size="small"
             look={event.request === request ? 'chosen' : 'plain'}
-            title={`Goes to ${formatMoment(event.toldUs)}, key ${String(event.key)}`}
+            title={`Goes to ${formatMoment(event.toldUs)}, key ${event.key}`}
             onClick={() => {
               onEvent(event);
             }}

@@ -45,7 +45,7 @@ function Bars({ chart }: { chart: ChartSpec }) {
       <p>{says}</p>
       <div className={styles.plot}>
         <span>{top.toLocaleString('en')} attempts</span>
-        <svg viewBox={`0 0 ${String(STEPS)} 1`} preserveAspectRatio="none" aria-hidden="true">
+        <svg viewBox={`0 0 ${STEPS} 1`} preserveAspectRatio="none" aria-hidden="true">
           {bars.map(({ x, all, refused }) => (
             <g key={x}>
               <rect className={styles.taken} x={x} y={1 - all / top} width={0.85} height={all / top} />

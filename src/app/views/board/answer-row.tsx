@@ -29,9 +29,7 @@ export function AnswerRow({ of, isNarrow }: { of: string | null; isNarrow: boole
         <small>{title}</small>
         <span>
           <b>{id}</b> has received {from.length}
-          {from.length < needs
-            ? ` of ${String(needs)} ${noun[1]}`
-            : ` ${noun[from.length === 1 ? 0 : 1]}: enough`}
+          {from.length < needs ? ` of ${needs} ${noun[1]}` : ` ${noun[from.length === 1 ? 0 : 1]}: enough`}
         </span>
       </p>
       {size >= 22 && <VoteRow seats={seats} voters={voters} needs={needs} colour="var(--acc)" size={size} />}

@@ -69,7 +69,7 @@ function Drawn({ all, of }: { all: Table; of: string | null }) {
       data-words={hasWords || undefined}
       data-stepping={isStepping || undefined}
       data-narrow={layout?.isNarrow === true || undefined}
-      style={{ ['--wanted' as string]: `${String(wantedHeight(all))}px` }}
+      style={{ ['--wanted' as string]: `${wantedHeight(all)}px` }}
     >
       <header>
         <h2>{title}</h2>{' '}

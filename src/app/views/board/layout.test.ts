@@ -51,7 +51,7 @@ describe('the layout', () => {
     [50, 1216, 300],
     [50, 343, 340],
   ])('holds %i rows and columns in %i × %i px', (count, width, height) => {
-    const ids = Array.from({ length: count }, (_, i) => `m${String(i)}`);
+    const ids = Array.from({ length: count }, (_, i) => `m${i}`);
     const table = { frame: frameOf(ids), rows: ids.map((name) => ({ name, marks: [] })) };
     const { left, top, cellW, cellH, edgeW } = layoutOf(table, width, height);
     expect(Math.min(cellW, cellH)).toBeGreaterThan(4);

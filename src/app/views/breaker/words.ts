@@ -18,11 +18,11 @@ type Facts = Pick<BreakerView, 'mode' | 'sinceUs' | 'calls' | 'failed' | 'permit
 export function sayNow({ mode, sinceUs, calls, failed, permitsUsed }: Facts, nowUs: number): string {
   switch (mode) {
     case 'closed':
-      return calls === 0 ? 'no calls counted yet' : `${String(failed)} of the last ${String(calls)} failed`;
+      return calls === 0 ? 'no calls counted yet' : `${failed} of the last ${calls} failed`;
     case 'open':
       return `for ${(Math.max(0, nowUs - sinceUs) / 1e6).toFixed(1)} s now`;
     case 'halfOpen':
-      return `${String(permitsUsed)} on trial, ${String(failed)} failed`;
+      return `${permitsUsed} on trial, ${failed} failed`;
     case 'forcedOpen':
       return 'held open by you';
     case 'disabled':

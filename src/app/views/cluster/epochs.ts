@@ -7,7 +7,7 @@ const COLOURS = 8;
 
 /** The CSS variable for the colour of a term. Term 0, before the first election, has the colour of secondary text. */
 export function epochToken(epoch: number): string {
-  return epoch < 1 ? '--ink3' : `--r${String(((epoch - 1) % COLOURS) + 1)}`;
+  return epoch < 1 ? '--ink3' : `--r${((epoch - 1) % COLOURS) + 1}`;
 }
 
 /** The colour of a term as a CSS value. */

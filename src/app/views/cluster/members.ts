@@ -53,11 +53,11 @@ export function largestGroup(nodes: readonly OpenedNode[], glances: readonly Gla
 /** The leaders in words. Two leaders of different terms are both named. */
 export function sayLeaders(members: readonly Member[], word = 'term', leader = 'leader'): string {
   const leaders = members.filter(({ mode }) => mode?.id === 'leader');
-  const named = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${word} ${String(epoch)}`));
+  const named = leaders.map(({ id, epoch }) => (epoch === null ? id : `${id} in ${word} ${epoch}`));
   if (named.length === 0) return members.some(({ mode }) => mode?.id === 'follower') ? `No ${leader}` : '';
   if (named.length === 1)
     return `${named.join('')} leads`.replace(/^(\S+) in (\w+ \d+) leads$/, '$1 leads $2');
-  return `${String(named.length)} ${leader.replace(/y$/, 'ie')}s: ${named.join(', ')}`;
+  return `${named.length} ${leader.replace(/y$/, 'ie')}s: ${named.join(', ')}`;
 }
 
 /** The votes of a candidate in words: `2 of 5 votes, s4 refused`. Empty for all who stand in no election. */
@@ -67,6 +67,6 @@ export function sayVotes({ votes }: Member): string {
     votes.filter(({ vote }) => vote === wanted).map(({ voter }) => voter);
   const granted = of('granted').length;
   const refused = of('refused');
-  const says = `${String(granted)} of ${counted(votes.length, 'vote')}`;
+  const says = `${granted} of ${counted(votes.length, 'vote')}`;
   return refused.length === 0 ? says : `${says}, ${refused.join(', ')} refused`;
 }

@@ -20,7 +20,7 @@ export function useLook<T extends RequestType>(
   const opened = useLab((state) => state.opened);
   const running = useLab((state) => state.life === 'running');
   const moment = useLab((state) =>
-    state.life === 'running' ? '' : `${String(state.position.events)} ${String(state.position.us)}`,
+    state.life === 'running' ? '' : `${state.position.events} ${state.position.us}`,
   );
   const log = useLab((state) => state.log);
   const text = JSON.stringify(ask);

@@ -56,7 +56,7 @@ export function ManySeedsBar() {
       </label>
       <span className={styles.note}>
         {manySeeds
-          ? `Seeds 1 to ${String(manySeeds.seeds)}, each up to ${formatSince(manySeeds.untilUs)}. Bands on the charts show the range of nine of ten seeds.`
+          ? `Seeds 1 to ${manySeeds.seeds}, each up to ${formatSince(manySeeds.untilUs)}. Bands on the charts show the range of nine of ten seeds.`
           : 'Repeats the run with other seeds, in the background.'}
       </span>
     </div>

@@ -36,7 +36,7 @@ export function View() {
       <p>
         {sayRule(picture)}
         {isSplit && ' The table counts those on the larger side of the partition.'}
-        {keys > MOST_KEYS && ` These are the first ${String(MOST_KEYS)} keys.`}
+        {keys > MOST_KEYS && ` These are the first ${MOST_KEYS} keys.`}
       </p>
     </Aside>
   );

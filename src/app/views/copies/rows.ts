@@ -26,7 +26,7 @@ export function rowsOf(picture: CopiesPicture, out: readonly string[]): CopiesRo
 
 function reserveOf({ read, write, isSloppy }: CopiesPicture, left: number): Pick<CopiesRow, 'says' | 'tone'> {
   const spare = left - Math.max(read, write);
-  if (spare > 0) return { says: `${String(spare)} to spare`, tone: 'calm' };
+  if (spare > 0) return { says: `${spare} to spare`, tone: 'calm' };
   if (spare === 0) return { says: 'none to spare', tone: 'warn' };
   if (isSloppy) return { says: 'needs stand-ins', tone: 'warn' };
   if (left >= read) return { says: 'writes fail', tone: 'bad' };
@@ -36,6 +36,6 @@ function reserveOf({ read, write, isSloppy }: CopiesPicture, left: number): Pick
 export function sayRule({ read, write, replicas }: CopiesPicture): string {
   const copies = String(replicas[0]?.length ?? 0);
   return read === write
-    ? `A request needs ${String(read)} of the ${copies} copies of its key.`
-    : `Of the ${copies} copies of a key, a read needs ${String(read)} and a write ${String(write)}.`;
+    ? `A request needs ${read} of the ${copies} copies of its key.`
+    : `Of the ${copies} copies of a key, a read needs ${read} and a write ${write}.`;
 }

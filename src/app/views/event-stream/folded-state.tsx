@@ -38,7 +38,7 @@ export function FoldedState({ part, readers }: { part: StreamPicture; readers: r
       </dl>
       <p>
         {sayReplay(state)}
-        {event && ` Position ${String(event.position)} in the store${byWhom(event.command)}.`}
+        {event && ` Position ${event.position} in the store${byWhom(event.command)}.`}
       </p>
       {event && event.written !== '' && (
         <p>
@@ -51,7 +51,7 @@ export function FoldedState({ part, readers }: { part: StreamPicture; readers: r
           {readers.map(({ id, version }) => (
             <li key={id}>
               <span className={styles.reader}>{id}</span>{' '}
-              {version === lastVersion ? 'knows all' : `knows ${String(version)} of ${String(lastVersion)}`}
+              {version === lastVersion ? 'knows all' : `knows ${version} of ${lastVersion}`}
             </li>
           ))}
         </ul>
@@ -61,5 +61,5 @@ export function FoldedState({ part, readers }: { part: StreamPicture; readers: r
 }
 
 function byWhom(command: number): string {
-  return command > 0 ? `, by request ${String(command)}` : '';
+  return command > 0 ? `, by request ${command}` : '';
 }

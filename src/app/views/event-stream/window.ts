@@ -13,7 +13,7 @@ export function topOf(version: number): number {
 
 /** The id of an event's row in the document. */
 export function rowId(version: number): string {
-  return `event-${String(version)}`;
+  return `event-${version}`;
 }
 
 /** The first event and the number of events to show, with a few more around the visible ones. */

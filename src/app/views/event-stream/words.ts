@@ -25,7 +25,7 @@ export function sayTime(atUs: number): string {
 
 /** The schema in which an event was written, and the newest schema if the event is converted to it. */
 export function saySchema({ schema, written }: ShownEvent, newest: number): string {
-  return written === '' ? `v${String(schema)}` : `v${String(schema)} → v${String(newest)}`;
+  return written === '' ? `v${schema}` : `v${schema} → v${newest}`;
 }
 
 /** The complete description of a row, for screen readers. */
@@ -37,11 +37,9 @@ export function sayEvent(
 ): string {
   const { version, type, text, atUs, schema, written } = event;
   return [
-    `${String(version)}: ${type}${text === '' ? '' : ` ${text}`}`,
+    `${version}: ${type}${text === '' ? '' : ` ${text}`}`,
     atUs < 0 ? 'before the start' : `at ${formatMoment(atUs)}`,
-    written === ''
-      ? `schema ${String(schema)}`
-      : `written in schema ${String(schema)}, read in ${String(newest)}`,
+    written === '' ? `schema ${schema}` : `written in schema ${schema}, read in ${newest}`,
     isSnapshot ? 'snapshot here' : '',
     readers.length > 0 ? `${readers.join(' and ')} ${readers.length > 1 ? 'are' : 'is'} here` : '',
   ]
@@ -52,9 +50,9 @@ export function sayEvent(
 /** Tells how the state was computed: `from the snapshot at 100 and 12 events`. */
 export function sayReplay({ version, snapshot, replayed }: FoldedState): string {
   if (version === 0) return 'Before the first event.';
-  const events = `${String(replayed)} ${replayed === 1 ? 'event' : 'events'}`;
+  const events = `${replayed} ${replayed === 1 ? 'event' : 'events'}`;
   if (snapshot === 0) return `Replayed: ${events}, from the first.`;
   return replayed === 0
-    ? `The snapshot at ${String(snapshot)}, nothing to replay.`
-    : `Replayed: ${events} after the snapshot at ${String(snapshot)}.`;
+    ? `The snapshot at ${snapshot}, nothing to replay.`
+    : `Replayed: ${events} after the snapshot at ${snapshot}.`;
 }

@@ -25,7 +25,7 @@ export function Editor({
   const line = lineOf(draft);
   const token = tokenIn(draft);
   const isTooLong = line.length > LONGEST;
-  const tooLong = `A request has at most ${String(LONGEST)} characters.`;
+  const tooLong = `A request has at most ${LONGEST} characters.`;
   return (
     <>
       <label className={styles.field}>

@@ -88,7 +88,7 @@ function Dots({ picture: { follows, pullCost }, size }: { picture: FollowPlanePi
       <text x={(EDGE.left + right) / 2} y={size.height - 4} textAnchor="middle">
         How often the author posts
       </text>
-      <text transform={`translate(13 ${String(bottom / 2)}) rotate(-90)`} textAnchor="middle">
+      <text transform={`translate(13 ${bottom / 2}) rotate(-90)`} textAnchor="middle">
         How often the reader looks
       </text>
       <path

@@ -65,8 +65,7 @@ export function arcPath({ from, to }: { from: number; to: number }, inner: numbe
     placeAt(end, inner),
     placeAt(from, inner),
   ].map(({ x, y }) => `${digits(x)} ${digits(y)}`);
-  const arc = (radius: number, sweep: number): string =>
-    `A${String(radius)} ${String(radius)} 0 ${String(large)} ${String(sweep)}`;
+  const arc = (radius: number, sweep: number): string => `A${radius} ${radius} 0 ${large} ${sweep}`;
   return `M${a ?? ''}${arc(outer, 1)} ${b ?? ''}L${c ?? ''}${arc(inner, 0)} ${d ?? ''}Z`;
 }
 

@@ -17,7 +17,7 @@ export interface LookupStep {
 export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
   const { points, pointOwners, positions, hash, title, ids } = picture;
   const position = positions[key] ?? 0;
-  const name = `key-${String(key)}`;
+  const name = `key-${key}`;
   const owner = ownerOf(picture, key);
   const none = { point: -1, low: 0, high: 0 };
   const hashed = { ...none, words: `${hashTitle(hash)} of ${name} is ${hex(position)}.` };
@@ -27,14 +27,14 @@ export function lookupSteps(picture: RingPicture, key: number): LookupStep[] {
     next = before ? middle + 1 : middle;
     const at = `${hex(points[middle] ?? 0)} of ${ids[pointOwners[middle] ?? -1] ?? ''}`;
     const turn = before ? 'is before the key: search after it' : 'does: search before it for an earlier one';
-    const words = `${counted(high - low, 'point')} left. Does point ${String(middle)} come at or after the key? ${at} ${turn}.`;
+    const words = `${counted(high - low, 'point')} left. Does point ${middle} come at or after the key? ${at} ${turn}.`;
     return { words, point: middle, low, high };
   });
   const found = next === points.length ? 0 : next;
   const round =
     next === points.length
       ? 'No point comes after the key, so continue at point 0'
-      : `Point ${String(found)} is the first`;
+      : `Point ${found} is the first`;
   return [
     hashed,
     ...searched,

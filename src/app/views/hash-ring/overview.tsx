@@ -65,7 +65,7 @@ function spotted(looks: Looks, { nodes, tone }: Spot): Looks {
   const colourOf = (id: string, place: number): string =>
     nodes.includes(id)
       ? `var(--${tone})`
-      : `color-mix(in srgb, var(--ink2) ${String(22 + ((place * 3) % 7) * 7)}%, var(--ground))`;
+      : `color-mix(in srgb, var(--ink2) ${22 + ((place * 3) % 7) * 7}%, var(--ground))`;
   return new Map([...looks].map(([id, look], place) => [id, { ...look, colour: colourOf(id, place) }]));
 }
 

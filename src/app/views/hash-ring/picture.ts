@@ -25,14 +25,14 @@ export function sayMove({ last, keys, ids, before }: RingPicture): string {
   const moved = `${last.why}: ${formatNumber(last.moved)} of ${formatNumber(keys)} keys moved, ${percent(last.moved / keys)}.`;
   const n = Math.max(last.nodesBefore, ids.length);
   const byOne = Math.abs(last.nodesBefore - ids.length) === 1 && before !== null;
-  return byOne ? `${moved} Expected: 1/${String(n)} = ${percent(1 / n)}.` : moved;
+  return byOne ? `${moved} Expected: 1/${n} = ${percent(1 / n)}.` : moved;
 }
 
 /** The keys that the same change moves under modulo; empty when the change was not a single node. */
 export function sayModulo({ last, ids }: RingPicture): string {
   if (last === null || Math.abs(last.nodesBefore - ids.length) !== 1) return '';
   const n = Math.max(last.nodesBefore, ids.length);
-  return `Modulo n: ${String(n - 1)}/${String(n)} = ${percent(1 - 1 / n)}.`;
+  return `Modulo n: ${n - 1}/${n} = ${percent(1 - 1 / n)}.`;
 }
 
 /** Describes how evenly the keys are distributed. */
@@ -65,7 +65,7 @@ const COLOURS = 8;
 
 export function lookOf(place: number): NodeLook {
   if (place < 0) return { colour: 'var(--ink3)', second: false };
-  return { colour: `var(--r${String((place % COLOURS) + 1)})`, second: place >= COLOURS };
+  return { colour: `var(--r${(place % COLOURS) + 1})`, second: place >= COLOURS };
 }
 
 /** A hash that is small enough to do the sum. */
@@ -75,7 +75,7 @@ const EXAMPLE = 26;
 export function sayFormula({ scheme, ids }: RingPicture): string {
   if (scheme !== 'modulo' || ids.length === 0) return 'A formula picks\nthe owner of each key';
   const rest = EXAMPLE % ids.length;
-  return `A key with hash ${String(EXAMPLE)}:\n${String(EXAMPLE)} modulo ${String(ids.length)} = ${String(rest)},\nso ${ids[rest] ?? ''} owns it`;
+  return `A key with hash ${EXAMPLE}:\n${EXAMPLE} modulo ${ids.length} = ${rest},\nso ${ids[rest] ?? ''} owns it`;
 }
 
 /** The nodes that stand out, and the one number of the ring. */

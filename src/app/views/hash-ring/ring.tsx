@@ -39,7 +39,7 @@ export function Ring({
       <text className={styles.middle} y={12}>
         {ids.length === members.length
           ? counted(ids.length, 'node')
-          : `${String(ids.length)} of ${counted(members.length, 'node')}`}
+          : `${ids.length} of ${counted(members.length, 'node')}`}
       </text>
       <text className={styles.middle} y={36}>
         {picture.points === null
@@ -51,7 +51,7 @@ export function Ring({
 }
 
 function inWords({ title, ids, keys, shares }: RingPicture): string {
-  const parts = ids.map((id, place) => `${id} ${String(shares.counts[place] ?? 0)}`);
+  const parts = ids.map((id, place) => `${id} ${shares.counts[place] ?? 0}`);
   return `${title}: ${counted(keys, 'key')} on ${counted(ids.length, 'node')}. ${parts.join(', ')}.`;
 }
 
@@ -178,7 +178,7 @@ const Dot = memo(function Dot(props: {
           <circle r={size} style={paint} />
         )}
       </g>
-      <title>{`key-${String(name)}: ${from === '' ? '' : `from ${from} to `}${owner}${cold ? ', not read there yet' : ''}`}</title>
+      <title>{`key-${name}: ${from === '' ? '' : `from ${from} to `}${owner}${cold ? ', not read there yet' : ''}`}</title>
     </g>
   );
 });

@@ -17,8 +17,7 @@ export function linesOf(answers: readonly VoteAnswer[], lines: number, candidate
   const sharing = Math.max(1, answers.length - lines + 1);
   const groups = [answers.slice(0, sharing), ...answers.slice(sharing).map((answer) => [answer])];
   const markOf = (isYes: boolean, to: readonly string[]): AnswerLine['marks'] => {
-    const names =
-      to.length > MOST_NAMES ? `${String(to.length)} ${isYes ? 'servers' : 'others'}` : to.join(' ');
+    const names = to.length > MOST_NAMES ? `${to.length} ${isYes ? 'servers' : 'others'}` : to.join(' ');
     return to.length === 0 ? [] : [{ isYes, text: isYes ? names : candidates === 1 ? 'no' : `not ${names}` }];
   };
   return groups.map((group) => {

@@ -156,7 +156,7 @@ function Card({ logs, window, named, election, size, onScroll }: CardProps) {
   const style = Object.fromEntries(
     Object.entries({ padding, topH, footH, headW, tailW, pitch }).map(([name, px]) => [
       `--${name}`,
-      `${String(px)}px`,
+      `${px}px`,
     ]),
   );
   return (

@@ -17,7 +17,7 @@ function log(id: string, terms: readonly number[], more: Partial<NodeLog> = {}):
     epoch: Math.max(0, ...terms),
     entries: terms.map((epoch, i) => {
       const index = snapshotIndex + i + 1;
-      return { index, epoch, text: 'write', short: `${String(epoch)}.${String(index)}` };
+      return { index, epoch, text: 'write', short: `${epoch}.${index}` };
     }),
     followers: [],
     ...more,

@@ -73,12 +73,12 @@ export const STATE_WORDS: Readonly<Record<ShownEntry['state'], string>> = {
 };
 
 function shownEntry(log: NodeLog, at: number, logs: readonly NodeLog[], word: string): ShownEntry | null {
-  if (at <= log.snapshotIndex) return { at, state: 'settled', says: `${String(at)}: in a snapshot` };
+  if (at <= log.snapshotIndex) return { at, state: 'settled', says: `${at}: in a snapshot` };
   const source = logs.find(({ id }) => id === log.takesFrom);
   const entry = entryOf(at <= log.lastIndex ? log : source, at);
   if (!entry) return null;
   const state = at <= log.lastIndex ? stateOf(log, entry, logs) : 'due';
-  const says = `${String(at)}: ${entry.text}, ${word} ${String(entry.epoch)}, ${STATE_WORDS[state]}`;
+  const says = `${at}: ${entry.text}, ${word} ${entry.epoch}, ${STATE_WORDS[state]}`;
   return { at, text: entry.short, term: entry.epoch, state, says };
 }
 
@@ -101,11 +101,9 @@ export function sayLog(
   const known = leader?.followers.find((follower) => follower.id === id);
   const parts = [
     lastIndex === 0 ? 'empty' : counted(lastIndex, 'entry', 'entries'),
-    `${String(commitIndex)} known to be committed`,
-    snapshotIndex > 0 ? `${String(snapshotIndex)} in a snapshot` : '',
-    leader && known
-      ? `${leader.id} has match ${String(known.match)} and next ${String(known.next)} for it`
-      : '',
+    `${commitIndex} known to be committed`,
+    snapshotIndex > 0 ? `${snapshotIndex} in a snapshot` : '',
+    leader && known ? `${leader.id} has match ${known.match} and next ${known.next} for it` : '',
   ];
   return `Log of ${id}: ${parts.filter((part) => part !== '').join(', ')}`;
 }
@@ -120,7 +118,7 @@ export interface Named {
 /** Fields name an entry of the sender by its index and term, as `prevIndex` and `prevTerm` do, or by its zxid. */
 export function namedBy({ from, to, fields }: ShownLetter, logs: readonly NodeLog[]): Named | null {
   const ends = [from, to].flatMap((id) => logs.find((log) => log.id === id) ?? []);
-  const lineOf = ([name, value]: ShownLetter['fields'][number]): string => `${name} ${String(value)}`;
+  const lineOf = ([name, value]: ShownLetter['fields'][number]): string => `${name} ${value}`;
   const index = fields.find(([name]) => name.endsWith('Index'));
   if (index && ends.at(0)?.id === from) {
     const lines = fields.filter(([name]) => name === index[0] || name === index[0].replace('Index', 'Term'));

@@ -40,7 +40,7 @@ const MARK_COLUMNS = 2;
 /** Logs under each other that share their columns. Pointing at an entry lights its column. */
 export function Logs({ label, rows, columns, sizes, onUnfold }: LogsProps) {
   const [pointed, setPointed] = useState<number | null>(null);
-  const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${String(sizes[name])}px`]));
+  const style = Object.fromEntries(SIZES.map((name) => [`--${name}`, `${sizes[name]}px`]));
   const marked = rows.find(({ mark }) => mark)?.mark?.at;
   return (
     <div className={styles.logs} style={style}>
@@ -154,12 +154,12 @@ function Fold({ column, last, isLow, onUnfold }: FoldProps) {
       type="button"
       className={styles.fold}
       tabIndex={-1}
-      title={`Show the entries from ${String(column.from)} to ${String(column.to)}`}
+      title={`Show the entries from ${column.from} to ${column.to}`}
       onClick={() => {
         onUnfold(column);
       }}
     >
-      {column.from === 1 ? '…' : isLow ? `+${String(count)}` : `${String(count)}\nmore`}
+      {column.from === 1 ? '…' : isLow ? `+${count}` : `${count}\nmore`}
     </button>
   );
 }
@@ -200,7 +200,7 @@ function Table({ label, rows, columns }: Pick<LogsProps, 'label' | 'rows' | 'col
             <th scope="col">Log</th>
             {columns.map((column) => (
               <th key={column.from} scope="col">
-                {isFold(column) ? `${String(column.from)} to ${String(column.to)}` : column.from}
+                {isFold(column) ? `${column.from} to ${column.to}` : column.from}
               </th>
             ))}
           </tr>
@@ -211,9 +211,7 @@ function Table({ label, rows, columns }: Pick<LogsProps, 'label' | 'rows' | 'col
               <th scope="row">{row.log.headline ?? row.name}</th>
               {columns.map((column) => (
                 <td key={column.from}>
-                  {isFold(column)
-                    ? `${String(foldedOf(column, row.last))} more`
-                    : entryAt(row, column.from)?.says}
+                  {isFold(column) ? `${foldedOf(column, row.last)} more` : entryAt(row, column.from)?.says}
                 </td>
               ))}
             </tr>

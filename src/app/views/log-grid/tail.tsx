@@ -26,15 +26,15 @@ export function Tail({ log, election, sizes, hasVotes }: TailProps) {
     return (
       <p className={styles.words} data-stacked={sizes.lines > 1 || undefined}>
         <b data-tone={leads ? 'strong' : 'quiet'}>
-          {leads ? `leads ${word} ${String(epoch)}` : `in ${word} ${String(epoch)}`}
+          {leads ? `leads ${word} ${epoch}` : `in ${word} ${epoch}`}
         </b>
       </p>
     );
   }
   if (election && voter && !voter.instead) return <Vote voter={voter} election={election} sizes={sizes} />;
   const { says, why, isAsked } = voter?.instead ?? {
-    says: `${followers.length > 0 ? 'leads ' : ''}${word} ${String(epoch)}`,
-    why: `${String(commitIndex)} of ${String(lastIndex)}`,
+    says: `${followers.length > 0 ? 'leads ' : ''}${word} ${epoch}`,
+    why: `${commitIndex} of ${lastIndex}`,
     isAsked: followers.length > 0,
   };
   return (

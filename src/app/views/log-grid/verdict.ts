@@ -19,8 +19,8 @@ function breachOf(logs: readonly NodeLog[], shown: readonly number[]): string | 
     const { index, epoch, short } = entry;
     const rival = rivalOf(log, entry, sorted);
     if (rival && leads(log) + leads(rival) === 2)
-      return `The leaders ${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
-    if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${String(index)}.`;
+      return `The leaders ${log.id} and ${rival.id} have committed different entries at place ${index}.`;
+    if (rival) return `${log.id} and ${rival.id} have committed different entries at place ${index}.`;
     const right = entryOf(leader, index);
     if (leader && right?.epoch === epoch && right.short !== short)
       return `${log.id} did not check for gaps: it has ${short} where the leader ${leader.id} has ${right.short}.`;
@@ -40,8 +40,8 @@ export function verdictOf(
   const running = logs.filter(({ isUp }) => isUp).length;
   const needs = election.counts.at(0)?.needs ?? 0;
   if (running < needs) {
-    const few = `Only ${String(running)} of ${String(logs.length)} ${running === 1 ? 'runs' : 'run'}`;
-    return { text: `${few}, and ${String(needs)} are needed. No new entry can be committed.`, tone: 'warn' };
+    const few = `Only ${running} of ${logs.length} ${running === 1 ? 'runs' : 'run'}`;
+    return { text: `${few}, and ${needs} are needed. No new entry can be committed.`, tone: 'warn' };
   }
   const leader = leaderOf(logs);
   const former = election.voters.find(({ instead }) => instead?.why.startsWith('led '));

@@ -51,8 +51,8 @@ export function Counts({ election, sizes, width }: Omit<VoteProps, 'voter'> & { 
   const rest = counts.slice(shown.length);
   const others =
     rest.length > 2
-      ? `${String(rest.length)} more candidates`
-      : rest.map((count) => `${count.candidate} has ${String(hasOf(count))}`).join(', ');
+      ? `${rest.length} more candidates`
+      : rest.map((count) => `${count.candidate} has ${hasOf(count)}`).join(', ');
   const aside = note.isAlarm || others === '' ? note.says : others;
   const voters = Math.max(1, ...shown.map((count) => count.voters));
   const room = width - 2 * padding - (isNarrow ? WORDS_W - 10 : WORDS_W + tailW + 10);

@@ -91,12 +91,7 @@ function OwnCell({ row, words }: { row: LabMatrix['rows'][number]; words: LabMat
     void controller.act({ action, target, args });
     offerToPlay();
   };
-  const outcome =
-    bad > 0
-      ? `${String(bad)} ${row.badWords ?? words.bad}`
-      : good > 0
-        ? `${String(good)} ${words.good}`
-        : null;
+  const outcome = bad > 0 ? `${bad} ${row.badWords ?? words.bad}` : good > 0 ? `${good} ${words.good}` : null;
   return (
     <button
       type="button"

@@ -46,7 +46,7 @@ export const WAITING: MatrixCell = { text: 'running', tone: 'muted' };
 function shareCell(good: number, bad: number): MatrixCell | null {
   if (good === 0) return null;
   if (bad === 0) return { text: 'all', tone: 'good' };
-  return { text: `${String(good)} of ${String(good + bad)}`, tone: 'warn', ratio: good / (good + bad) };
+  return { text: `${good} of ${good + bad}`, tone: 'warn', ratio: good / (good + bad) };
 }
 
 /** @param made the numbers of `chartsOf` from the columns whose runs have ended */
@@ -60,7 +60,7 @@ export function pictureOf(matrix: LabMatrix, made: readonly (readonly number[])[
   const paid = cells(rows.length, (count, of) => ({
     text: String(count),
     tone: count > 0 ? 'warn' : 'muted',
-    ...(count > 0 && { detail: `of ${String(of)}` }),
+    ...(count > 0 && { detail: `of ${of}` }),
   }));
   return {
     title,

@@ -70,7 +70,7 @@ function Cell({ cell }: { cell: MatrixCell | null }) {
         {text}
       </b>
       {detail !== undefined && <small> {detail}</small>}
-      {ratio !== undefined && <i style={{ width: `${String(Math.min(1, ratio) * 100)}%` }} />}
+      {ratio !== undefined && <i style={{ width: `${Math.min(1, ratio) * 100}%` }} />}
     </div>
   );
 }

@@ -14,7 +14,7 @@ export function Details({ one }: { one: ShownOperation }) {
       <p>
         <strong>{sayWhat(one)}</strong>: {sayEnd(one)}
         {endedUs !== null && ` after ${formatSpan(endedUs - invokedUs)}`}.
-        {place !== null && ` Number ${String(place)} in the order of its key.`}
+        {place !== null && ` Number ${place} in the order of its key.`}
         {misfit ? ' It fits in no order.' : failing ? ' It belongs to the part that no order explains.' : ''}
       </p>
       <div className={styles.ways}>
@@ -26,7 +26,7 @@ export function Details({ one }: { one: ShownOperation }) {
             To its end, {formatMoment(endedUs)}
           </Button>
         )}
-        <WhyButton ask={{ about: 'request', request }} about={`Journey of request ${String(request)}`} />
+        <WhyButton ask={{ about: 'request', request }} about={`Journey of request ${request}`} />
       </div>
     </div>
   );

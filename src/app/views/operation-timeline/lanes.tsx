@@ -63,7 +63,7 @@ export function Lanes({
     const next = beside(operations, ids, reached, event.key);
     if (next === null) return;
     onChoose(next, false);
-    box.current?.querySelector<HTMLElement>(`[data-request='${String(next.request)}']`)?.focus();
+    box.current?.querySelector<HTMLElement>(`[data-request='${next.request}']`)?.focus();
   };
   return (
     <div

@@ -20,10 +20,10 @@ const ASKED = {
 /** An operation in words: `c1/2 read 12 under key 0`. */
 export function sayWhat({ client, kind, values, key, outcome }: ShownOperation): string {
   const verb = outcome === 'ok' ? DID[kind] : ASKED[kind];
-  if (kind === 'delete') return `${client} ${verb} key ${String(key)}`;
+  if (kind === 'delete') return `${client} ${verb} key ${key}`;
   const isUnknown = values === null || (kind === 'read' && outcome !== 'ok');
   const what = isUnknown ? '' : ` ${values.join(' and ') || 'nothing'}`;
-  return `${client} ${verb}${what} under key ${String(key)}`;
+  return `${client} ${verb}${what} under key ${key}`;
 }
 
 const ENDS: Readonly<Record<ShownOperation['outcome'], string>> = {
@@ -44,7 +44,7 @@ export function sayWhole(one: ShownOperation): string {
   return [
     `${sayWhat(one)}, ${formatMoment(invokedUs)}${until}`,
     sayEnd(one),
-    ...(place === null ? [] : [`number ${String(place)} in the order of its key`]),
+    ...(place === null ? [] : [`number ${place} in the order of its key`]),
     ...(misfit ? ['does not fit'] : failing ? ['belongs to the part that no order explains'] : []),
   ].join(', ');
 }

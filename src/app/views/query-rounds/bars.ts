@@ -36,5 +36,5 @@ export function countOf(rounds: readonly RoundLog[]): number {
 }
 
 export function sqlQueries(count: number): string {
-  return `${String(count)} SQL ${count === 1 ? 'query' : 'queries'}`;
+  return `${count} SQL ${count === 1 ? 'query' : 'queries'}`;
 }

@@ -12,9 +12,7 @@ export function Editor({ server, text, children }: { server: string; text: strin
   const [draft, setDraft] = useState(text);
   const query = draft.trim().replace(/\s+/g, ' ');
   const refusal =
-    query.length > LONGEST
-      ? `A query has at most ${String(LONGEST)} characters, not ${String(query.length)}.`
-      : null;
+    query.length > LONGEST ? `A query has at most ${LONGEST} characters, not ${query.length}.` : null;
   const run = async (): Promise<void> => {
     if (refusal !== null) return;
     await controller.act({ action: 'do', target: server, args: query === '' ? ['query'] : ['query', query] });

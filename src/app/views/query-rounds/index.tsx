@@ -69,7 +69,7 @@ function Log({ log }: { log: QueryLog }) {
           </h2>
           <ol tabIndex={0} aria-label="Answer">
             {answer.map(({ depth, text, isWrong: isOff }, line) => (
-              <li key={line} style={{ paddingLeft: `${String(depth)}ch` }}>
+              <li key={line} style={{ paddingLeft: `${depth}ch` }}>
                 {isOff ? <mark title="wrong">{text}</mark> : text}
               </li>
             ))}

@@ -15,7 +15,7 @@ export function Rounds({ log }: { log: QueryLog }) {
           <li key={index}>
             {round.statements.map(({ sql, count }, place) => (
               <p key={place} title={sql}>
-                <span>{place === 0 && `Round ${String(index + 1)}`}</span>
+                <span>{place === 0 && `Round ${index + 1}`}</span>
                 <b>{count} ×</b>
                 <code>{sql}</code>
               </p>
@@ -46,8 +46,8 @@ function Track({ round, endUs, hasFailed }: { round: RoundLog; endUs: number; ha
   const lanes = Math.max(1, ...bars.map(({ lane }) => lane + 1));
   const waitedUntilUs = bars.length < sizeOf(round) ? endUs : (bars.at(-1)?.fromUs ?? 0);
   const span = (fromUs: number, toUs: number): CSSProperties => ({
-    left: `${String((100 * fromUs) / endUs)}%`,
-    width: `${String((100 * (toUs - fromUs)) / endUs)}%`,
+    left: `${(100 * fromUs) / endUs}%`,
+    width: `${(100 * (toUs - fromUs)) / endUs}%`,
   });
   return (
     <div className={styles.track} style={{ ['--lanes' as string]: lanes }} aria-hidden="true">

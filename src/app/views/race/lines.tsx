@@ -47,7 +47,7 @@ export function Lines({ lines, title, from, to, lit, onPoint }: LinesProps) {
           <g key={tick}>
             <line className={styles.grid} x1={LEFT} x2={right} y1={toY(tick)} y2={toY(tick)} />
             <text className={styles.tick} x={LEFT - 6} y={toY(tick) + 4} textAnchor="end">
-              {`${String(tick * 100)} %`}
+              {`${tick * 100} %`}
             </text>
           </g>
         ))}

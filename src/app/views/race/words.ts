@@ -42,7 +42,7 @@ export function shortKey(text: string): string {
 /** The length of the longest visible key, as a CSS length. */
 export function keyWidth(rows: readonly RaceRow[]): string {
   const lengths = rows.flatMap(({ slots = [] }) => slots.map((slot) => shortKey(slot?.text ?? '').length));
-  return `${String(Math.max(2, ...lengths))}ch`;
+  return `${Math.max(2, ...lengths)}ch`;
 }
 
 /** A share as a percentage. It has one decimal place only when there are enough items for this precision. */
@@ -65,7 +65,7 @@ const COLOURS = 8;
 export function lookOf(place: number, role: RaceRow['role']): RowLook {
   if (role === 'bound') return { colour: 'var(--ink)', dash: '2 4', width: 2 };
   if (role === 'used') return { colour: 'var(--acc)', dash: '', width: 3 };
-  const colour = `var(--r${String((place % COLOURS) + 1)})`;
+  const colour = `var(--r${(place % COLOURS) + 1})`;
   return { colour, dash: place >= COLOURS ? '7 3' : '', width: 1.75 };
 }
 

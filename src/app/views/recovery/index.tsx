@@ -48,7 +48,7 @@ export function View() {
             <span
               key={step}
               data-state={stateOf(loss, step)}
-              style={{ width: `${String((100 * sec) / Math.max(LEAST_SEC, totalSec))}%` }}
+              style={{ width: `${(100 * sec) / Math.max(LEAST_SEC, totalSec)}%` }}
             >
               {sec > Math.max(LEAST_SEC, totalSec) / 25 && step + 1}
             </span>
@@ -69,7 +69,7 @@ export function View() {
           ))}
         </ol>
         <p>
-          Users now: {regions.map(({ id, users }) => `${String(users)} at ${id}`).join(', ')}.
+          Users now: {regions.map(({ id, users }) => `${users} at ${id}`).join(', ')}.
           {droppedWrites === null && (loss?.lostWrites ?? 0) > 0 && ' The lost writes were not yet copied.'}
           {loss?.hasCrashed === false && ' The time counts from the first failed check.'}
         </p>

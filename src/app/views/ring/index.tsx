@@ -132,7 +132,7 @@ function usePicture(members: readonly Member[], size: { width: number; height: n
   const opened = useLab((state) => state.opened);
   const [width, height] = [size?.width ?? 0, size?.height ?? 0];
   const ids = members.map(({ id }) => id).join(' ');
-  const looks = members.map(({ epoch, mode }) => `${String(epoch ?? 0)} ${mode?.id ?? ''}`).join('\n');
+  const looks = members.map(({ epoch, mode }) => `${epoch ?? 0} ${mode?.id ?? ''}`).join('\n');
   const own = (usePictures<OwnServer>('own-server', null) ?? NONE)
     .flatMap(({ id, picture }) => (picture === null ? [] : [`${id} ${picture}`]))
     .join('\n');

@@ -4,7 +4,7 @@ import { placeAnswers } from './answers';
 import { SOCKET } from './layout';
 import { barAt, layoutStage, overlap, touches } from './stage';
 
-const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${String(i + 1)}`);
+const named = (count: number): string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 const CLIENTS = ['c1', 'c2'];
 const COUNTS = [3, 4, 5, 6, 7, 8, 9];
 /** Beside the logs at 1440×900 and at 1280×720, on a phone, on the stage, and alone. */
@@ -63,7 +63,7 @@ it('the action bar has a place at every node on a laptop, and none on a phone', 
   for (const id of stage.boxes.keys()) expect(barAt(stage, id), id).not.toBeNull();
   for (const [width, height] of ROOMS.slice(0, 2)) {
     const beside = layoutStage(named(5), CLIENTS, width, height);
-    for (const id of named(5)) expect(barAt(beside, id), `${id} at ${String(width)}`).not.toBeNull();
+    for (const id of named(5)) expect(barAt(beside, id), `${id} at ${width}`).not.toBeNull();
   }
   expect(barAt(layoutStage(named(5), CLIENTS, 343, 380), 's1')).toBeNull();
 });

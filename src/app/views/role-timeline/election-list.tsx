@@ -14,7 +14,7 @@ export function Elections({ elections }: { elections: readonly Election[] }) {
     <section className={styles.elections} aria-label="Elections">
       <h3>
         {elections.length} {elections.length === 1 ? 'election' : 'elections'}
-        {split > 0 && `, ${String(split)} with split votes`}
+        {split > 0 && `, ${split} with split votes`}
       </h3>
       <ol>
         {elections

@@ -66,7 +66,7 @@ export function sayElection({ epoch, word = 'term', candidates, winner, outcome 
     failed: `${stood} and did not win`,
     open: stood,
   };
-  return `${word.charAt(0).toUpperCase()}${word.slice(1)} ${String(epoch)}: ${how[outcome]}`;
+  return `${word.charAt(0).toUpperCase()}${word.slice(1)} ${epoch}: ${how[outcome]}`;
 }
 
 /** The SVG path of an election's mark, centred at 0. It is a diamond, which is split when the votes were split. */

@@ -50,7 +50,7 @@ export function LaneRow({
           const w = pixels(span.toUs) - pixels(span.fromUs);
           return (
             <span
-              key={`${String(span.event)} ${String(span.fromUs)}`}
+              key={`${span.event} ${span.fromUs}`}
               className={styles.span}
               data-mode={lookOf(span, family)}
               data-paused={span.paused || undefined}
@@ -78,10 +78,6 @@ function spanStyle(
 /** The label of a bar, shortened to the available width. */
 function labelOf(span: Span, width: number, family: Family | null): string {
   const epoch = epochOf(span, family);
-  const short = span.paused
-    ? 'paused'
-    : epoch === null
-      ? ''
-      : `${family?.epoch.charAt(0) ?? 't'}${String(epoch)}`;
+  const short = span.paused ? 'paused' : epoch === null ? '' : `${family?.epoch.charAt(0) ?? 't'}${epoch}`;
   return [saySpan(span, family), short].find((text) => text.length * LETTER_PX + 8 <= width) ?? '';
 }

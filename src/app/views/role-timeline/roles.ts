@@ -119,6 +119,6 @@ export function epochOf(span: Span, family: Family | null): number | null {
 export function saySpan(span: Span, family: Family | null): string {
   const epoch = epochOf(span, family);
   const mode = span.mode.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  const counted = epoch === null ? '' : `, ${family?.epoch ?? 'term'} ${String(epoch)}`;
+  const counted = epoch === null ? '' : `, ${family?.epoch ?? 'term'} ${epoch}`;
   return `${span.down ? 'down' : mode}${counted}${span.paused && !span.down ? ', paused' : ''}`;
 }

@@ -49,7 +49,7 @@ export function Grid({
   useEffect(() => {
     if (!wanted.current || place === null) return;
     wanted.current = false;
-    const cell = `[data-saga="${String(place.saga)}"] [data-column="${String(place.column)}"]`;
+    const cell = `[data-saga="${place.saga}"] [data-column="${place.column}"]`;
     box.current?.querySelector<HTMLElement>(cell)?.focus();
   });
   const first = Math.max(0, Math.floor(scrollTop / rowHeight) - BEYOND);
@@ -80,7 +80,7 @@ export function Grid({
     event.preventDefault();
     event.stopPropagation();
   };
-  const style: CSSProperties & Record<'--row', string> = { '--row': `${String(rowHeight)}px` };
+  const style: CSSProperties & Record<'--row', string> = { '--row': `${rowHeight}px` };
   return (
     <div
       ref={box}
@@ -115,7 +115,7 @@ export function Grid({
       <div className={styles.rows} role="rowgroup" style={{ height: rows.length * rowHeight }}>
         {seen.map((row, i) => (
           <Row
-            key={`${String(row.id)} ${String(row.choreographed)}`}
+            key={`${row.id} ${String(row.choreographed)}`}
             row={row}
             plan={plan}
             index={first + i + 1}

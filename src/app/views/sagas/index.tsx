@@ -77,7 +77,7 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
         >
           {FILTERS.map(({ id, title }) => (
             <option key={id} value={id}>
-              {id === 'all' ? title : `${title}: ${String(shownRows(rows, id, null).length)}`}
+              {id === 'all' ? title : `${title}: ${shownRows(rows, id, null).length}`}
             </option>
           ))}
         </select>
@@ -92,7 +92,7 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
         />
       ))}
       <p className={styles.foot}>
-        <span style={{ gridColumn: `${String(afterPivot)} / -1` }}>from here on there is no way back</span>
+        <span style={{ gridColumn: `${afterPivot} / -1` }}>from here on there is no way back</span>
       </p>
     </section>
   );

@@ -33,14 +33,14 @@ export const Row = memo(
       'data-column': one,
       'data-nowhere': momentOf(row, one) < 0 || undefined,
     });
-    const name = `order ${String(row.id)}`;
+    const name = `order ${row.id}`;
     const nextStep = followed?.nextNode ? nextColumn(row, plan, followed.nextNode) : -1;
     return (
       <div
         role="row"
         aria-rowindex={index}
         className={styles.row}
-        style={{ transform: `translateY(${String(top)}px)` }}
+        style={{ transform: `translateY(${top}px)` }}
         aria-current={followed !== null || undefined}
         data-saga={row.id}
         data-state={row.state}

@@ -51,7 +51,7 @@ export function View() {
               key={index}
               className={styles.lead}
               data-nobody={leader === '' || undefined}
-              style={{ gridColumn: `span ${String(length)}` }}
+              style={{ gridColumn: `span ${length}` }}
             >
               {leader === '' ? length > 2 && 'no leader' : leader}
               {leader !== '' && length > 2 && <span className={styles.word}> launches the jobs</span>}
@@ -68,7 +68,7 @@ export function View() {
             <span
               className={styles.bracket}
               data-harm={bracket.isHarm || undefined}
-              style={{ gridColumn: `${String(bracket.from + 2)} / ${String(bracket.to + 3)}` }}
+              style={{ gridColumn: `${bracket.from + 2} / ${bracket.to + 3}` }}
             >
               {bracket.says}
             </span>

@@ -91,14 +91,14 @@ function Table({ stores }: { stores: readonly StoreScore[] }) {
             title="Marked as possibly old"
             help="and how many really were old"
             stores={stores}
-            says={({ marked, markedOld }) => sayCount(marked, `${String(markedOld)} old`)}
+            says={({ marked, markedOld }) => sayCount(marked, `${markedOld} old`)}
           />
         )}
         <Row
           title="Conflicts"
           help="found after a split; rare without one"
           stores={stores}
-          says={({ conflicts, settled }) => sayCount(conflicts, `${String(settled)} settled`)}
+          says={({ conflicts, settled }) => sayCount(conflicts, `${settled} settled`)}
         />
       </tbody>
     </table>

@@ -47,8 +47,8 @@ export function sayAvailable(score: StoreScore): Said {
 /** The share of answered operations on a side. */
 export function saySide(side: SideScore | undefined): Said {
   if (side === undefined || side.askedSplit === 0) return NOT_YET;
-  const detail = `${String(side.answeredSplit)} of ${String(side.askedSplit)}`;
-  const text = `${String(Math.round((100 * side.answeredSplit) / side.askedSplit))} %`;
+  const detail = `${side.answeredSplit} of ${side.askedSplit}`;
+  const text = `${Math.round((100 * side.answeredSplit) / side.askedSplit)} %`;
   return { text, detail, tone: isAvailable(side) ? 'good' : 'bad' };
 }
 

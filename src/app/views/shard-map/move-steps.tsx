@@ -37,7 +37,7 @@ export function MoveSteps({
                       ? 0
                       : i > 0
                         ? '50%'
-                        : `${String(100 * move.progress)}%`,
+                        : `${100 * move.progress}%`,
               }}
             />
             <b>{title}</b>

@@ -58,12 +58,12 @@ export function Strip({
               width: `calc(${percent(to - from)} + 1px)`,
               backgroundColor: out.includes(owner) ? 'var(--bad)' : colours.get(owner),
             }}
-            title={`${owner}, epoch ${String(epoch)}`}
+            title={`${owner}, epoch ${epoch}`}
           >
             {to - from >= NAMED && (
               <span>
                 {owner}
-                {isMoving ? <small>moving</small> : epoch > 1 && <small>{`epoch ${String(epoch)}`}</small>}
+                {isMoving ? <small>moving</small> : epoch > 1 && <small>{`epoch ${epoch}`}</small>}
               </span>
             )}
           </div>
@@ -78,5 +78,5 @@ export function Strip({
 }
 
 function percentInWords(from: number, to: number): string {
-  return `${String(Math.round(100 * (to - from)))} %`;
+  return `${Math.round(100 * (to - from))} %`;
 }

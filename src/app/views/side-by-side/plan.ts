@@ -59,7 +59,7 @@ function cellOf({ reads }: Trial, values: readonly number[]): MatrixCell {
   const total = sum(values);
   if (reads.as === 'runs') {
     const harm = total > 0 ? 'bad' : 'good';
-    const some = `${String(total)} of ${String(values.length)}`;
+    const some = `${total} of ${values.length}`;
     const text = total === 0 ? 'never' : total === values.length ? 'always' : some;
     return { text, tone: reads.isHarm ? harm : 'calm' };
   }

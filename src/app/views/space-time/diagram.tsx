@@ -147,8 +147,8 @@ function Tip() {
       className={styles.tip}
       aria-hidden="true"
       style={{
-        [right ? 'right' : 'left']: `${String(Math.round(right ? lens.width - x + 14 : x + 14))}px`,
-        [low ? 'bottom' : 'top']: `${String(Math.round(low ? lens.height - y + 10 : y + 10))}px`,
+        [right ? 'right' : 'left']: `${Math.round(right ? lens.width - x + 14 : x + 14)}px`,
+        [low ? 'bottom' : 'top']: `${Math.round(low ? lens.height - y + 10 : y + 10)}px`,
       }}
     >
       <p>{hover.text}</p>

@@ -33,7 +33,7 @@ export function InWords() {
     <ol className={styles.words} aria-label="Visible events in the order of time">
       {left > 0 && <li className={styles.left}>{left} earlier visible events</li>}
       {stops.slice(left).map((stop, i) => (
-        <li key={`${String(stop.event)} ${String(stop.row)} ${String(i)}`}>
+        <li key={`${stop.event} ${stop.row} ${i}`}>
           <button
             type="button"
             className={classes(

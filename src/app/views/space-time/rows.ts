@@ -88,7 +88,7 @@ export function typesIn(data: SpaceTimeData): string[] {
 export function flightWords(data: SpaceTimeData, row: number): string {
   const about = data.texts[flightAt(data, row, 'about')] ?? '';
   const request = flightAt(data, row, 'request');
-  return request > 0 ? `${about} of request ${String(request)}` : about;
+  return request > 0 ? `${about} of request ${request}` : about;
 }
 
 function flightTone(data: SpaceTimeData, row: number): Tone {

@@ -89,7 +89,7 @@ function FilterMenu() {
     <Popover.Root>
       <Popover.Trigger asChild>
         <Button size="small" look={left > 0 ? 'chosen' : 'ghost'}>
-          {left > 0 ? `Filter: ${String(left)} left out` : 'Filter'}
+          {left > 0 ? `Filter: ${left} left out` : 'Filter'}
         </Button>
       </Popover.Trigger>
       <Popover.Portal>

@@ -88,7 +88,7 @@ function Rows({ result }: { result: Result }) {
       <p className={foreign > 0 ? styles.bad : undefined}>
         SQLite finds {isCut && 'more than '}
         {rows.length} {rows.length === 1 ? 'row' : 'rows'}
-        {foreign > 0 && `, ${String(foreign)} not of ${ATTACKER}`}.
+        {foreign > 0 && `, ${foreign} not of ${ATTACKER}`}.
       </p>
       <table className={styles.rows}>
         <tbody>

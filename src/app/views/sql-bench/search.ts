@@ -18,7 +18,7 @@ function textOf(value: SqlValue): string {
 function run(engine: SqlJsStatic, sql: string, values: string[]): Result {
   const db = new engine.Database();
   try {
-    db.run(`PRAGMA hard_heap_limit = ${String(MOST_BYTES)}; CREATE TABLE orders (id, customer, item)`);
+    db.run(`PRAGMA hard_heap_limit = ${MOST_BYTES}; CREATE TABLE orders (id, customer, item)`);
     for (const { id, customer, item } of ORDERS)
       db.run('INSERT INTO orders VALUES (?, ?, ?)', [id, customer, item]);
     // Like most drivers, this runs the first statement only.

@@ -63,8 +63,8 @@ function Start({ box }: { box: Box }) {
   return (
     <g className={styles.start}>
       <circle cx={x} cy={box.y + 4} r="3.5" />
-      <path d={`M${String(x)} ${String(box.y + 4)}V${String(bottom - 4)}`} />
-      <path d={HEAD} transform={`translate(${String(x)} ${String(bottom - 1)}) rotate(90)`} />
+      <path d={`M${x} ${box.y + 4}V${bottom - 4}`} />
+      <path d={HEAD} transform={`translate(${x} ${bottom - 1}) rotate(90)`} />
     </g>
   );
 }
@@ -174,13 +174,7 @@ function Row({ row, x, y, lit }: { row: LabelRow; x: number; y: number; lit: Lit
       <text x={x + indentPx} y={y + 11.5} fontSize={LABEL_PX}>
         {marked ? textBesideMark(text) : text}
       </text>
-      {marked && (
-        <path
-          className={styles.no}
-          transform={`translate(${String(x + markPx + 5)} ${String(y + 7.5)})`}
-          d={NO}
-        />
-      )}
+      {marked && <path className={styles.no} transform={`translate(${x + markPx + 5} ${y + 7.5})`} d={NO} />}
     </g>
   );
 }

@@ -18,7 +18,7 @@ export function LastChange({
     <section className={styles.last} aria-label="Last event">
       <p>{sayChange(chart, last)}</p>
       {/* The height is sufficient for the maximum number of refusals, so that the content below does not move. */}
-      <ul className={styles.refusals} style={{ minHeight: `${String(1.5 * mostRefusals(shown))}em` }}>
+      <ul className={styles.refusals} style={{ minHeight: `${1.5 * mostRefusals(shown)}em` }}>
         {refusals.map((text) => (
           <li key={text}>
             <Ban size={12} aria-hidden="true" />

@@ -20,7 +20,7 @@ const ROOMS = [
 
 /** A machine whose modes form a ring, with edges to the next mode, to the previous one, and to the mode itself. */
 function ringChart(count: number): ModeChart {
-  const ids = Array.from({ length: count }, (_, i) => `mode${String(i + 1)}`);
+  const ids = Array.from({ length: count }, (_, i) => `mode${i + 1}`);
   return {
     id: 'ring',
     initial: 'mode1',

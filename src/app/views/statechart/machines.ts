@@ -27,7 +27,7 @@ function whenOf({ log, position, faces }: LabState): string {
   }
   let up = 0;
   for (const id in faces) if (faces[id]?.life === 'up') up++;
-  return `${String(settings)} ${String(up)}`;
+  return `${settings} ${up}`;
 }
 
 /** All machines of the run, in the order of its nodes; null until they are known. */

@@ -26,7 +26,7 @@ describe('placeModes', () => {
   });
 
   it('gives every mode of a large machine its own place, down one side and up the other', () => {
-    const main = Array.from({ length: 12 }, (_, i) => `m${String(i)}`);
+    const main = Array.from({ length: 12 }, (_, i) => `m${i}`);
     const places = placeModes({ main, apart: [], parts: [] });
     expect(places.map(({ id }) => id)).toEqual(main);
     expect(places.map(({ x }) => x)).toEqual(main.map((_, i) => (i < 6 ? -1 : 1)));

@@ -9,10 +9,10 @@ function createMeasure(): Measure {
   const { fontFamily } = getComputedStyle(document.body);
   const known = new Map<string, number>();
   return (text, sizePx) => {
-    const key = `${String(sizePx)} ${text}`;
+    const key = `${sizePx} ${text}`;
     let width = known.get(key);
     if (width === undefined) {
-      if (context) context.font = `${String(WEIGHT)} ${String(sizePx)}px ${fontFamily}`;
+      if (context) context.font = `${WEIGHT} ${sizePx}px ${fontFamily}`;
       width = context?.measureText(text).width ?? text.length * sizePx * 0.6;
       known.set(key, width);
     }

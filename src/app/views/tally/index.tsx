@@ -93,7 +93,7 @@ function Options({ options }: Pick<VotesPicture, 'options'>) {
                 <i
                   key={stage}
                   data-stage={stage}
-                  style={{ width: `${String((100 * Math.max(0, option[stage])) / most)}%` }}
+                  style={{ width: `${(100 * Math.max(0, option[stage])) / most}%` }}
                 />
               ))}
             </td>

@@ -30,7 +30,7 @@ export function View() {
   const [controller = ''] = ofKind('log-controller');
   const [group = ''] = ofKind('group-coordinator');
   const colours = useMemo(
-    () => new Map(consumers.map((id, place) => [id, `var(--r${String(COLOURS[place % COLOURS.length])})`])),
+    () => new Map(consumers.map((id, place) => [id, `var(--r${COLOURS[place % COLOURS.length]})`])),
     [consumers],
   );
   const wanted = [
@@ -62,7 +62,7 @@ export function View() {
         className={styles.body}
         tabIndex={0}
         role="group"
-        aria-label={`The last ${String(span)} offsets of each partition`}
+        aria-label={`The last ${span} offsets of each partition`}
       >
         <ol className={styles.strips}>
           {strips.map((strip) => (

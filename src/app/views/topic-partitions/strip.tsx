@@ -26,7 +26,7 @@ export function Strip({
   down: ReadonlySet<string>;
 }) {
   const { partition, leader, start, end, mark, committed, readers, owner } = strip;
-  const name = `p${String(partition)}`;
+  const name = `p${partition}`;
   const lag = lagOf(strip);
   const crowds = crowdsOf(strip, span);
   const stretches = stretchesOf(strip, span);
@@ -130,7 +130,7 @@ function Pin({
       style={{
         left: percent(at ?? (isBeyond ? 1 : 0)),
         ['--who' as string]: colour,
-        ['--aside' as string]: `${String(28 * crowd)}px`,
+        ['--aside' as string]: `${28 * crowd}px`,
       }}
     >
       {at !== null ? text : isBeyond ? `${text} ›` : `‹ ${text}`}
@@ -163,9 +163,8 @@ function Copies({ strip, span, down }: { strip: StripData; span: number; down: R
 }
 
 function inWords({ partition, leader, end, mark, committed, readers, copies }: StripData): string {
-  const read =
-    readers.map(({ id, position }) => `${id} reads at ${String(position)}`).join(', ') || 'no reader';
+  const read = readers.map(({ id, position }) => `${id} reads at ${position}`).join(', ') || 'no reader';
   const inSync = copies.filter((copy) => copy.inSync).map(({ id }) => id);
   const led = leader === '' ? 'no leader' : `led by ${leader}`;
-  return `Partition ${String(partition)}: ${led}, in sync ${inSync.join(', ') || 'no other'}; ends at ${String(end)}, readable up to ${String(mark)}, committed up to ${String(committed)}; ${read}.`;
+  return `Partition ${partition}: ${led}, in sync ${inSync.join(', ') || 'no other'}; ends at ${end}, readable up to ${mark}, committed up to ${committed}; ${read}.`;
 }

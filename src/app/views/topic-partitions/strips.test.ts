@@ -115,7 +115,7 @@ describe('a strip', () => {
 
   it('marks the records that were skipped', () => {
     const shown = stretchesOf({ ...strip, skipped: { from: 12, to: 15 } }, 20).slice(0, 3);
-    expect(shown.map(({ fate, width }) => `${String(width * 20)} ${fate}`)).toEqual([
+    expect(shown.map(({ fate, width }) => `${width * 20} ${fate}`)).toEqual([
       '2 committed',
       '3 skipped',
       '5 committed',
@@ -124,7 +124,7 @@ describe('a strip', () => {
 
   it('marks the records that were read again', () => {
     const shown = stretchesOf({ ...strip, again: { from: 15, to: 19 } }, 20).slice(0, 4);
-    expect(shown.map(({ fate, width }) => `${String(width * 20)} ${fate}`)).toEqual([
+    expect(shown.map(({ fate, width }) => `${width * 20} ${fate}`)).toEqual([
       '5 committed',
       '4 again',
       '1 committed',

@@ -216,5 +216,5 @@ export function sayGroup(told: GroupPicture | null, strips: readonly Strip[]): s
   if (told.joining) return `The group is rebalancing. ${behind}`;
   const members = new Set(told.owners.filter((owner) => owner !== '')).size;
   const who = members === 1 ? '1 consumer reads' : `${counted(members, 'consumer')} read`;
-  return `Generation ${String(told.generation)}: ${who} ${counted(strips.length, 'partition')}. ${behind}`;
+  return `Generation ${told.generation}: ${who} ${counted(strips.length, 'partition')}. ${behind}`;
 }

@@ -173,7 +173,7 @@ function locksOf(participants: readonly Told<ParticipantPicture>[]): LockRow[] {
       cells: participants.map(({ locks }, i) => {
         const lock = locks.find((one) => one.row === row);
         const claimant = (who: number, standing?: Standing): Claimant => ({
-          name: who > 0 ? `trip ${String(who)}` : GUEST,
+          name: who > 0 ? `trip ${who}` : GUEST,
           isGuest: who <= 0,
           count: 1,
           standing: standing ?? cells[i]?.get(who)?.standing ?? 'calm',
@@ -206,7 +206,7 @@ export function sayWaiting(waiting: readonly Claimant[]): string {
     : waiting.some(({ isGuest }) => isGuest)
       ? 'request'
       : 'trip';
-  return count === 1 ? `1 ${who} waits` : `${String(count)} ${who}s wait`;
+  return count === 1 ? `1 ${who} waits` : `${count} ${who}s wait`;
 }
 
 /** The end of a transaction over all nodes. */

@@ -188,7 +188,7 @@ function Row({
       <th scope="row">
         <button
           type="button"
-          title={`T${String(id)}, row ${String(row)}. Go to ${formatMoment(atUs)}`}
+          title={`T${id}, row ${row}. Go to ${formatMoment(atUs)}`}
           onClick={() => void controller.seek(atUs)}
         >
           trip {id}

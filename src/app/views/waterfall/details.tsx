@@ -60,7 +60,7 @@ export function Details({
         </Button>
         <WhyButton
           ask={{ about: 'request', request: journey.request }}
-          about={`Journey of request ${String(journey.request)}`}
+          about={`Journey of request ${journey.request}`}
         />
       </div>
     </div>

@@ -10,7 +10,7 @@ export function InWords({ journey, onPin }: { journey: Journey; onPin: (request:
   return (
     <ol className={styles.sentences} aria-label="The journey in words">
       {hops.map((hop) => (
-        <li key={`${hop.from} ${String(hop.call)} ${String(hop.attempt)}`}>
+        <li key={`${hop.from} ${hop.call} ${hop.attempt}`}>
           <button
             type="button"
             onClick={() => {

@@ -179,5 +179,5 @@ function Shown({
 
 /** The identity of a call, which stays the same when the journey is loaded again. */
 function nameOf({ from, call, attempt }: Hop): string {
-  return `${from} ${String(call)} ${String(attempt)}`;
+  return `${from} ${call} ${attempt}`;
 }

@@ -31,9 +31,7 @@ export function Recent({
     if (next === undefined) return;
     onChoose(next.request);
     const box = event.currentTarget;
-    requestAnimationFrame(() =>
-      box.querySelector<HTMLElement>(`[data-request='${String(next.request)}']`)?.focus(),
-    );
+    requestAnimationFrame(() => box.querySelector<HTMLElement>(`[data-request='${next.request}']`)?.focus());
   };
   return (
     <div className={styles.recent}>
@@ -46,7 +44,7 @@ export function Recent({
       >
         {requests.map((one) => {
           const { request, good } = one;
-          const says = `${noun} ${String(request)}: ${good ? '' : 'no answer, '}${saySpan(took(one))}`;
+          const says = `${noun} ${request}: ${good ? '' : 'no answer, '}${saySpan(took(one))}`;
           return (
             <button
               key={request}

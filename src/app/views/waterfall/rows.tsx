@@ -67,7 +67,7 @@ export function Rows({
       <div className={styles.rows} role="group" aria-label="Calls made for the request" onKeyDown={onKey}>
         {hops.map((hop) => (
           <Row
-            key={`${hop.from} ${String(hop.call)} ${String(hop.attempt)}`}
+            key={`${hop.from} ${hop.call} ${hop.attempt}`}
             hop={hop}
             journey={journey}
             whole={whole}
@@ -138,7 +138,7 @@ function Row({
         )}
         {spans.map((span) => (
           <i
-            key={`${span.name} ${String(span.fromUs)}`}
+            key={`${span.name} ${span.fromUs}`}
             className={styles.span}
             data-name={span.name}
             title={`${span.name} ${saySpan(span.toUs - span.fromUs)}`}

@@ -74,7 +74,7 @@ export function sayTrace({ number, rows }: Trace['picture']): string {
   const [root, culprit] = [rows[0]?.span, rows[culpritOf(rows)]];
   if (!root || !culprit) return '';
   const took = saySpan(root.toUs - root.fromUs);
-  const name = `Trace ${String(number)}`;
+  const name = `Trace ${number}`;
   const says =
     endOf(culprit) === 'completed'
       ? `${name} took ${took}. ${culprit.service} needed the most: ${saySpan(lengthOf(culprit.own))}.`

@@ -95,7 +95,7 @@ function Percentiles({
   return (
     <div className={styles.tools} role="group" aria-label="Which trace">
       <span className={styles.source}>
-        {metrics ? `${metrics.service}, ${String(metrics.overSec)} s, estimated` : 'Traces'}
+        {metrics ? `${metrics.service}, ${metrics.overSec} s, estimated` : 'Traces'}
       </span>
       {choices.map(({ name, title, refusal }) => (
         <Button

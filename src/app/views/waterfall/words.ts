@@ -56,7 +56,7 @@ function queuedUs({ critical, spans }: Hop): number {
 /** The sentence above the drawing: the result of a request and the cause of its delay. */
 export function sayJourney(journey: Journey): string {
   const { request, startedUs, endedUs, good } = journey;
-  const name = `Request ${String(request)}`;
+  const name = `Request ${request}`;
   if (endedUs === null) return `${name} is under way.`;
   const took = `${name} ${good ? 'took' : 'ended without an answer after'} ${saySpan(endedUs - startedUs)}.`;
   const slowest = slowestOf(journey);

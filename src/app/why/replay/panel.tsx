@@ -33,11 +33,7 @@ export function Panel({ replay }: { replay: Replay }) {
       </header>
       <ol className={isOnPicture ? 'visually-hidden' : styles.list} aria-label="Captions" aria-live="polite">
         {captions.slice(0, index + 1).map(({ says }, i) => (
-          <li
-            key={`${String(i)} ${says}`}
-            className={styles.caption}
-            aria-current={i === index ? 'step' : undefined}
-          >
+          <li key={`${i} ${says}`} className={styles.caption} aria-current={i === index ? 'step' : undefined}>
             <Says says={says} index={i} />
           </li>
         ))}

@@ -36,7 +36,7 @@ export function Rows({ replay: { captions, request, tries, act } }: { replay: Re
   const bar = (one: Bar, i: number) => {
     const [left, right] = [xOf(one.fromUs), xOf(one.toUs)];
     const done = Math.max(0, xOf(atUs) - left);
-    const style = { left, width: Math.max(3, right - left - 2), ['--done' as string]: `${String(done)}px` };
+    const style = { left, width: Math.max(3, right - left - 2), ['--done' as string]: `${done}px` };
     return (
       <span key={i} className={styles.bar} style={style}>
         {right - left > one.says.length * LETTER_PX + 20 && one.says}

@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
     if (!isLimited({ upTo: known.limit })) return;
     memo.sent++;
     if (number > known.limit) {
-      memo.broken ||= `${from} sent item ${String(number)} to ${to}, which had requested ${String(known.limit)}.`;
+      memo.broken ||= `${from} sent item ${number} to ${to}, which had requested ${known.limit}.`;
     }
   },
   check: ({ broken }) => broken === '',

@@ -122,7 +122,7 @@ function face(state: StageState, params: StageContext['params']): Face {
         : memoryMeter(state, params),
     ],
     slots: {
-      label: isBounded ? `buffer ${String(waiting)} of ${String(params.bound)}` : `buffer ${String(waiting)}`,
+      label: isBounded ? `buffer ${waiting} of ${params.bound}` : `buffer ${waiting}`,
       tones: Array.from({ length: drawn }, (_, i) => (i < waiting ? tone : 'muted')),
       hidden: Math.max(0, waiting - drawn),
     },

@@ -49,7 +49,7 @@ function buffer(seen: Stage): Vessel {
     isHeld || state.outgoing.some((one) => one.worker === worker);
   const said: Said = isHeld
     ? { value: '', says: `${counted(blocked, 'worker')} held back`, stress: 'warns' }
-    : { value: '', says: `${String(busy)} of ${counted(params.workers, 'worker')} busy` };
+    : { value: '', says: `${busy} of ${counted(params.workers, 'worker')} busy` };
   return {
     is: 'vessel',
     name: 'items waiting',
@@ -60,7 +60,7 @@ function buffer(seen: Stage): Vessel {
     note: noteOf(seen),
     items: waiting.map(({ request }, i): Piece => {
       const look = !isBounded && waiting.length > params.bound ? 'wrong' : 'asks';
-      return { id: `${String(request)} ${String(first + i)}`, text: '', look };
+      return { id: `${request} ${first + i}`, text: '', look };
     }),
     workers: {
       said,

@@ -31,7 +31,7 @@ type Parts = {
 
 /** A source followed by the stages `s1`, `s2` … */
 function pipeline({ source, stages, latencyMs = 0, inputs = [], seed = 7, lean = false }: Parts): Simulation {
-  const ids = stages.map((_, index) => `s${String(index + 1)}`);
+  const ids = stages.map((_, index) => `s${index + 1}`);
   const scenario: Scenario = {
     version: 1,
     title: '',

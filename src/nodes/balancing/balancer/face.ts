@@ -26,7 +26,7 @@ export function face(
   const all = fleet.health.length;
   const usable = usableCount(fleet);
   return {
-    headline: { value: usable, unit: `of ${String(all)} in use`, help: 'servers that get requests' },
+    headline: { value: usable, unit: `of ${all} in use`, help: 'servers that get requests' },
     chip: fleet.panic
       ? { text: 'panic: uses all servers', tone: 'bad' }
       : (lookupChip(fleet.lookup, nodes) ?? { text: titleOf(params.strategy), tone: 'muted' }),

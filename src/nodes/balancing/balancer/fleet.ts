@@ -171,7 +171,7 @@ export function showHealthy(ctx: BalancerContext, fleet: Fleet): void {
   const panic = isPanic(fleet.health, ctx.params.panicBelow);
   if (panic === fleet.panic) return;
   fleet.panic = panic;
-  const count = `${String(usable)} of ${counted(fleet.health.length, 'server')} healthy`;
+  const count = `${usable} of ${counted(fleet.health.length, 'server')} healthy`;
   ctx.log(panic ? `panic, ${count}: all servers get requests` : `panic ended, ${count}`);
 }
 

@@ -73,7 +73,7 @@ describe('requests in flight', () => {
       session.advance(ms * US_PER_MS);
       const { fleet } = nodeOf(session.sim.world, 'lb')?.state as BalancerNodeState;
       for (const [i, { id }] of fleet.candidates.entries()) {
-        expect(fleet.servers[i].inFlight, `${id} at ${String(ms)} ms`).toBe(callsTo(session, id));
+        expect(fleet.servers[i].inFlight, `${id} at ${ms} ms`).toBe(callsTo(session, id));
         expect(fleet.servers[i].load).toHaveLength(fleet.servers[i].inFlight);
       }
       const all = servers.reduce((sum, id) => sum + callsTo(session, id), 0);

@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
     if (!others.some(({ id }) => isSettled(id))) return;
     const load = dispatcher.fleet.candidates.find(({ id }) => id === message.to)?.load ?? 0;
     if (others.some((other) => other.load >= load)) return;
-    memo.broken ||= `${message.to} got a request although it had ${String(load)}, more than any other server.`;
+    memo.broken ||= `${message.to} got a request although it had ${load}, more than any other server.`;
   },
   check: ({ broken }) => broken === '',
   says: ({ picks, broken }) => (broken === '' ? saysOf(picks) : broken),

@@ -48,7 +48,7 @@ export const invariant = defineInvariant<Memo>({
     const hasStayed = standingOf(dispatcher, before).inServiceSinceUs <= lastUs;
     const hasReturned = standingOf(dispatcher, message.to).fullSinceUs > lastUs;
     if (hasStayed && !hasReturned) {
-      memo.broken = `Client ${String(client)} was moved from ${before}, which is well, to ${message.to}.`;
+      memo.broken = `Client ${client} was moved from ${before}, which is well, to ${message.to}.`;
       blameTimes(memo.trail, lastUs);
     }
   },
@@ -59,5 +59,5 @@ export const invariant = defineInvariant<Memo>({
 
 function saysOf(clients: number): string {
   if (clients === 0) return 'No strategy in use ties clients to servers.';
-  return `Clients tied to servers: ${String(clients)}. None was moved without need.`;
+  return `Clients tied to servers: ${clients}. None was moved without need.`;
 }

@@ -44,7 +44,7 @@ function waitersOf(seen: Application): Slot {
   const isStuck = loaders.some((loader) => lostLoads(loader, seen) > 0);
   return {
     id,
-    title: `${String(count)} ${count === 1 ? 'waits' : 'wait'}`,
+    title: `${count} ${count === 1 ? 'waits' : 'wait'}`,
     state: isStuck ? 'stale' : 'held',
     note: held.length > 0 ? ['at the lock'] : ['for this load'],
     dots: [{ look: isStuck ? 'wrong' : 'asks', count }],

@@ -81,7 +81,7 @@ function face({ level }: CacheLevelState, params: LevelContext['params']): Face 
       },
     ],
     slots: {
-      label: `${String(entries)} of ${counted(params.capacity, 'entry', 'entries')}`,
+      label: `${entries} of ${counted(params.capacity, 'entry', 'entries')}`,
       tones: Array.from({ length: drawn }, (_, i): Tone => (i < full ? 'calm' : 'muted')),
       hidden: params.capacity - drawn,
     },

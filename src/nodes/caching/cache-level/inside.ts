@@ -35,7 +35,7 @@ function copiesOf(seen: Level): Map<number, Slot> {
 
 function head(seen: Level): Pick<Inside, 'setting' | 'said'> {
   const { params, shows, members, names, node } = seen;
-  const setting = `${members.length > 1 ? `${String(members.length)} × ` : ''}${counted(params.capacity, 'place')}`;
+  const setting = `${members.length > 1 ? `${members.length} × ` : ''}${counted(params.capacity, 'place')}`;
   // A lab may say where each level is.
   if (shows.includes('funnel')) return { setting: names.words?.[node.id] ?? setting, said: NO_NUMBER };
   const value = [...copiesOf(seen).values()].filter(({ state }) => state === 'stale').length;
@@ -105,7 +105,7 @@ function shareOf(seen: Level, share: number): Slot {
     .sort(([a], [b]) => a - b)
     .flatMap(([, { title, state }]) => (state === 'stale' ? title : []));
   if (old.length > 0) return { id: 'share', title: `old copy of “${old[0]}”`, state: 'stale' };
-  return { id: 'share', title: `answers ${String(Math.round(100 * share))} % of them`, state: 'held' };
+  return { id: 'share', title: `answers ${Math.round(100 * share)} % of them`, state: 'held' };
 }
 
 function funnel(seen: Level): Slots | null {

@@ -20,7 +20,7 @@ export type CacheLevelState = {
 export const NEXT = 'next';
 
 export function keyOf({ params }: LevelContext, { key, client = 0 }: LevelBody): CacheKey {
-  return params.isPrivate ? `${String(client)}/${String(key)}` : key;
+  return params.isPrivate ? `${client}/${key}` : key;
 }
 
 export function ttlUsOf({ params }: LevelContext): number {

@@ -14,7 +14,7 @@ const SLOTS_DRAWN = 24;
 
 /** The number of entries, and the capacity. */
 function filling(state: CacheNodeState, { capacity }: CacheParams): string {
-  return `${String(sizeOf(state.cache))} of ${String(capacity)}`;
+  return `${sizeOf(state.cache)} of ${capacity}`;
 }
 
 export function face(state: CacheNodeState, params: CacheParams): Face {
@@ -51,7 +51,7 @@ function purposeMeter(state: CacheNodeState, { database, shadows }: CacheParams)
 function herdMeter({ toldToLoad }: CacheNodeState): Face['meters'][number] {
   let [most, hottest] = [0, 0];
   for (const [key, count] of toldToLoad) if (count > most) [most, hottest] = [count, key];
-  const text = most === 0 ? '–' : `key ${String(hottest)} ×${String(most)}`;
+  const text = most === 0 ? '–' : `key ${hottest} ×${most}`;
   return { label: 'loading', text, tone: most > 1 ? 'warn' : 'calm' };
 }
 

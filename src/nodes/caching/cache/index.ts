@@ -163,7 +163,7 @@ export const kind = defineNodeKind({
       isUnsearched: true,
       run: (ctx, state) => {
         if (!expire(ctx, state, HOT_KEY)) return 'The cache has no fresh copy of the hot key.';
-        ctx.log(`Key ${String(HOT_KEY)} expires in ${ctx.id}`);
+        ctx.log(`Key ${HOT_KEY} expires in ${ctx.id}`);
         return null;
       },
     },

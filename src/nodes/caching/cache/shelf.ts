@@ -87,8 +87,8 @@ export function shelfOf(seen: Cache, slotOf: (key: number) => Slot): Slots {
       if (scanNumber(seen, key) > 0)
         return { ...slot, ...counts, state: 'dim', note: uses === null ? ['read once', 'once'] : [] };
       const note = [
-        `idle for ${String(Math.floor(idleUs / US_PER_S))} s`,
-        `idle ${String(Math.floor(idleUs / US_PER_S))} s`,
+        `idle for ${Math.floor(idleUs / US_PER_S)} s`,
+        `idle ${Math.floor(idleUs / US_PER_S)} s`,
         'idle',
       ];
       return idleUs < UNUSED_SEC * secondUs

@@ -36,7 +36,7 @@ export const invariant = defineInvariant<Memo>({
   check: (memo, world) => {
     for (const [key, value] of memo.never) {
       if (memo.broken === '' && isCached(world, key, value)) {
-        memo.broken = `The cache serves ${String(value)} for key ${String(key)}: no database ever held it.`;
+        memo.broken = `The cache serves ${value} for key ${key}: no database ever held it.`;
         blame(memo.trail, world, value);
       }
     }
@@ -44,9 +44,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   says: ({ failed, broken }) =>
-    broken === ''
-      ? `Writes that came to no database: ${String(failed)}. No cache serves one of them.`
-      : broken,
+    broken === '' ? `Writes that came to no database: ${failed}. No cache serves one of them.` : broken,
 });
 
 /** Notes a write that a database is asked for, or has finished. @returns whether the message was about such a write */

@@ -24,7 +24,7 @@ export const invariant = defineInvariant<Memo>({
       for (const { name, size, capacity } of cachesAt(node)) {
         if (size > memo.most) memo.most = size;
         if (size > capacity)
-          memo.broken ||= `${name} held ${counted(size, 'entry', 'entries')} and may hold ${String(capacity)}.`;
+          memo.broken ||= `${name} held ${counted(size, 'entry', 'entries')} and may hold ${capacity}.`;
       }
     }
     return memo.broken === '';

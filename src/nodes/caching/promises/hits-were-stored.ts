@@ -44,6 +44,6 @@ function follow(memo: Memo, { reads, runners }: Race, key: number): void {
       stored.add(key);
       if (evictedAt === reads) stored.delete(victim);
     } else if (stored.has(key)) memo.hits++;
-    else memo.broken ||= `${policy} had a hit on key ${String(key)}, which was not there.`;
+    else memo.broken ||= `${policy} had a hit on key ${key}, which was not there.`;
   }
 }

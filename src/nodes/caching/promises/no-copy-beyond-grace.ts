@@ -70,7 +70,7 @@ export const invariant = defineInvariant<Memo>({
     const ageUs = atUs - entry.storedAtUs;
     if (ageUs <= allowedUs) return;
     const [age, allowed] = [ageUs, allowedUs].map((us) => (us / US_PER_S).toFixed(1));
-    memo.broken ||= `Key ${String(key)} was served when its copy was ${age} s old; ${allowed} s are allowed.`;
+    memo.broken ||= `Key ${key} was served when its copy was ${age} s old; ${allowed} s are allowed.`;
     blameTimes(memo.trail, entry.storedAtUs);
   },
   check: ({ broken }) => broken === '',

@@ -38,7 +38,7 @@ export const invariant = defineInvariant<Memo>({
     memo.stale++;
     if (memo.stale === 1)
       memo.missed = [memo.lost, memo.written].flatMap((events) => events.get(answer.key) ?? []);
-    memo.first ||= `The first was of key ${String(answer.key)}.`;
+    memo.first ||= `The first was of key ${answer.key}.`;
   },
   check: ({ stale }) => stale === 0,
   blames: ({ missed }) => missed,

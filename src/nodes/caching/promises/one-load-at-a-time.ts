@@ -54,5 +54,5 @@ export const invariant = defineInvariant<Memo>({
   says: ({ loads, most, key }) =>
     most <= 1
       ? `${counted(loads, 'load')}, never two of a key at the same time.`
-      : `Key ${String(key)} was loaded ${counted(most, 'time')} at once.`,
+      : `Key ${key} was loaded ${counted(most, 'time')} at once.`,
 });

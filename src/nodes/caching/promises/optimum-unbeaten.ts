@@ -29,7 +29,7 @@ export const invariant = defineInvariant<Memo>({
   },
   says: ({ possible, best, broken }) =>
     broken === ''
-      ? `Of ${counted(possible?.reads ?? 0, 'read')} ${String(possible?.hits ?? 0)} could have hit; the best had ${String(best)}.`
+      ? `Of ${counted(possible?.reads ?? 0, 'read')} ${possible?.hits ?? 0} could have hit; the best had ${best}.`
       : broken,
 });
 
@@ -45,7 +45,7 @@ function follow(memo: Memo, { race, key, capacity }: Raced): void {
   for (const { policy, hits } of runners) {
     if (hits > memo.best) memo.best = hits;
     if (hits > possible.hits) {
-      memo.broken ||= `${policy} claims ${counted(hits, 'hit')} in ${counted(reads, 'read')}: ${String(possible.hits)} were possible.`;
+      memo.broken ||= `${policy} claims ${counted(hits, 'hit')} in ${counted(reads, 'read')}: ${possible.hits} were possible.`;
     }
   }
 }

@@ -91,5 +91,5 @@ function slotAt(
   const text = nameOf(cache.keys[slot]);
   if (policy !== 'optimum') return { text, note: '' };
   const wait = readsUntil(cache.order as OptimumOrder, slot, reads);
-  return { text, note: wait === Infinity ? 'not read again' : `read again in ${String(wait)}` };
+  return { text, note: wait === Infinity ? 'not read again' : `read again in ${wait}` };
 }

@@ -34,9 +34,9 @@ function markOf({ shown, cursor }: Timeline, number: number, isLate: boolean): s
 }
 
 function edgeOf(session: Session | undefined, behind: number): BoardRow['edge'] {
-  if (!session?.isOnline) return { text: 'offline', detail: `${String(behind)} missing`, tone: 'warn' };
+  if (!session?.isOnline) return { text: 'offline', detail: `${behind} missing`, tone: 'warn' };
   return behind > 1
-    ? { text: `${String(behind)} missing`, tone: 'warn' }
+    ? { text: `${behind} missing`, tone: 'warn' }
     : { text: 'online', detail: session.gateway, tone: 'muted' };
 }
 
@@ -71,7 +71,7 @@ export const cursors: Picture<Board, DevicesState> = {
     );
     return {
       frame: {
-        title: `Room ${String(ROOM)}`,
+        title: `Room ${ROOM}`,
         note: givers.length > 0 ? `Messages, numbered by ${givers.join(', then ')}` : 'No message yet',
         rowsAre: '',
         columns: numbers.map(String),

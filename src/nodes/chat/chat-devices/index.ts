@@ -147,7 +147,7 @@ export const kind = defineNodeKind({
       },
       chip:
         offline > 0
-          ? { text: `${String(offline)} offline`, tone: 'warn' }
+          ? { text: `${offline} offline`, tone: 'warn' }
           : { text: counted(state.sessions.length, 'device'), tone: 'muted' },
       meters: [],
     };
@@ -157,7 +157,7 @@ export const kind = defineNodeKind({
       durable.map(({ name, room, timeline }, device) => {
         const { isOnline, gateway, outbox } = sessions[device];
         return [
-          `${name} in room ${String(room)}`,
+          `${name} in room ${room}`,
           { gateway: isOnline ? gateway : 'offline', lastNumber: timeline.cursor, unsent: outbox.length },
         ];
       }),

@@ -26,7 +26,7 @@ function screen({ state, names }: Seen<DevicesState, DevicesContext['params']>):
     id: nth,
     form: 'bubble',
     small: nameIn(line.sender),
-    text: values.at(line.text % values.length) ?? `message ${String(line.number)}`,
+    text: values.at(line.text % values.length) ?? `message ${line.number}`,
     ...(nameIn(line.sender) === name && { state: 'own' }),
   }));
   const holes: ScreenItem[] = [
@@ -36,12 +36,12 @@ function screen({ state, names }: Seen<DevicesState, DevicesContext['params']>):
       text: `${counted(missing, 'message is', 'messages are')} missing`,
       state: 'harm',
     },
-    { id: 'unsent', form: 'row', text: `${String(outbox.length)} not sent`, state: 'waits' },
+    { id: 'unsent', form: 'row', text: `${outbox.length} not sent`, state: 'waits' },
   ];
   const lacks = holes.filter((_, i) => !isOnline && [missing, outbox.length][i] > 0);
   return {
     is: 'screen',
-    title: `Room ${String(room + 1)}`,
+    title: `Room ${room + 1}`,
     who: `the phone of ${name}`,
     of: '',
     items: [...bubbles, ...lacks].slice(-ITEMS),

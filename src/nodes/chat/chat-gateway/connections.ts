@@ -11,7 +11,7 @@ const SILENCE_US = 4 * US_PER_S;
 const AT_ONCE = 50;
 
 function keyOf({ from, body }: Asked<ChatMessages, 'connect' | 'catchUp' | 'post'>): string {
-  return `${from}/${String(body.device)}`;
+  return `${from}/${body.device}`;
 }
 
 export function openCount({ devices, crowds }: GatewayState): number {

@@ -60,7 +60,7 @@ function route(ctx: GatewayContext, state: GatewayState, rooms = [...state.route
   );
   const answers = (place: number): boolean => !state.silent.includes(ids[place]);
   for (const room of rooms) {
-    const place = walkRing(ring, hashOf('murmur3', `room-${String(room)}`), answers);
+    const place = walkRing(ring, hashOf('murmur3', `room-${room}`), answers);
     state.routes.set(room, place < 0 ? '' : ids[place]);
   }
 }
@@ -224,7 +224,7 @@ export const kind = defineNodeKind({
     connections: openCount(state),
     waiting: state.waiting,
     silent: state.silent,
-    routes: Object.fromEntries([...state.routes].map(([room, server]) => [`room ${String(room)}`, server])),
+    routes: Object.fromEntries([...state.routes].map(([room, server]) => [`room ${room}`, server])),
   }),
   noteMeaning: (note) => {
     if (note.type === 'opened') return note.body.notices > 0 ? 'news' : 'beat';

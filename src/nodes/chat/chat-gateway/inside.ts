@@ -81,7 +81,7 @@ function jitterOf({ world }: Gateway): Strip | undefined {
   const sec = Number(crowd?.params.jitterSec);
   if (!crowd) return undefined;
   return sec > 0
-    ? { is: 'on', says: [`Jitter: each client first waits a random time, up to ${String(sec)} s`, 'Jitter'] }
+    ? { is: 'on', says: [`Jitter: each client first waits a random time, up to ${sec} s`, 'Jitter'] }
     : { is: 'off', says: ['No jitter: all clients come back at the same moment', 'No jitter'] };
 }
 

@@ -49,7 +49,7 @@ function onWork(ctx: HistoryContext, state: HistoryState, { data }: Work): void 
   const { room, epoch, line } = message.body;
   const isStored = append(logOf(state, room), epoch, line, ctx.params.fences);
   ctx.count(isStored ? 'stored' : 'fenced');
-  if (!isStored) ctx.log(`refuses a write of ${message.from}: room ${String(room)} was taken again since`);
+  if (!isStored) ctx.log(`refuses a write of ${message.from}: room ${room} was taken again since`);
   ctx.reply(message, isStored ? 'completed' : 'rejected');
 }
 
@@ -82,9 +82,7 @@ export const kind = defineNodeKind({
     meters: [],
   }),
   inspect: ({ durable }) =>
-    Object.fromEntries(
-      [...durable].map(([room, { last, epoch }]) => [`room ${String(room)}`, { last, epoch }]),
-    ),
+    Object.fromEntries([...durable].map(([room, { last, epoch }]) => [`room ${room}`, { last, epoch }])),
   tells: {
     whileGone: () => 'no message can be stored, so none is delivered',
     harm: [

@@ -11,7 +11,7 @@ export const invariant = screenPromise(
     const last = Math.max(0, ...before.map(({ line }) => line.number));
     if (number <= last + 1) return null;
     return {
-      says: `goes on with message ${String(number)} after message ${String(last)}`,
+      says: `goes on with message ${number} after message ${last}`,
       earlier: before.find(({ line }) => line.number === last),
     };
   },

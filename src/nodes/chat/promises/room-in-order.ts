@@ -12,11 +12,11 @@ export const invariant = screenPromise(
     const rival = room
       .flatMap(({ timeline }) => timeline.shown)
       .find(({ line }) => line.number === number && line.text !== text);
-    if (rival) return { says: `shows a second message with the number ${String(number)}`, earlier: rival };
+    if (rival) return { says: `shows a second message with the number ${number}`, earlier: rival };
     const place = shown.indexOf(taken);
     const other = shown.find(({ line }, i) => (i < place ? line.number > number : line.number < number));
     if (!other) return null;
     const [low, high] = [Math.min(number, other.line.number), Math.max(number, other.line.number)];
-    return { says: `shows message ${String(high)} above message ${String(low)}`, earlier: other };
+    return { says: `shows message ${high} above message ${low}`, earlier: other };
   },
 );

@@ -11,7 +11,7 @@ export const invariant = screenPromise(
     const earlier = shown.find((one) => one.nth < nth && one.line.text === line.text);
     if (!earlier) return null;
     return {
-      says: `shows one message twice, as number ${String(earlier.line.number)} and ${String(line.number)}`,
+      says: `shows one message twice, as number ${earlier.line.number} and ${line.number}`,
       earlier,
     };
   },

@@ -81,7 +81,7 @@ function onOutcome(ctx: ServerContext, state: RoomServerState, end: Ended<ChatMe
   if (!room) return;
   if (end.type === 'takeRoom' && isAnswered(end)) {
     room.tenure = { ...end.answer, serials: new Map(end.answer.serials) };
-    ctx.log(`takes room ${String(id)} and goes on with number ${String(end.answer.last + 1)}`);
+    ctx.log(`takes room ${id} and goes on with number ${end.answer.last + 1}`);
   } else if (line && room.tenure && isGood(end.status)) {
     advance(room.tenure, line);
     announce(ctx, id, line);
@@ -155,7 +155,7 @@ export const kind = defineNodeKind({
   inspect: ({ rooms }) =>
     Object.fromEntries(
       [...rooms].map(([room, { tenure, waiting }]) => [
-        `room ${String(room)}`,
+        `room ${room}`,
         { epoch: tenure?.epoch ?? null, last: tenure?.last ?? null, waiting: waiting.length },
       ]),
     ),

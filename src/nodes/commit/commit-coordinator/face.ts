@@ -77,7 +77,7 @@ export function inspect({ open, durable }: CoordinatorState): Plain {
     logRecords: durable.log.length,
     ended: durable.ended.length,
     open: Object.fromEntries(
-      [...open.values()].slice(0, 12).map(({ id, coordination }) => [`T${String(id)}`, coordination.mode]),
+      [...open.values()].slice(0, 12).map(({ id, coordination }) => [`T${id}`, coordination.mode]),
     ),
   };
 }

@@ -67,7 +67,7 @@ function restart(ctx: CoordinatorContext, durable: Plain): CoordinatorState {
     ctx.step(sayRecovered, { ctx, one, effects, alive });
     if (!alive) return state;
   }
-  say(ctx, state, `Back, with ${String(state.open.size)} to tell from the log`);
+  say(ctx, state, `Back, with ${state.open.size} to tell from the log`);
   showOpen(ctx, state);
   return state;
 }
@@ -257,8 +257,7 @@ function decided(
   if (!alive) return;
   ctx.count(committed ? 'committed' : 'aborted');
   ctx.observe('decisionMs', (ctx.nowUs - beganAtUs) / US_PER_MS);
-  if (!committed)
-    say(ctx, state, `T${String(transaction)} aborted: ${whyAborted(ctx, one)}`, { detail: true });
+  if (!committed) say(ctx, state, `T${transaction} aborted: ${whyAborted(ctx, one)}`, { detail: true });
   if (client !== null) ctx.reply(client, committed ? 'completed' : 'rejected', { transaction });
   one.client = null;
 }

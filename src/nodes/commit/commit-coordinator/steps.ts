@@ -57,7 +57,7 @@ export const sayBegun: Wording<Turn> = (turn, me, nodes) => {
   const asks = `Phase 1 of ${of}: {${me}} asks ${toldOf(turn) || 'nobody else'} to prepare.`;
   if (!opens) return { says: asks, of };
   const needed = votesNeeded(one.rules);
-  const needs = `It needs a yes from ${needed === one.rules.participants ? 'all ' : ''}${String(needed)}.`;
+  const needs = `It needs a yes from ${needed === one.rules.participants ? 'all ' : ''}${needed}.`;
   const down = downAmong(placesOf(ctx), nodes);
   return { says: `${asks} ${needs}${down && ` But ${down}.`}`, of, opens, notices: down !== '' };
 };
@@ -190,7 +190,7 @@ function consequence(turn: Reaction, me: string): string {
   if (event?.type === 'written') {
     if (sent === 'preCommit') return `Phase 2: ${me} tells ${told} to get ready. Nobody commits yet.`;
     const phase = one.terms.threePhase && sent === 'commit' ? 3 : 2;
-    return sent ? `Phase ${String(phase)}: ${me} tells ${told} to ${sent}.` : 'Nobody is left to tell.';
+    return sent ? `Phase ${phase}: ${me} tells ${told} to ${sent}.` : 'Nobody is left to tell.';
   }
   if (sent) return `It tells ${told} to ${sent === 'preCommit' ? 'get ready' : sent} before this is on disk.`;
   if (effects.length > 0)

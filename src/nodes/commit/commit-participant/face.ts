@@ -78,7 +78,7 @@ function lockTones({ locks, parts }: ParticipantState): Tone[] {
 export function face(state: ParticipantState, params: ParticipantContext['params']): Face {
   const { inDoubt, blocked, waiting } = countsOf(state);
   const chip = (): Face['chip'] => {
-    if (blocked > 0) return { text: `${String(blocked)} blocked`, tone: 'bad' };
+    if (blocked > 0) return { text: `${blocked} blocked`, tone: 'bad' };
     if (!params.keepsLocks) return { text: 'frees locks early', tone: 'warn' };
     if (!params.logsFirst) return { text: 'votes before logging', tone: 'warn' };
     return params.decidesAlone ? { text: 'decides alone', tone: 'warn' } : undefined;
@@ -100,7 +100,7 @@ export function face(state: ParticipantState, params: ParticipantContext['params
       { label: 'committed', text: { metric: 'committed', stat: 'rate' }, unit: '/s' },
     ],
     slots: {
-      label: `${String(tones.filter((tone) => tone !== 'muted').length)} of ${counted(state.locks.size, 'lock')} held`,
+      label: `${tones.filter((tone) => tone !== 'muted').length} of ${counted(state.locks.size, 'lock')} held`,
       tones,
       hidden: Math.max(0, state.locks.size - DRAWN),
     },
@@ -109,7 +109,7 @@ export function face(state: ParticipantState, params: ParticipantContext['params
 }
 
 function nameOf(who: number): string {
-  return who > 0 ? `T${String(who)}` : `guest ${String(-who)}`;
+  return who > 0 ? `T${who}` : `guest ${-who}`;
 }
 
 export function inspect({ parts, locks, durable }: ParticipantState): Plain {
@@ -125,7 +125,7 @@ export function inspect({ parts, locks, durable }: ParticipantState): Plain {
         .sort(([a], [b]) => a - b)
         .slice(0, 12)
         .map(([row, { holder, waiting }]) => [
-          `row ${String(row)}`,
+          `row ${row}`,
           [nameOf(holder), ...waiting.map(nameOf)].join(' ← '),
         ]),
     ),

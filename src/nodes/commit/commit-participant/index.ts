@@ -87,7 +87,7 @@ function restart(ctx: ParticipantContext, durable: Plain): ParticipantState {
 }
 
 function nameOf({ id }: { id: number }): string {
-  return `T${String(id)}`;
+  return `T${id}`;
 }
 
 function say(ctx: ParticipantContext, state: ParticipantState, text: string, facts?: NoteFacts): void {
@@ -327,7 +327,7 @@ function giveUpWaiting(
   ctx.count('lockTimeouts');
   if (part === undefined) seeOff(ctx, state, who, false);
   else {
-    say(ctx, state, `${nameOf(part)} waited too long for row ${String(part.terms.row)}: votes no`, {
+    say(ctx, state, `${nameOf(part)} waited too long for row ${part.terms.row}: votes no`, {
       detail: true,
     });
     happen(ctx, state, part, { type: 'worked', canCommit: false });

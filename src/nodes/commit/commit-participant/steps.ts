@@ -46,7 +46,7 @@ function crashed({ ctx, effects }: Omit<Answer, 'id'>, id: number): Step {
 }
 
 function rowOf({ terms }: Part): string {
-  return `row ${String(terms.row)}`;
+  return `row ${terms.row}`;
 }
 
 /** The first message about a transaction. */

@@ -51,7 +51,7 @@ function look(memo: Memo, world: SeenWorld, node: SeenNode): void {
       if (memo.ends.size > WATCHED && oldest.done !== true) memo.ends.delete(oldest.value);
     } else if (first.committed !== committed) {
       const [yes, no] = committed ? [node.id, first.at] : [first.at, node.id];
-      memo.broken ||= `T${String(transaction)} is committed at ${yes} and aborted at ${no}.`;
+      memo.broken ||= `T${transaction} is committed at ${yes} and aborted at ${no}.`;
       blame(memo.trail, world, transaction);
     }
   }

@@ -26,14 +26,12 @@ export const invariant = defineInvariant<Memo>({
         doubts++;
         const holder = state.locks.get(terms.row)?.holder;
         if (holder === id) continue;
-        memo.broken ||= `T${String(id)} is in doubt at ${node.id}, and row ${String(terms.row)} is not locked for it.`;
+        memo.broken ||= `T${id} is in doubt at ${node.id}, and row ${terms.row} is not locked for it.`;
       }
       memo.most = Math.max(memo.most, doubts);
     }
     return memo.broken === '';
   },
   says: ({ most, broken }) =>
-    broken === ''
-      ? `At most ${String(most)} were in doubt at once at a participant, all of them locked.`
-      : broken,
+    broken === '' ? `At most ${most} were in doubt at once at a participant, all of them locked.` : broken,
 });

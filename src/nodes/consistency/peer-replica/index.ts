@@ -168,10 +168,10 @@ function face({ durable, held, waiting }: PeerReplicaState): Face {
     },
     chip:
       waiting.length > 0
-        ? { text: `${String(waiting.length)} waiting`, tone: 'warn' }
-        : { text: holds > 0 ? `holds ${String(holds)} back` : 'nobody waits', tone: 'muted' },
+        ? { text: `${waiting.length} waiting`, tone: 'warn' }
+        : { text: holds > 0 ? `holds ${holds} back` : 'nobody waits', tone: 'muted' },
     meters: Array.from({ length: KEYS_SHOWN }, (_, key) => ({
-      label: `key ${String(key)}`,
+      label: `key ${key}`,
       text: String(latest.get(key)?.value ?? '–'),
     })),
   };

@@ -56,7 +56,7 @@ export const invariant = defineInvariant<Memo>({
     broken ||
     (compared === 0
       ? 'Judged when writes stop: then all copies must become equal.'
-      : `Writes stopped, and the copies were equal. Comparisons: ${String(compared)}.`),
+      : `Writes stopped, and the copies were equal. Comparisons: ${compared}.`),
 });
 
 function replicaAt(node: SeenNode): Replica | null {
@@ -91,7 +91,7 @@ function differenceOf(one: Replica, other: Replica): string {
   for (const key of new Set([...copy.keys(), ...second.keys()])) {
     const [value, differs] = [copy, second].map((latest) => latest.get(key)?.value ?? 'nothing');
     if (value !== differs)
-      return `Writes have stopped, and under key ${String(key)} ${one.id} holds ${String(value)} and ${other.id} ${String(differs)}.`;
+      return `Writes have stopped, and under key ${key} ${one.id} holds ${value} and ${other.id} ${differs}.`;
   }
   return '';
 }

@@ -30,7 +30,7 @@ function screen(seen: Clients): Screen {
   const end = `from ${then.replica}`;
   return {
     is: 'screen',
-    title: seen.names.keys?.[then.key] ?? `Key ${String(then.key)}`,
+    title: seen.names.keys?.[then.key] ?? `Key ${then.key}`,
     of: '',
     who,
     items: [

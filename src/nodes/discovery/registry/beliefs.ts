@@ -30,7 +30,7 @@ function registryRows(
   const leases = instances.map((node) => {
     const endUs = leaseEndUs(state.listing, node.id);
     const leftSec = Math.ceil(((endUs ?? 0) - localTimeUs(own, nowUs)) / US_PER_S);
-    return beliefOf(node, endUs !== null, leftSec > 0 ? `${String(leftSec)} s` : 'ran out');
+    return beliefOf(node, endUs !== null, leftSec > 0 ? `${leftSec} s` : 'ran out');
   });
   const answer = answerOf(state, params);
   return [

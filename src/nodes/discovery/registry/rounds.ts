@@ -91,6 +91,6 @@ export function delayUpdate(ctx: RegistryContext, { plans, listing }: RegistrySt
 
 export function onLateUpdate(ctx: RegistryContext, state: RegistryState, plan: Plan): void {
   const isApplied = applyPlan(state.plans, plan, ctx.params.takesOlderPlans);
-  ctx.log(`${isApplied ? 'applies' : 'refuses'} the late update ${String(plan.number)}`);
+  ctx.log(`${isApplied ? 'applies' : 'refuses'} the late update ${plan.number}`);
   afterChange(ctx, state);
 }

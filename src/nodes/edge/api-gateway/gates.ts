@@ -48,7 +48,7 @@ function rightChecks({ policy }: GatewayParams, isOff: boolean): Check[] {
 export function checksOf(params: GatewayParams, failsOpen: boolean): Check[] {
   const isMinor = params.tokens === 'verifies' || params.policy !== '';
   const limit = (name: string, isOn: boolean, perSec: number, cause: Cause): Check[] => [
-    { name, hint: `${String(perSec)} a second`, isOff: !isOn, causes: [cause], isMinor: isMinor && !isOn },
+    { name, hint: `${perSec} a second`, isOff: !isOn, causes: [cause], isMinor: isMinor && !isOn },
   ];
   const stages: Record<Stage, Check[]> = {
     'limit by address': limit(

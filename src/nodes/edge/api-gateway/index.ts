@@ -122,8 +122,7 @@ export const kind = defineNodeKind({
   glyph: 'gateway',
   params: gatewayParams,
   metrics: gatewayMetrics,
-  boot: (ctx: GatewayContext) =>
-    start(ctx, { stream: `${ctx.id} ${String(ctx.nowUs)}`, made: 0, records: [] }),
+  boot: (ctx: GatewayContext) => start(ctx, { stream: `${ctx.id} ${ctx.nowUs}`, made: 0, records: [] }),
   restart: (ctx, durable) => start(ctx, durable as GatewayState['durable']),
   expects: { answers: { introspect: 'found', keys: 'revoked', authorise: 'verdict', audit: 'confirmed' } },
   onMessage: (ctx, state, message) => {

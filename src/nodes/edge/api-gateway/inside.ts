@@ -44,10 +44,9 @@ function fatesOf({ node, params, recent, world }: Gateway, sinceUs: number): Fat
     if (kind !== 'send' && kind !== 'deliver') continue;
     const message = subject as Message;
     const { role, from, to, call, body } = message;
-    if (kind === 'deliver' && role === 'request')
-      asked.set(`${from} ${String(call)}`, httpRequestIn(message));
+    if (kind === 'deliver' && role === 'request') asked.set(`${from} ${call}`, httpRequestIn(message));
     if (kind !== 'send' || role !== 'reply' || atUs < sinceUs) continue;
-    const [request, response] = [asked.get(`${to} ${String(call)}`), httpResponseIn(body)];
+    const [request, response] = [asked.get(`${to} ${call}`), httpResponseIn(body)];
     if (request === undefined || !response || (request && isLogin(params, request))) continue;
     const token = request && bearerOf(request);
     const as = token && isForged(token) ? 'forger' : request?.isManaged === false ? 'thief' : 'user';
@@ -97,7 +96,7 @@ function endsOf(fate: Fate, fates: readonly Fate[], auth: string): string[] {
   if (cause === 'authFailed' && role === 'forger') return [`floods ${auth} with tokens to check`, 'floods'];
   if (cause === 'authFailed')
     return [`refused: ${auth} cannot check the token`, 'cannot be checked', 'refused'];
-  if (!cause && status !== 200) return [`error ${String(status)}`, 'error'];
+  if (!cause && status !== 200) return [`error ${status}`, 'error'];
   if (!cause) return role === 'thief' ? [`gets the data of ${user}`, 'served'] : ['served'];
   const forger = fates.find((one) => one.role === 'forger' && usersOf(one).includes(user));
   const isUsedUp = cause === 'userOverLimit' && role === 'user' && forger && !other;

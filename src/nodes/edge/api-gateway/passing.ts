@@ -16,7 +16,7 @@ import { namesOf, type GatewayContext, type GatewayState, type Passage } from '.
 function requestOf(message: Message, routes: readonly string[]): HttpQuestion {
   const { client = 0, key = 0, route = routes.at(0) ?? 'items' } = clientFields(message);
   const method = message.type === 'read' ? 'GET' : message.type === 'write' ? 'PUT' : 'POST';
-  return { method, target: `/${route}/${String(key)}`, headers: {}, body: '', client };
+  return { method, target: `/${route}/${key}`, headers: {}, body: '', client };
 }
 
 export function arrive(ctx: GatewayContext, state: GatewayState, message: Message): void {

@@ -12,7 +12,7 @@ const ENDINGS_KEPT = 60;
 export function refuse(ctx: GatewayContext, state: GatewayState, passage: Passage, refusal: Refusal): void {
   const { cause, headers } = refusal;
   const told = cause === 'authFailed' && ctx.params.blamesToken ? 'malformed' : cause;
-  ctx.count(`status${String(CAUSES[told].status)}`);
+  ctx.count(`status${CAUSES[told].status}`);
   respond(ctx, state, passage, refusalOf(told, headers), cause);
 }
 

@@ -61,10 +61,7 @@ export const gatewayMetrics: Readonly<Record<string, MetricSpec>> = {
   },
   ...Object.fromEntries(ALL_CAUSES.map((cause) => [cause, counter(`refused because ${WORDS[cause][1]}`)])),
   ...Object.fromEntries(
-    OWN_STATUSES.map((status) => [
-      `status${String(status)}`,
-      counter(`own answers with status ${String(status)}`),
-    ]),
+    OWN_STATUSES.map((status) => [`status${status}`, counter(`own answers with status ${status}`)]),
   ),
 };
 
@@ -119,7 +116,7 @@ function explains({ state, params, count, it, isGone }: Trouble<GatewayState, Ga
   if (cause === undefined) {
     if (count('serviceError') > 0) return '{me} passes on the 500 of the service';
     return count('oldDecisions') > 0
-      ? `{me} uses decisions that it has kept, for ${String(params.decisionMs / 1000)} s at most`
+      ? `{me} uses decisions that it has kept, for ${params.decisionMs / 1000} s at most`
       : null;
   }
   const causes = ALL_CAUSES.filter((one) => count(one) > 0);

@@ -28,7 +28,7 @@ export function addToSums(sums: Sums, { user, permission, verdict }: AuditRecord
 
 function cellOf(sum: Sum | undefined): MatrixCell | null {
   if (sum === undefined) return null;
-  const [allowed, refused] = [`${String(sum.allowed)} allowed`, `${String(sum.refused)} refused`];
+  const [allowed, refused] = [`${sum.allowed} allowed`, `${sum.refused} refused`];
   if (sum.allowed === 0) return { text: refused, tone: 'bad' };
   return sum.refused === 0
     ? { text: allowed, tone: 'calm' }

@@ -33,10 +33,10 @@ function readLog(memo: Memo, node: SeenNode, world: SeenWorld): void {
   memo.read.set(node.id, disk.count);
   for (const { stream, number } of disk.newest) {
     const next = (memo.written.get(stream) ?? 0) + 1;
-    const key = `${stream} ${String(number)}`;
-    if (number > next) memo.broken ||= `Record ${String(next)} is missing in ${node.id}.`;
+    const key = `${stream} ${number}`;
+    if (number > next) memo.broken ||= `Record ${next} is missing in ${node.id}.`;
     if (number < next) {
-      memo.broken ||= `Record ${String(number)} stands twice in ${node.id}.`;
+      memo.broken ||= `Record ${number} stands twice in ${node.id}.`;
       blame(memo.trail, world, key);
     } else mark(memo.trail, world, key);
     memo.written.set(stream, Math.max(number, next - 1));
@@ -64,7 +64,7 @@ export const invariant = defineInvariant<Memo>({
     readGateway(memo, nodeAt(entry, world));
     const name = attemptName(reply);
     const records = memo.unanswered.get(name) ?? 0;
-    if (records === 0) memo.broken ||= `A request got a ${String(response.status)} and has no audit record.`;
+    if (records === 0) memo.broken ||= `A request got a ${response.status} and has no audit record.`;
     if (records > 1) memo.unanswered.set(name, records - 1);
     else memo.unanswered.delete(name);
   },

@@ -14,7 +14,7 @@ function problemOf(reply: Message, asked: Message | null, world: SeenWorld): str
   if (response === null) return `${reply.from} answered without a status.`;
   const needed = NEEDED_HEADERS[response.status];
   if (needed !== undefined && headerOf(response, needed) === null)
-    return `${reply.from} answered ${String(response.status)} without ${needed}.`;
+    return `${reply.from} answered ${response.status} without ${needed}.`;
   const request = httpRequestIn(asked);
   const truth = request && response.status === 401 ? truthOf(request, world, world.nowUs) : null;
   return truth === null || typeof truth === 'string' ? '' : `The good token of ${truth.sub} got a 401.`;

@@ -152,7 +152,7 @@ function troubleOf({ theft, flood, sessions, sinceForeignPage }: ClientState): F
   if (flood) return { text: 'flooding', tone: 'bad' };
   if (sinceForeignPage < PAGES_TOLD) return { text: 'pages of others', tone: 'bad' };
   const out = [...sessions.values()].filter(({ isLoggedOut }) => isLoggedOut).length;
-  return out > 0 ? { text: `${String(out)} logged out`, tone: 'warn' } : undefined;
+  return out > 0 ? { text: `${out} logged out`, tone: 'warn' } : undefined;
 }
 
 function face(state: ClientState): Face {

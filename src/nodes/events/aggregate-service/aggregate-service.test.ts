@@ -47,7 +47,7 @@ const eventsOf = (ran: PlannedRun): string[] => {
   const { all } = (ran.state('store') as EventStoreState).durable;
   return all.items
     .slice(0, all.length)
-    .map(({ type, data }) => ('cents' in data ? `${type} ${String(data.cents)}` : type));
+    .map(({ type, data }) => ('cents' in data ? `${type} ${data.cents}` : type));
 };
 
 const liveOf = (ran: PlannedRun, id: string): unknown => {

@@ -162,7 +162,7 @@ function overdue(ctx: BusContext, state: EventBusState, { to, round, first }: Re
   }
   const lost = giveUp(subscription, first);
   ctx.count('lost', lost);
-  ctx.log(`${to} has not acknowledged event ${String(first)}: event skipped`, { about: to, detail: true });
+  ctx.log(`${to} has not acknowledged event ${first}: event skipped`, { about: to, detail: true });
   handOut(ctx, state, to, subscription);
   showBooks(ctx, state);
 }

@@ -67,7 +67,7 @@ export function inspect({ durable: { all, streams } }: EventStoreState): Plain {
 
 function dataText(data: DomainEvent['data']): string {
   return Object.entries(data)
-    .map(([name, value]) => `${name} ${String(value)}`)
+    .map(([name, value]) => `${name} ${value}`)
     .join(', ');
 }
 
@@ -171,5 +171,5 @@ function fieldsOf(account: Account, before: Account): FoldedState['fields'] {
 /** An amount of money as text. */
 function euros(cents: number): string {
   const [sign, amount] = [cents < 0 ? '−' : '', Math.abs(cents)];
-  return `${sign}${String(Math.floor(amount / 100))}.${String(amount % 100).padStart(2, '0')} €`;
+  return `${sign}${Math.floor(amount / 100)}.${String(amount % 100).padStart(2, '0')} €`;
 }

@@ -63,7 +63,7 @@ describe.each([
 
   it('is accepted and in the store nowhere, or twice', () => {
     expect(begin().answer(COMMAND, true)).toBe(
-      `Command ${String(COMMAND)} on ${STREAM} was accepted and is in the store nowhere.`,
+      `Command ${COMMAND} on ${STREAM} was accepted and is in the store nowhere.`,
     );
     const { world, ask, answer } = begin();
     store(world, COMMAND, 1);
@@ -71,15 +71,13 @@ describe.each([
     ask(COMMAND);
     store(world, COMMAND, 2);
     expect(answer(COMMAND, true)).toBe(
-      `Command ${String(COMMAND)} on ${STREAM} was accepted and is in the store 2 times.`,
+      `Command ${COMMAND} on ${STREAM} was accepted and is in the store 2 times.`,
     );
   });
 
   it('is refused and has an event', () => {
     const { world, answer } = begin();
     store(world, COMMAND, 1);
-    expect(answer(COMMAND, false)).toBe(
-      `Command ${String(COMMAND)} on ${STREAM} was refused and has an event.`,
-    );
+    expect(answer(COMMAND, false)).toBe(`Command ${COMMAND} on ${STREAM} was refused and has an event.`);
   });
 });

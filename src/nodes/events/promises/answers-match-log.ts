@@ -56,7 +56,7 @@ export const invariant = defineInvariant<Memo>({
   check: ({ broken }) => broken === '',
   says: ({ accepted, refused, looksBack, broken }) =>
     broken === ''
-      ? `${counted(accepted, 'accepted command has its', 'accepted commands have their')} event, ${String(refused)} refused ones have none; ${counted(looksBack, 'look into the past was', 'looks into the past were')} right.`
+      ? `${counted(accepted, 'accepted command has its', 'accepted commands have their')} event, ${refused} refused ones have none; ${counted(looksBack, 'look into the past was', 'looks into the past were')} right.`
       : broken,
 });
 
@@ -84,8 +84,8 @@ function judgeCommand(memo: Memo, world: SeenWorld, node: SeenNode, answer: Comm
   else memo.refused++;
   if (times === (accepted ? 1 : 0)) return;
   memo.broken = accepted
-    ? `Command ${String(command)} on ${stream} was accepted and is in the store ${times === 0 ? 'nowhere' : counted(times, 'time')}.`
-    : `Command ${String(command)} on ${stream} was refused and has an event.`;
+    ? `Command ${command} on ${stream} was accepted and is in the store ${times === 0 ? 'nowhere' : counted(times, 'time')}.`
+    : `Command ${command} on ${stream} was refused and has an event.`;
 }
 
 /** The number of times that the events of a command were appended, after the first `before` events of the store. */
@@ -106,5 +106,5 @@ function judgePast(memo: Memo, world: SeenWorld, node: SeenNode, answer: PastAns
   memo.looksBack++;
   const right = balanceAt(added, stream, version);
   if (right !== balanceCents)
-    memo.broken = `${node.id} says ${stream} had ${inEuros(balanceCents)} at version ${String(version)}; its events add up to ${inEuros(right)}.`;
+    memo.broken = `${node.id} says ${stream} had ${inEuros(balanceCents)} at version ${version}; its events add up to ${inEuros(right)}.`;
 }

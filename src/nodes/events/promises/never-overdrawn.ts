@@ -26,7 +26,7 @@ export const invariant = defineInvariant<Memo>({
       const added = memo.added.get(node.index) ?? nothingAdded();
       memo.added.set(node.index, added);
       addUp(added, store, (stream, version, cents) => {
-        memo.broken ||= `${stream} has ${inEuros(cents)} at version ${String(version)}.`;
+        memo.broken ||= `${stream} has ${inEuros(cents)} at version ${version}.`;
         const before = store.streams.get(stream)?.events.items[version - 2];
         if (before) blameTimes(memo.trail, before.atUs);
       });

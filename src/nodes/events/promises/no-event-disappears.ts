@@ -40,7 +40,7 @@ export const invariant = defineInvariant<Memo>({
     const { first } = body;
     if (readModelIn(world.nodes[from])?.saved?.events[0].position === first) return;
     memo.promised.set(from, [...(memo.promised.get(from) ?? []), first]);
-    mark(memo.trail, world, `${world.nodes[from].id} ${String(first)}`);
+    mark(memo.trail, world, `${world.nodes[from].id} ${first}`);
   },
   check: (memo, world, only) => {
     if (memo.broken.length > 0) return false;
@@ -59,7 +59,7 @@ export const invariant = defineInvariant<Memo>({
   blames,
   says: ({ delivered, left, lost, broken }) =>
     broken === ''
-      ? `${counted(delivered, 'event is', 'events are')} delivered, ${String(left)} wait or are in flight${lost > 0 ? `, ${String(lost)} lost` : ''}.`
+      ? `${counted(delivered, 'event is', 'events are')} delivered, ${left} wait or are in flight${lost > 0 ? `, ${lost} lost` : ''}.`
       : broken,
 });
 
@@ -72,7 +72,7 @@ function audit(memo: Memo, id: string, subscription: Subscription, newest: numbe
   memo.lost += lost;
   const missing = newest - after - delivered - left - lost;
   if (missing !== 0)
-    memo.broken ||= `Of ${counted(newest - after, 'event')} published for ${id}, ${String(missing)} are nowhere.`;
+    memo.broken ||= `Of ${counted(newest - after, 'event')} published for ${id}, ${missing} are nowhere.`;
 }
 
 /** An acknowledged delivery must be saved, still be at the subscriber, or be sent again. */
@@ -87,8 +87,8 @@ function judge(memo: Memo, world: SeenWorld, node: SeenNode, firsts: readonly nu
       state?.queue.some((delivery) => delivery.first === first) !== true && open?.has(first) === false,
   );
   if (gone !== undefined) {
-    memo.broken ||= `${node.id} has acknowledged event ${String(gone)} and not saved it: it never comes again.`;
-    blame(memo.trail, world, `${node.id} ${String(gone)}`);
+    memo.broken ||= `${node.id} has acknowledged event ${gone} and not saved it: it never comes again.`;
+    blame(memo.trail, world, `${node.id} ${gone}`);
   }
   if (left.length === 0) memo.promised.delete(node.index);
   else memo.promised.set(node.index, left);

@@ -71,6 +71,6 @@ function look(memo: Memo, world: SeenWorld, node: SeenNode, { durable, saved }: 
     const right = balanceAt(added, stream, followed.versions.get(stream) ?? 0);
     const held = durable.balances.accounts.get(stream)?.balanceCents ?? 0;
     if (held !== right)
-      memo.broken ||= `${node.id} has ${stream} with ${inEuros(held)} at position ${String(saved.position)}; the events up to there add up to ${inEuros(right)}.`;
+      memo.broken ||= `${node.id} has ${stream} with ${inEuros(held)} at position ${saved.position}; the events up to there add up to ${inEuros(right)}.`;
   }
 }

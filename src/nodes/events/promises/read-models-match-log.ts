@@ -66,7 +66,7 @@ function look(memo: Memo, world: SeenWorld, node: SeenNode, { durable, saved }: 
     const { version, value } = durable.model.entries.get(stream) ?? { version: 0, value: nothingYet(shows) };
     const right = version === 0 ? nothingYet(shows) : folded.values.get(stream)?.items[version - 1];
     if (value !== right)
-      memo.broken ||= `${node.id} has ${stream} at version ${String(version)} with ${inWords(shows, value)}; its events come to ${inWords(shows, right)}.`;
+      memo.broken ||= `${node.id} has ${stream} at version ${version} with ${inWords(shows, value)}; its events come to ${inWords(shows, right)}.`;
   }
 }
 

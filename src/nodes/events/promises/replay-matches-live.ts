@@ -34,7 +34,7 @@ export const invariant = defineInvariant<Memo>({
       memo.compared++;
       const replayed = balanceAt(added, mark.stream, mark.version);
       if (replayed === mark.balanceCents) continue;
-      memo.broken ||= `${node.id} has ${mark.stream} at version ${String(mark.version)} with ${inEuros(mark.balanceCents)}; its events add up to ${inEuros(replayed)}.`;
+      memo.broken ||= `${node.id} has ${mark.stream} at version ${mark.version} with ${inEuros(mark.balanceCents)}; its events add up to ${inEuros(replayed)}.`;
     }
     return memo.broken === '';
   },

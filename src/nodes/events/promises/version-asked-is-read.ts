@@ -23,7 +23,7 @@ export const invariant = defineInvariant<Memo>({
     if (atLeast === 0) return;
     memo.asked++;
     if (version < atLeast)
-      memo.broken ||= `${from} was asked for version ${String(atLeast)} of ${stream} and answered with ${String(version)}.`;
+      memo.broken ||= `${from} was asked for version ${atLeast} of ${stream} and answered with ${version}.`;
   },
   check: ({ broken }) => broken === '',
   says: ({ asked, broken }) =>

@@ -49,7 +49,7 @@ function carryOut(ctx: MemberContext, state: MemberState, effect: Effect): void 
       break;
     case 'refute':
       ctx.count('refutations');
-      ctx.log(`refutes that it is ${effect.standing}, with incarnation ${String(state.durable.incarnation)}`);
+      ctx.log(`refutes that it is ${effect.standing}, with incarnation ${state.durable.incarnation}`);
       break;
     case 'discard':
       ctx.count('discarded');
@@ -89,6 +89,6 @@ function damaged(ctx: MemberContext, state: MemberState, { to, message }: Effect
   state.flipsBit = false;
   ctx.count('flippedBits');
   const incarnation = hit.incarnation ^ FLIPPED;
-  ctx.log(`sends incarnation ${String(incarnation)} of ${hit.about} instead of ${String(hit.incarnation)}`);
+  ctx.log(`sends incarnation ${incarnation} of ${hit.about} instead of ${hit.incarnation}`);
   return { ...message, news: message.news.map((one) => (one === hit ? { ...one, incarnation } : one)) };
 }

@@ -15,9 +15,7 @@ function listed(state: MemberState, wanted: Belief['standing']): string[] {
 function chipOf(state: MemberState): Face['chip'] {
   if (state.isJoining) return { text: 'joining', tone: 'warn' };
   if (waitingCount(state.inbox) > 2) return { text: 'overloaded', tone: 'bad' };
-  return state.suspicions.size > 0
-    ? { text: `suspects ${String(state.suspicions.size)}`, tone: 'warn' }
-    : undefined;
+  return state.suspicions.size > 0 ? { text: `suspects ${state.suspicions.size}`, tone: 'warn' } : undefined;
 }
 
 export function face(state: MemberState): Face {
@@ -113,9 +111,9 @@ function rowOf(state: MemberState, columns: readonly string[]): BoardRow {
   const accused = probes.filter((mark) => mark === 'x').length;
   const edge: BoardRow['edge'] =
     accused >= MANY_ACCUSED
-      ? { text: `accuses ${String(accused)}`, tone: 'warn' }
+      ? { text: `accuses ${accused}`, tone: 'warn' }
       : {
-          text: `${String(state.suspicions.size)} suspected, ${String(listed(state, 'dead').length)} dead`,
+          text: `${state.suspicions.size} suspected, ${listed(state, 'dead').length} dead`,
           tone: 'calm',
         };
   return { name, marks: [beliefs.join(''), probes.join('')], edge };

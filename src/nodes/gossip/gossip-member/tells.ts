@@ -17,8 +17,8 @@ function whileGone(absence: Absence): string | null {
   if (all < 2) return null;
   const of = (count: number, verb: string): string =>
     count === all
-      ? `all ${String(all)} others ${verb}`
-      : `${String(count)} of ${String(all)} others ${verb}${count === 1 ? 's' : ''}`;
+      ? `all ${all} others ${verb}`
+      : `${count} of ${all} others ${verb}${count === 1 ? 's' : ''}`;
   if (dead === all) return `${of(dead, 'believe')} that it is dead, so it gets no more requests from them`;
   if (dead > 0) return `${of(dead, 'believe')} that it is dead; the rest still pass requests to it`;
   if (suspected === 0) return 'nobody suspects it yet, so the others still pass requests to it';
@@ -28,14 +28,12 @@ function whileGone(absence: Absence): string | null {
 function untilBack(absence: Absence): string | null {
   const { all, dead } = opinionsOf(absence);
   if (all < 2 || dead === 0) return null;
-  return `{${absence.gone.id}} still counts as dead for ${String(dead)} of ${String(all)} others`;
+  return `{${absence.gone.id}} still counts as dead for ${dead} of ${all} others`;
 }
 
 function whenBack(absence: Absence): string | null {
   const { all, alive } = opinionsOf(absence);
-  return all > 1 && alive === all
-    ? `all ${String(all)} others believe that {${absence.gone.id}} is alive`
-    : null;
+  return all > 1 && alive === all ? `all ${all} others believe that {${absence.gone.id}} is alive` : null;
 }
 
 function explains({ me, it, state, count }: Trouble<MemberState, MemberParams>): string | null {

@@ -46,7 +46,7 @@ export const invariant = defineInvariant<Memo>({
     const first = runs
       ? `${about} runs, but is not alive for ${observer}`
       : `${about} is gone, but is not dead for ${observer}`;
-    memo.broken = `A minute after the last fault, ${first}. Wrong entries in all lists: ${String(wrong.length)}.`;
+    memo.broken = `A minute after the last fault, ${first}. Wrong entries in all lists: ${wrong.length}.`;
     blame(memo.trail, world, pairOf(observer, about));
     return false;
   },

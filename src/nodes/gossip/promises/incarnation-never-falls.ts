@@ -16,7 +16,7 @@ export const invariant = defineInvariant<{ last: Map<string, number>; broken: st
       if (now === undefined) continue;
       const before = memo.last.get(node.id) ?? now;
       if (now < before)
-        memo.broken ||= `The incarnation of ${node.id} fell from ${String(before)} to ${String(now)}, so the others take its messages for old news.`;
+        memo.broken ||= `The incarnation of ${node.id} fell from ${before} to ${now}, so the others take its messages for old news.`;
       memo.last.set(node.id, now);
     }
     return memo.broken === '';

@@ -23,7 +23,7 @@ export const invariant = defineInvariant<Memo>({
     const { observer, about, incarnation } = changed;
     const own = memo.highest.get(about) ?? incarnation;
     if (incarnation <= own) return;
-    memo.broken ||= `The list of ${observer} has incarnation ${String(incarnation)} of ${about}, which itself has only reached ${String(own)}.`;
+    memo.broken ||= `The list of ${observer} has incarnation ${incarnation} of ${about}, which itself has only reached ${own}.`;
   },
   check: ({ highest, broken }, world, only) => {
     for (const node of changedNodes(world, only)) {

@@ -48,7 +48,7 @@ function firstOf(table: readonly Row[], from: string): Select {
   return {
     rows: ([count]) => table.slice(0, count),
     keyOf: (_row, [count]) => count,
-    sql: ([count]) => `SELECT * FROM ${from} LIMIT ${String(count)}`,
+    sql: ([count]) => `SELECT * FROM ${from} LIMIT ${count}`,
   };
 }
 
@@ -73,7 +73,7 @@ export const SELECTS: Readonly<Record<Source, Select>> = {
   drafts: {
     keyOf: anyDrafts.keyOf,
     rows: (keys, viewer) => anyDrafts.rows(keys, viewer).filter(({ parent }) => parent === viewer),
-    sql: (keys, viewer) => `${anyDrafts.sql(keys, viewer)} AND user_id = ${String(viewer)}`,
+    sql: (keys, viewer) => `${anyDrafts.sql(keys, viewer)} AND user_id = ${viewer}`,
   },
 };
 

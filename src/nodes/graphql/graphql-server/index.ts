@@ -72,7 +72,7 @@ function chipOf({ pool, last }: ServerState, { batches }: ServerParams): Face['c
   if (last?.plan.refusal) return { text: 'over the limit', tone: 'warn' };
   if (last?.error === '' && last.plan.mistakes.length > 0) return { text: 'wrong answers', tone: 'bad' };
   // The queries of one request wait for each other at any time.
-  if (new Set(pool.line).size > 2) return { text: `${String(pool.line.length)} waiting`, tone: 'warn' };
+  if (new Set(pool.line).size > 2) return { text: `${pool.line.length} waiting`, tone: 'warn' };
   return { text: batches ? 'batching' : 'no batching', tone: 'muted' };
 }
 
@@ -89,7 +89,7 @@ function face(state: ServerState, params: ServerParams): Face {
     chip: chipOf(state, params),
     meters: [{ label: 'SQL queries waiting', text: String(line.length) }],
     slots: {
-      label: `${String(taken)} of ${counted(size, 'connection')} busy`,
+      label: `${taken} of ${counted(size, 'connection')} busy`,
       tones: Array.from({ length: drawn }, (_, i) => (i < taken ? busy : 'muted')),
       hidden: size - drawn,
     },

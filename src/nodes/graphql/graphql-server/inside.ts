@@ -26,7 +26,7 @@ const POSTS_SHOWN = 4;
 const KEYS_SHOWN = 5;
 
 function keyText(source: Source, key: number): string {
-  return WORDS[source].of === 'post' ? `post ${String(key)}` : nameOf(key);
+  return WORDS[source].of === 'post' ? `post ${key}` : nameOf(key);
 }
 
 function textOf({ source, keys }: Statement): string {
@@ -36,7 +36,7 @@ function textOf({ source, keys }: Statement): string {
     return `${keys
       .slice(0, 2)
       .map((key) => keyText(source, key))
-      .join(', ')}, … all ${String(keys.length)}`;
+      .join(', ')}, … all ${keys.length}`;
   return keyText(source, keys[0]);
 }
 

@@ -30,9 +30,8 @@ export function readQuery(text: string, { depthLimit, nodeLimit }: Limits): Docu
     if (problem) return problem.message;
     const { depth, nodes } = sizeOf(document);
     if (depth > depthLimit)
-      return `The query is ${counted(depth, 'level')} deep. The limit is ${String(depthLimit)}.`;
-    if (nodes > nodeLimit)
-      return `The query asks for ${counted(nodes, 'node')}. The limit is ${String(nodeLimit)}.`;
+      return `The query is ${counted(depth, 'level')} deep. The limit is ${depthLimit}.`;
+    if (nodes > nodeLimit) return `The query asks for ${counted(nodes, 'node')}. The limit is ${nodeLimit}.`;
     return document;
   } catch (error) {
     if (error instanceof GraphQLError) return error.message;
@@ -74,5 +73,5 @@ function pageOf({ name, arguments: given = [] }: FieldNode, variables: Record<st
   if (!LISTS.includes(name.value)) return 1;
   const [size = PAGE] = given.map(({ value }) => valueFromASTUntyped(value, variables));
   if (typeof size === 'number' && size >= 1 && size <= LARGEST_PAGE) return size;
-  throw new GraphQLError(`Argument "first" must be from 1 to ${String(LARGEST_PAGE)}.`);
+  throw new GraphQLError(`Argument "first" must be from 1 to ${LARGEST_PAGE}.`);
 }

@@ -5,11 +5,11 @@ export const SMALL_QUERY = '{ me { name } }';
 
 const ALIASES = Array.from(
   { length: 100 },
-  (_, i) => `a${String(i + 1)}: users(first: 5) { posts(first: 3) { title } }`,
+  (_, i) => `a${i + 1}: users(first: 5) { posts(first: 3) { title } }`,
 );
 
 export function mainQuery({ query, users }: Pick<ServerParams, 'query' | 'users'>): string {
-  const ofUsers = (fields: string): string => `{ users(first: ${String(users)}) { name ${fields} } }`;
+  const ofUsers = (fields: string): string => `{ users(first: ${users}) { name ${fields} } }`;
   switch (query) {
     case 'posts':
       return ofUsers('posts(first: 3) { title }');

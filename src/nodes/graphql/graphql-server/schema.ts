@@ -4,7 +4,7 @@ import type { Load } from '../../../patterns/batching/index';
 import type { Row, Source } from './blog';
 
 export const PAGE = 10;
-const first = `first: Int = ${String(PAGE)}`;
+const first = `first: Int = ${PAGE}`;
 
 const TYPES = `
   type Query   { me: User!  users(${first}): [User!]!  posts(${first}): [Post!]! }

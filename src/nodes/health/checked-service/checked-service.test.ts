@@ -16,8 +16,7 @@ const nodes = (params: Readonly<Record<string, ParamValue>> = {}): Nodes => ({
   recs: { kind: 'service', params: { serviceTimeMs: 20, serviceShape: 'constant' } },
 });
 
-const ends = ({ told }: ReturnType<typeof runPlan>) =>
-  told.map(({ atMs, status }) => `${String(atMs)} ${status}`);
+const ends = ({ told }: ReturnType<typeof runPlan>) => told.map(({ atMs, status }) => `${atMs} ${status}`);
 
 describe('requests', () => {
   it('are answered when all it depends on has answered', () => {

@@ -198,7 +198,7 @@ export const kind = defineNodeKind({
   face,
   inspect: ({ process, report, station, pending }: CheckedServiceState) => ({
     process,
-    ready: report === null ? null : `${String(report.code)} ${report.status}`,
+    ready: report === null ? null : `${report.code} ${report.status}`,
     checks: report === null ? null : listOf(report),
     busyWorkers: station.busy,
     waiting: waitingCount(station),

@@ -210,7 +210,7 @@ function face(state: OrchestratorState, params: OrchestratorContext['params']): 
   const ready = readyOf(state).length;
   return {
     headline: {
-      value: `${String(ready)} of ${String(watched.length)}`,
+      value: `${ready} of ${watched.length}`,
       unit: 'ready',
       help: 'servers that report to be ready',
     },

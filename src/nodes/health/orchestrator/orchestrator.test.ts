@@ -44,10 +44,10 @@ function run(params: Values, inputs: readonly Input[], untilMs = 20_000, present
   const changes = news.filter(({ ready }, i) => i === 0 || ready !== news[i - 1].ready);
   const starts = entriesOf(sim, 'node').flatMap(({ node, atUs, subject }) =>
     atUs > 0 && (subject as LifeEntry).change === 'starts'
-      ? [`${String(atUs / 1e6)} ${sim.model.nodes[node].id}`]
+      ? [`${atUs / 1e6} ${sim.model.nodes[node].id}`]
       : [],
   );
-  return { told: changes.map(({ atSec, ready }) => `${String(atSec)} ${ready}`), starts };
+  return { told: changes.map(({ atSec, ready }) => `${atSec} ${ready}`), starts };
 }
 
 describe('orchestrator', () => {

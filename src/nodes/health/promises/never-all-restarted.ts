@@ -29,6 +29,5 @@ export const invariant = defineInvariant<Memo>({
   },
   check: ({ broken }) => broken === '',
   blames,
-  says: ({ most, broken }) =>
-    broken === '' ? `At most ${String(most)} were restarted at the same time.` : broken,
+  says: ({ most, broken }) => (broken === '' ? `At most ${most} were restarted at the same time.` : broken),
 });

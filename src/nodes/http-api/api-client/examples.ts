@@ -33,7 +33,7 @@ export function examplesOf(links: Links): Example[] {
     example('Its reviews', 'GET', `${one}/reviews`),
     example('A page with a filter', 'GET', `${links.products}?limit=3&category=toys`),
     example('Add a product', 'POST', links.products, JSON_BODY, '{"name":"Mug"}'),
-    example('An old version', 'GET', `/v1/products/${String(PRODUCT)}`),
+    example('An old version', 'GET', `/v1/products/${PRODUCT}`),
     example('An unknown version', 'GET', '/products', { 'API-Version': '9' }),
     example('The links of the API', 'GET', '/v2/'),
   ];

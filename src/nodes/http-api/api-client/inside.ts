@@ -50,7 +50,7 @@ function shown(replies: readonly Message[]): Pick<Screen, 'items' | 'verdict'> {
     };
   const items = replies.slice(-TRIES_SHOWN).map(({ attempt, body }): ScreenItem => ({
     form: 'row',
-    text: `try ${String(attempt)}`,
+    text: `try ${attempt}`,
     end: String(httpResponseIn(body)?.status),
     state: attempt > 1 ? 'harm' : 'waits',
   }));

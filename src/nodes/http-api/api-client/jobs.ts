@@ -65,7 +65,7 @@ const pages: Job = {
   begin(ctx, { walking }, task, { products }) {
     const next = walking.get(task.user)?.next;
     if (next !== undefined) return { label: 'Next page', request: get(next), task };
-    return { label: 'First page', request: get(`${products}?limit=${String(ctx.params.pageSize)}`), task };
+    return { label: 'First page', request: get(`${products}?limit=${ctx.params.pageSize}`), task };
   },
   goOn(ctx, { walking, walks }, { task, response }) {
     const { user, startedAtUs } = task;
@@ -139,7 +139,7 @@ const range: Job = {
   begin({ params }, { changes }, task, { products }) {
     const adds = params.changes === 'both' ? changes % (2 * IN_A_ROW) < IN_A_ROW : params.changes === 'adds';
     if (!adds) return { label: 'Find the newest', request: get(`${products}?limit=1&order=id`), task };
-    const key = params.sendsKey && { 'Idempotency-Key': `"${String(task.request)}"` };
+    const key = params.sendsKey && { 'Idempotency-Key': `"${task.request}"` };
     const headers = { 'Content-Type': 'application/json', ...key };
     const body = JSON.stringify({
       [params.version === 1 ? 'title' : 'name']: 'Mug',

@@ -21,7 +21,7 @@ type Params = ClientContext['params'];
 type Sent = { $shared: true; label: string; request: HttpRequest; task: Task | null };
 
 function prefixOf({ version, versionIn }: Params): string {
-  return versionIn === 'path' ? `/v${String(version)}` : '';
+  return versionIn === 'path' ? `/v${version}` : '';
 }
 
 /** The addresses as the client's programmer knew them. */
@@ -149,7 +149,7 @@ function onRefused(ctx: ClientContext, state: ClientState, { label, task, respon
   } else {
     const { detail, error = detail } = contentOf(response);
     const why = typeof error === 'string' ? `: ${error.charAt(0).toLowerCase()}${error.slice(1, -1)}` : '';
-    state.refusal = `${String(status)}${why}`;
+    state.refusal = `${status}${why}`;
     tally(ctx, state, 'refused');
     finish(ctx, state, task, endOf(response));
   }

@@ -28,7 +28,7 @@ function envelopeOf({ body, attempt, request }: Message): Envelope | [] {
       state: status >= 400 ? 'warns' : 'held',
     },
     inside: { id: 'body', title, state: hasFailed ? 'stale' : 'dim' },
-    ...(attempt > 1 && { note: `request ${String(request)}, try ${String(attempt)}` }),
+    ...(attempt > 1 && { note: `request ${request}, try ${attempt}` }),
   };
 }
 

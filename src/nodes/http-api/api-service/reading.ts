@@ -20,11 +20,11 @@ const LARGEST_PAGE = 100;
 export const CONDITION_FAILED: Problem = { status: 412, detail: 'The condition does not hold. Read again.' };
 
 export function missing({ id }: Route): Problem {
-  return { status: 404, detail: `There is no product ${String(id)}.` };
+  return { status: 404, detail: `There is no product ${id}.` };
 }
 
 export function formOf({ id, fields }: Product, { base, version }: Route): JsonObject {
-  const self = `${base}/${String(id)}`;
+  const self = `${base}/${id}`;
   return { id, ...translate(fields, version), links: { self, reviews: `${self}/reviews` } };
 }
 
@@ -70,7 +70,7 @@ function askedBy({ target }: HttpRequest, { order: usual, paging }: ApiParams): 
     query.get(name),
   );
   if (!/^[1-9]\d*$/.test(limit) || Number(limit) > LARGEST_PAGE)
-    return `The limit must be from 1 to ${String(LARGEST_PAGE)}.`;
+    return `The limit must be from 1 to ${LARGEST_PAGE}.`;
   const order = query.get('order') ?? usual;
   if (!isOrder(order)) return `The order must be one of ${Object.keys(KEYS).join(', ')}.`;
   const asked = { limit: Number(limit), category, order };
@@ -96,11 +96,8 @@ function list({ products }: Shop, request: HttpRequest, { base, version }: Route
   const { rows, read: count, next } = pageOf(table, KEYS[order], place, limit);
   const content = { products: rows.map(({ id, fields }) => ({ id, [nameField(version)]: fields.name })) };
   if (next === null) return { result: { status: 200, content }, rows: count };
-  const from =
-    'offset' in next
-      ? `order=${order}&offset=${String(next.offset)}`
-      : `cursor=${order}.${String(next.below)}`;
+  const from = 'offset' in next ? `order=${order}&offset=${next.offset}` : `cursor=${order}.${next.below}`;
   const filter = category === undefined ? '' : `&category=${category}`;
-  const headers = { Link: linkTo(`${base}?limit=${String(limit)}${filter}&${from}`, 'next') };
+  const headers = { Link: linkTo(`${base}?limit=${limit}${filter}&${from}`, 'next') };
   return { result: { status: 200, content, headers }, rows: count };
 }

@@ -54,7 +54,7 @@ export function routeOf(request: HttpRequest, { retiresV1, hasMoved, maxAgeSec }
     return { status: 405, detail: `This address does not take ${request.method}.`, headers: allow };
   const isKept = resource === 'product' && READING.includes(request.method);
   const headers = {
-    'Cache-Control': isKept ? `max-age=${String(maxAgeSec)}` : 'no-store',
+    'Cache-Control': isKept ? `max-age=${maxAgeSec}` : 'no-store',
     ...(prefix === '' && { Vary: VERSION_HEADER }),
   };
   return { resource, version, base: `${prefix}/${collection}`, id: Number(segments.at(1) ?? 0), headers };

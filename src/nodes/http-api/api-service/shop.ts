@@ -32,7 +32,7 @@ export const KEYS = {
 export function createShop(products: number): Shop {
   const shop: Shop = { products: new Map(), lastId: 0, changes: 0 };
   for (let id = 1; id <= products; id++)
-    add(shop, { name: `${NAMES[id % 3]} ${String(id)}`, category: CATEGORIES[id % 3], stock: 0 }, 0);
+    add(shop, { name: `${NAMES[id % 3]} ${id}`, category: CATEGORIES[id % 3], stock: 0 }, 0);
   return shop;
 }
 
@@ -63,5 +63,5 @@ export function translate(fields: JsonObject, version: number): JsonObject {
 
 /** Each version has its own form, and so its own tags. */
 export function tagOf({ revision }: Product, version: number): string {
-  return `"v${String(version)}-${String(revision)}"`;
+  return `"v${version}-${revision}"`;
 }

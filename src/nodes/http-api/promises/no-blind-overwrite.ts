@@ -14,7 +14,7 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
     for (const node of changedNodes(world, only)) {
       const overwrote = stateOf(node, API_CLIENT)?.overwrote;
       if (!overwrote) continue;
-      memo.broken ||= `An update of product ${String(overwrote.product)} was overwritten by ${node.id}, who had not read it.`;
+      memo.broken ||= `An update of product ${overwrote.product} was overwritten by ${node.id}, who had not read it.`;
       blameTimes(memo.trail, overwrote.readAtUs);
     }
     return memo.broken === '';

@@ -35,8 +35,7 @@ export const invariant = defineInvariant<Memo>({
       memo.twice += twice.length;
       memo.missed += missed.length;
       if (twice.length + missed.length === 0) continue;
-      const what =
-        missed.length > 0 ? `lacks product ${String(missed[0])}` : `has product ${String(twice[0])} twice`;
+      const what = missed.length > 0 ? `lacks product ${missed[0]}` : `has product ${twice[0]} twice`;
       memo.broken ||= `The list that ${node.id} has read ${what}.`;
       blameTimes(memo.trail, walk.startedAtUs);
     }

@@ -108,7 +108,7 @@ function write(
   message: Asked<StorageMessages, 'write'>,
 ): boolean {
   const { token = null, value = 0, basedOn = null } = message.body;
-  const id = `${message.from}#${String(message.call)}`;
+  const id = `${message.from}#${message.call}`;
   const before = object.lost;
   const written = takeWrite(object, { id, value, basedOn, token }, ctx.params);
   if (written === 'refused') return false;
@@ -131,19 +131,19 @@ function refuse(
 ): void {
   ctx.count('fencedOff');
   state.refused = token ?? null;
-  state.note = `token ${String(token)} refused, highest token is ${String(highest)}`;
+  state.note = `token ${String(token)} refused, highest token is ${highest}`;
   ctx.log(state.note, { detail: true });
 }
 
 /** What went wrong comes first: lost updates, then the old token that was refused last. */
 function chipOf(ignoresTokens: boolean, highest: number, lost: number, refused: number | null): Face['chip'] {
-  if (lost > 0) return { text: `${String(lost)} lost${ignoresTokens ? ' · no fencing' : ''}`, tone: 'bad' };
+  if (lost > 0) return { text: `${lost} lost${ignoresTokens ? ' · no fencing' : ''}`, tone: 'bad' };
   if (ignoresTokens) return { text: 'no fencing', tone: 'warn' };
   if (highest === 0) return { text: 'no token yet', tone: 'muted' };
-  const token = `token ${String(highest)}`;
+  const token = `token ${highest}`;
   return refused === null
     ? { text: token, tone: 'muted' }
-    : { text: `${token} · refused token ${String(refused)}`, tone: 'good' };
+    : { text: `${token} · refused token ${refused}`, tone: 'good' };
 }
 
 function face(

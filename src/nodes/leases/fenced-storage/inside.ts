@@ -38,8 +38,8 @@ function writesOf({ node, recent }: Storage): Write[] {
     if (kind !== 'send' && kind !== 'deliver') continue;
     const { type, role, from, to, call, body, status } = subject as Message;
     if (type !== 'write' || body === null) continue;
-    if (role === 'request') asked.set(`${from} ${String(call)}`, body as StorageRequest);
-    const request = role === 'reply' && asked.get(`${to} ${String(call)}`);
+    if (role === 'request') asked.set(`${from} ${call}`, body as StorageRequest);
+    const request = role === 'reply' && asked.get(`${to} ${call}`);
     const [{ version }, isRefused] = [body as StorageAnswer, status === 'rejected'];
     if (!request || (!isRefused && version <= newest)) continue;
     const basedOn = isRefused ? version : (request.basedOn ?? version);
@@ -65,7 +65,7 @@ function caseIn(writes: readonly Write[], { nowUs, secondUs }: Storage): Write |
 /** A lab may show the count as money, which tells it from tokens: with a sign, a start, and a step for each write. */
 function amount(value: number, { names: { words = {} } }: Storage): string {
   const { currency = '', start = '0', step = '1' } = words as Partial<Record<string, string>>;
-  return `${currency}${String(Number(start) + Number(step) * value)}`;
+  return `${currency}${Number(start) + Number(step) * value}`;
 }
 
 function entryOf(
@@ -102,9 +102,7 @@ function fenceOf({ params }: Storage, followed: Write | undefined): Pick<LogList
   if (params.ignoresTokens) return { off: { name: 'No fence', says: 'tokens are not checked' } };
   const { token = null, highest = 0, fate } = followed ?? {};
   const isOlder = fate === 'refused' && token !== null && token < highest;
-  const text = isOlder
-    ? `Fence: token ${String(token)} is older than ${String(highest)}`
-    : 'Fence: it refuses old tokens';
+  const text = isOlder ? `Fence: token ${token} is older than ${highest}` : 'Fence: it refuses old tokens';
   return { below: { text: `${text}|Fence`, state: 'late' } };
 }
 
@@ -145,7 +143,7 @@ function wires(_sampled: readonly Wire[], seen: Storage): Wire[] {
   const culprit = followed ?? recent.findLast(isStale);
   const shown = culprit ? [culprit] : recent;
   return [...new Map(shown.map((one) => [one.from, one])).values()].map(({ from, token, at }) => {
-    const text = typeof token === 'number' && showsTokens(seen) ? `token ${String(token)}` : `${from} writes`;
+    const text = typeof token === 'number' && showsTokens(seen) ? `token ${token}` : `${from} writes`;
     return {
       from,
       to: seen.node.id,

@@ -133,7 +133,7 @@ function onOutcome(ctx: CandidateContext, state: CandidateState, end: Ended<Leas
   if (!isNews) return;
   if (end.status === 'rejected' && answer !== null) {
     ctx.count('tooLate');
-    state.note = `refused: storage has seen token ${String(answer.highest)}`;
+    state.note = `refused: storage has seen token ${answer.highest}`;
     leaveLease(ctx, state.leasing, termsFor(ctx));
     seekLease(ctx, state.leasing, termsFor(ctx));
   } else schedule(ctx, state);

@@ -147,7 +147,7 @@ function onOutcome(ctx: ClientContext, state: LockClientState, end: Ended<LeaseM
       ctx.observe('waitMs', (ctx.nowUs - state.startedAtUs) / US_PER_MS);
       ask(ctx, state, 'read', { object: LOCK, token: state.leasing.lease.token });
     } else if (verdict === 'lost' && canStartOver(state)) {
-      startOver(ctx, state, `lost its lock ${String(token ?? '')}`);
+      startOver(ctx, state, `lost its lock ${token ?? ''}`);
     }
     return;
   }
@@ -167,7 +167,7 @@ function onOutcome(ctx: ClientContext, state: LockClientState, end: Ended<LeaseM
   } else if (answer !== null) {
     ctx.count('tooLate');
     const token = state.read?.token ?? state.leasing.lease.token;
-    startOver(ctx, state, `refused: ${String(answer.highest)} was before ${String(token)}`);
+    startOver(ctx, state, `refused: ${answer.highest} was before ${String(token)}`);
   } else finish(ctx, state, 'timedOut');
 }
 
@@ -190,7 +190,7 @@ function onWork(ctx: ClientContext, state: LockClientState): void {
   }
   state.phase = 'stalled';
   ctx.count('stalls');
-  ctx.log(`pauses for ${String(stallMs)} ms just before its write`);
+  ctx.log(`pauses for ${stallMs} ms just before its write`);
   ctx.setTimer('wakes', stallMs * US_PER_MS);
 }
 

@@ -159,10 +159,7 @@ function face({ station, durable }: LockServiceState, params: ServiceContext['pa
             unit: 'has the lock',
             help: 'the client that has the lock',
           },
-    chip:
-      held.length === 1
-        ? { text: `token ${String(lock.token)}`, tone: 'good' }
-        : { text: 'free', tone: 'muted' },
+    chip: held.length === 1 ? { text: `token ${lock.token}`, tone: 'good' } : { text: 'free', tone: 'muted' },
     meters: [
       busyMeter(station, params.workers),
       { label: 'refused', text: { metric: 'denied', stat: 'rate' }, unit: '/s' },

@@ -116,7 +116,7 @@ function keyOf(ctx: GatewayContext, { body }: ClientRequest): number {
 }
 
 function nameOf({ from, to, number }: Message): string {
-  return `${from}->${to}#${String(number)}`;
+  return `${from}->${to}#${number}`;
 }
 
 function onOutcome(ctx: GatewayContext, state: GatewayState, end: Ended<GatewayMessages>): void {

@@ -25,7 +25,7 @@ export const invariant = defineInvariant<LimitMemo>({
       const settings = sound(verdict.settings);
       const waitUs = idealWaitUs(memo, verdict, settings);
       if (waitUs > 0) {
-        memo.broken ||= `Client ${String(verdict.key)} was let in ${seconds(waitUs)} before its limit allows.`;
+        memo.broken ||= `Client ${verdict.key} was let in ${seconds(waitUs)} before its limit allows.`;
         blame(memo.trail, world, verdict.key);
       }
       chargeIdeal(memo, verdict, settings);

@@ -32,7 +32,7 @@ export const invariant = defineInvariant<LimitMemo>({
       const limit = mostOf(verdict.settings);
       const log: LimiterSettings = { ...verdict.settings, algorithm: 'slidingLog', limit };
       if (idealWaitUs(memo, verdict, log) > 0) {
-        memo.broken ||= `Client ${String(verdict.key)} got more than ${counted(limit, 'request')} into one stretch.`;
+        memo.broken ||= `Client ${verdict.key} got more than ${counted(limit, 'request')} into one stretch.`;
         blame(memo.trail, world, verdict.key);
       }
       chargeIdeal(memo, verdict, log);

@@ -23,7 +23,7 @@ export const invariant = defineInvariant<LimitMemo>({
       if (verdict.allowed) {
         if (!memo.letIn.includes(verdict.request)) chargeIdeal(memo, verdict, settings);
       } else if (idealWaitUs(memo, verdict, settings) === 0) {
-        memo.broken ||= `Client ${String(verdict.key)} was refused although it was within its limit.`;
+        memo.broken ||= `Client ${verdict.key} was refused although it was within its limit.`;
       }
     }
     return memo.broken === '';

@@ -9,7 +9,7 @@ import type { ControlParams, ControlState, Mesh } from './state';
 
 const [ROUTES, FILE, CERTIFICATE] = ['routes', 'rule file', 'certificate'];
 
-const named = ({ version }: { version: number }): string => `v${String(version)}`;
+const named = ({ version }: { version: number }): string => `v${version}`;
 
 function fileOf(sidecar: Readonly<Sidecar>, mesh: Mesh): Statement {
   const { file, refused } = sidecar;
@@ -23,7 +23,7 @@ function certificateOf({ leftUs, isAlone }: Readonly<Sidecar>): Statement {
   if (leftUs === 0) return { about: CERTIFICATE, says: 'ran out', tone: 'bad' };
   return {
     about: CERTIFICATE,
-    says: `${String(Math.ceil(leftUs / US_PER_S))} s left`,
+    says: `${Math.ceil(leftUs / US_PER_S)} s left`,
     tone: isAlone ? 'warn' : 'calm',
   };
 }

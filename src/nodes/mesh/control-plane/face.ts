@@ -10,8 +10,7 @@ function chipOf(
 ): Face['chip'] {
   if (file.mode === 'onTrial') return { text: 'file on trial', tone: 'warn' };
   if (canary.mode === 'rolledBack') return { text: 'canary stopped', tone: 'warn' };
-  if (canary.bad > 0)
-    return { text: `bad check ${String(canary.bad)} of ${String(params.badChecks)}`, tone: 'bad' };
+  if (canary.bad > 0) return { text: `bad check ${canary.bad} of ${params.badChecks}`, tone: 'bad' };
   if (newestFile.version !== current.version) return { text: 'file taken back', tone: 'warn' };
   if (canary.verdict === null) return undefined;
   return canary.verdict === 'good'

@@ -17,7 +17,7 @@ function whileGone({ gone, nodes }: Absence): string | null {
   const ended = lives.filter(({ leftUs }) => leftUs === 0).map(({ id }) => id);
   if (ended.length === 0) {
     const firstSec = Math.ceil(Math.min(...lives.map(({ leftUs }) => leftUs)) / US_PER_S);
-    return `calls go on with the last routes, but nobody renews the certificates: the first runs out in ${String(firstSec)} s`;
+    return `calls go on with the last routes, but nobody renews the certificates: the first runs out in ${firstSec} s`;
   }
   const whose = ended.length > MOST_NAMED ? counted(ended.length, 'sidecar') : linked(ended);
   return ended.length === 1
@@ -38,7 +38,7 @@ function explains({ state, params, it, isGone, count }: Trouble<ControlState, Co
   if (state.othersFail) return 'the canary is not the cause: the other instances of its service fail too';
   if (trials.canary.mode !== 'onTrial') return null;
   if (trials.canary.bad > 0)
-    return `{me} rolls the canary back after ${counted(params.badChecks, 'bad check')} in a row, and has seen ${String(trials.canary.bad)}`;
+    return `{me} rolls the canary back after ${counted(params.badChecks, 'bad check')} in a row, and has seen ${trials.canary.bad}`;
   if (trials.canary.verdict === 'unknown') return 'the canary gets too few requests for {me} to judge it';
   return params.judges === 'total' && count('goodChecks') > 0
     ? '{me} finds the canary good: the errors of its whole service are below the limit'

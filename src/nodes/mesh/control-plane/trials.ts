@@ -76,9 +76,7 @@ export function publishFile(ctx: ControlContext, { durable: mesh, seen }: Contro
   if (!staged) note(ctx, mesh, 'file', refuse(file));
   mesh.newestFile = { $shared: true, version, rules };
   seen.file = createTally();
-  ctx.log(
-    `pushes rule file v${String(version)} with ${counted(rules, 'rule')} to ${staged ? canary : 'all'}`,
-  );
+  ctx.log(`pushes rule file v${version} with ${counted(rules, 'rule')} to ${staged ? canary : 'all'}`);
   if (staged) note(ctx, mesh, 'file', start(file));
   else mesh.file = mesh.newestFile;
   push(ctx, mesh, staged ? [canary] : undefined);

@@ -30,9 +30,9 @@ export const invariant = defineInvariant<Memo>({
       const good = memo.good.get(node.id);
       if (good === undefined) continue;
       if (file && file.rules > MOST_RULES)
-        memo.broken ||= `The last good rule file of ${node.id} was replaced by v${String(file.version)}.`;
+        memo.broken ||= `The last good rule file of ${node.id} was replaced by v${file.version}.`;
       if (file || refused === 0 || memo.broken !== '') continue;
-      memo.broken = `The sidecar of ${node.id} refused rule file v${String(refused)}, and had lost v${String(good)} in a restart.`;
+      memo.broken = `The sidecar of ${node.id} refused rule file v${refused}, and had lost v${good} in a restart.`;
       blame(memo.trail, world, node.index);
     }
     return memo.broken === '';

@@ -104,8 +104,8 @@ const PILE = 15;
 
 function chipOf({ durable, hasFailed }: DeskState, hasOutbox: boolean): Face['chip'] {
   const held = durable.store.outbox.size;
-  if (hasFailed || held >= PILE) return { text: `${String(held)} in outbox`, tone: 'warn' };
-  if (durable.declined > 0) return { text: `${String(durable.declined)} declined late`, tone: 'warn' };
+  if (hasFailed || held >= PILE) return { text: `${held} in outbox`, tone: 'warn' };
+  if (durable.declined > 0) return { text: `${durable.declined} declined late`, tone: 'warn' };
   if (durable.open >= PILE) return { text: 'has a backlog', tone: 'warn' };
   return { text: hasOutbox ? 'has an outbox' : 'answers at once', tone: 'muted' };
 }

@@ -13,7 +13,7 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
     for (const node of changedNodes(world, only)) {
       const wrong = stateOf(node, STATUS_CLIENT)?.wronglyDone;
       if (!wrong) continue;
-      memo.broken ||= `Order ${String(wrong.order)} was shown as done by ${node.id}, and then ${wrong.declinedBy} declined it.`;
+      memo.broken ||= `Order ${wrong.order} was shown as done by ${node.id}, and then ${wrong.declinedBy} declined it.`;
       blameTimes(memo.trail, wrong.acceptedAtUs);
     }
     return memo.broken === '';

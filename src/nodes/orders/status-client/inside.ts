@@ -24,7 +24,7 @@ function answerTo({ recent, node }: Clients, { call }: Message): unknown {
 }
 
 function toldOf(seen: Clients, { message, bar }: Try, checks: readonly Try[]): Told {
-  const row = { id: message.request, form: 'row', text: `Order ${String(message.request)}` } as const;
+  const row = { id: message.request, form: 'row', text: `Order ${message.request}` } as const;
   const told = (small: string, state: 'harm' | 'waits' | 'good', text: string): Told => ({
     items: [{ ...row, small, state }],
     verdict: { text, stress: state === 'harm' ? 'hurts' : 'calm' },

@@ -222,7 +222,7 @@ function face({ station, durable }: OutboxDatabaseState, { workers }: DatabaseCo
       { label: 'queries', text: { metric: 'queries', stat: 'rate' }, unit: '/s' },
     ],
     slots: {
-      label: `${String(outbox.size)} in the outbox`,
+      label: `${outbox.size} in the outbox`,
       tones: Array.from({ length: PLACES_DRAWN }, (_, i) => (i < outbox.size ? tone : 'muted')),
       // The number of hidden events is shown above. Here it would appear and disappear, and change the size of the
       // card.

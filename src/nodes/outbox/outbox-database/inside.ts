@@ -48,7 +48,7 @@ const outbox: Row = (all, { world }) => {
 
 const events: Row = (all, { node }) => {
   const entries = entriesOf(all, ({ trouble, publishedUs: { length } }) => {
-    if (length > 1 && trouble === 'repeated') return { state: 'waits', text: `${String(length)}×` };
+    if (length > 1 && trouble === 'repeated') return { state: 'waits', text: `${length}×` };
     return {
       state: length > 0 ? (trouble === 'kept' ? 'late' : 'settled') : trouble === 'lost' ? 'gap' : 'due',
     };
@@ -80,7 +80,7 @@ const inbox: Row = (all) => {
 
 const parcels: Row = (all) => {
   const entries = entriesOf(all, ({ trouble, parcels: count }) => {
-    if (count > 1) return { state: 'harm', text: `${String(count)}×` };
+    if (count > 1) return { state: 'harm', text: `${count}×` };
     return { state: count === 1 ? 'settled' : trouble === 'lost' ? 'gap' : 'due' };
   });
   const lost = counted(entries.filter(({ state }) => state === 'gap').length, 'order');
@@ -132,7 +132,7 @@ function customer(seen: Watched): Inside {
   const [fate, verdict] = fateOf(followed);
   const order = {
     form: 'value',
-    text: `Order ${String(followed.key)}`,
+    text: `Order ${followed.key}`,
     end: 'stored',
     state: 'good',
   } as const;
@@ -155,7 +155,7 @@ function wires(_: readonly Wire[], seen: Watched): Wire[] {
     const isAgain = trouble === 'repeated';
     const sent = {
       id,
-      text: isAgain ? `${String(id)} again` : `publish ${String(id)}`,
+      text: isAgain ? `${id} again` : `publish ${id}`,
       look: isAgain ? 'repeat' : 'asks',
     } as const;
     return relay && followed.publishedUs.length > 0

@@ -16,7 +16,7 @@ export const invariant = defineInvariant<Halves>({
     if (halves.broken !== '') return false;
     for (const key of halves.claimed) {
       if (isUnderWay(world, key, 'commit')) continue;
-      halves.broken = `An event tells of request ${String(key)}, and nothing was changed.`;
+      halves.broken = `An event tells of request ${key}, and nothing was changed.`;
       blame(halves.trail, world, key);
       return false;
     }

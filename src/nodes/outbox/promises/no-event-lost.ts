@@ -16,7 +16,7 @@ export const invariant = defineInvariant<Halves>({
     if (halves.broken !== '') return false;
     for (const key of halves.owed) {
       if (isUnderWay(world, key, 'event')) continue;
-      halves.broken = `The change of request ${String(key)} is committed, and its event is lost.`;
+      halves.broken = `The change of request ${key} is committed, and its event is lost.`;
       blame(halves.trail, world, key);
       return false;
     }
@@ -26,5 +26,5 @@ export const invariant = defineInvariant<Halves>({
   says: ({ waiting, owed, whole, broken }) =>
     broken !== ''
       ? broken
-      : `${counted(whole + waiting.size + owed.size, 'change')}: ${counted(whole, 'event')} published, ${String(waiting.size)} in the outbox, ${String(owed.size)} in hand.`,
+      : `${counted(whole + waiting.size + owed.size, 'change')}: ${counted(whole, 'event')} published, ${waiting.size} in the outbox, ${owed.size} in hand.`,
 });

@@ -110,8 +110,8 @@ function finish(ctx: ServiceContext, state: PublishingState, id: number, task: T
   const { key, message, good, bad } = task;
   if (good > 0 && bad > 0) {
     ctx.count('halfDone');
-    state.note = `Request ${String(key)} is incomplete`;
-    ctx.log(`${ctx.id} gives up: one of two writes for request ${String(key)} failed`, { detail: true });
+    state.note = `Request ${key} is incomplete`;
+    ctx.log(`${ctx.id} gives up: one of two writes for request ${key} failed`, { detail: true });
   }
   ctx.reply(message, bad > 0 ? 'failed' : 'completed');
   state.hand.delete(id);

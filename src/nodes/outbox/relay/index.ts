@@ -79,7 +79,7 @@ function noteEvent(ctx: RelayContext, state: RelayState, key: number, isPublishe
     ctx.count('published');
   } else {
     ctx.count('failures');
-    ctx.log(`The broker has not acknowledged the event of request ${String(key)}`, { detail: true });
+    ctx.log(`The broker has not acknowledged the event of request ${key}`, { detail: true });
   }
   if (!state.follows) {
     if (hand.size === 0) endRound(ctx, state);

@@ -155,9 +155,7 @@ function nextGeneration(ctx: CoordinatorContext, state: CoordinatorState, group:
   ctx.count('rounds');
   ctx.count('stopped', stopped);
   ctx.gauge('members', group.members.length);
-  ctx.log(
-    `generation ${String(group.generation)}: ${group.members.map(({ id }) => id).join(', ') || 'nobody'}`,
-  );
+  ctx.log(`generation ${group.generation}: ${group.members.map(({ id }) => id).join(', ') || 'nobody'}`);
   for (const message of state.waiting.splice(0)) {
     const owned = ownedBy(group, message.from);
     const answer: JoinAnswer = {
@@ -208,7 +206,7 @@ function commit(
     if (!commitOffset(group, rulesOf(ctx), by, partition, offset)) refused++;
     else if (offset < before) {
       ctx.count('movedBack', before - offset);
-      state.note = `p${String(partition)} moves back from ${String(before)} to ${String(offset)}`;
+      state.note = `p${partition} moves back from ${before} to ${offset}`;
       ctx.log(`${message.from} commits: ${state.note}`, { about: message.from, detail: true });
     }
   }
@@ -281,9 +279,9 @@ function replay(ctx: CoordinatorContext, state: CoordinatorState, arg: string): 
   group.joining = false;
   for (const message of state.waiting.splice(0)) ctx.reply(message, 'rejected');
   state.replays++;
-  state.note = `read again from ${String(from)}`;
+  state.note = `read again from ${from}`;
   ctx.count('replays');
-  ctx.log(`the group reads again from offset ${String(from)}`);
+  ctx.log(`the group reads again from offset ${from}`);
   showLag(ctx, state);
   ctx.stateChanged();
   return null;

@@ -40,7 +40,7 @@ export function face({ map, durable, note }: BrokerState, _params: BrokerContext
     },
     chip: { text: 'broker', tone: 'muted' },
     meters: [
-      { label: 'leads', text: { metric: 'leads', stat: 'last' }, unit: `of ${String(partitions.length)}` },
+      { label: 'leads', text: { metric: 'leads', stat: 'last' }, unit: `of ${partitions.length}` },
       { label: 'keeps', text: String(kept), unit: 'records' },
     ],
     note: note === '' ? undefined : note,
@@ -53,7 +53,7 @@ export function inspect({ map, durable }: BrokerState): Plain {
     partitions: durable.logs.map((log, place) => ({
       leader: map?.partitions[place]?.leader ?? '',
       epoch: map?.partitions[place]?.epoch ?? 0,
-      offsets: `${String(log.start)} to ${String(log.end)}`,
+      offsets: `${log.start} to ${log.end}`,
       records: recordsIn(log),
       everywhereUpTo: durable.marks[place],
     })),

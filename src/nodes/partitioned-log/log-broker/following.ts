@@ -93,7 +93,7 @@ function beginWithLeader(
   beginAgain(logs[place], from);
   marks[place] = start;
   acknowledged[place] = Math.min(acknowledged[place], from);
-  ctx.log(`${ctx.id} restarts p${String(place)} at offset ${String(from)} to match its leader`);
+  ctx.log(`${ctx.id} restarts p${place} at offset ${from} to match its leader`);
   follow(ctx, state, place);
 }
 
@@ -115,6 +115,6 @@ function cutOff(
   if (cut === 0) return;
   ctx.count('cutOff', cut);
   if (lost > 0) ctx.count('acknowledgedLost', lost);
-  state.note = `p${String(place)}: ${String(cut)} deleted, ${String(lost)} acknowledged`;
-  ctx.log(`${ctx.id} deletes ${counted(cut, 'record')} of p${String(place)} that its leader does not have`);
+  state.note = `p${place}: ${cut} deleted, ${lost} acknowledged`;
+  ctx.log(`${ctx.id} deletes ${counted(cut, 'record')} of p${place} that its leader does not have`);
 }

@@ -17,9 +17,7 @@ function records(seen: Watched): LogRows | null {
 
 function head(seen: Watched) {
   const one = partitionSeen(seen);
-  return one
-    ? { setting: `one of ${String(one.partitions)} partitions, oldest record first`, said: NO_NUMBER }
-    : {};
+  return one ? { setting: `one of ${one.partitions} partitions, oldest record first`, said: NO_NUMBER } : {};
 }
 
 export const inside = defineInside({ kind: LOG_BROKER, head, lasting: { records } });

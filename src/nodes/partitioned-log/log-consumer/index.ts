@@ -123,7 +123,7 @@ function onParams(ctx: LogConsumerContext, state: LogConsumerState): void {
 }
 
 function face({ readings, generation, hangs, givesUp }: LogConsumerState): Face {
-  const names = readings.map(({ partition }) => `p${String(partition)}`);
+  const names = readings.map(({ partition }) => `p${partition}`);
   const held = readings.reduce((sum, { buffered }) => sum + buffered, 0);
   const idle = generation < 0 || givesUp ? 'joining' : 'idle';
   return {
@@ -197,10 +197,7 @@ export const kind = defineNodeKind({
   face,
   inspect: ({ generation, readings, poll }: LogConsumerState) => ({
     generation,
-    worksOn:
-      poll === null
-        ? 'nothing'
-        : `p${String(poll.partition)}, offsets ${String(poll.from)} to ${String(poll.upTo - 1)}`,
+    worksOn: poll === null ? 'nothing' : `p${poll.partition}, offsets ${poll.from} to ${poll.upTo - 1}`,
     partitions: readings.map(({ partition, position, committed, buffered }) => ({
       partition,
       position,

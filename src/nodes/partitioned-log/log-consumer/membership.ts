@@ -57,7 +57,7 @@ export function takePart(
       before.find((one) => one.partition === partition) ?? begin(state, partition, offset),
   );
   ctx.gauge('reads', owned.length);
-  ctx.log(`${ctx.id} reads ${owned.map(({ partition }) => `p${String(partition)}`).join(', ') || 'nothing'}`);
+  ctx.log(`${ctx.id} reads ${owned.map(({ partition }) => `p${partition}`).join(', ') || 'nothing'}`);
   ctx.stateChanged();
   // Another member waits for the partitions that were given up.
   if (leaving.length > 0) join(ctx, state);

@@ -74,9 +74,7 @@ function moveTo(ctx: LogConsumerContext, state: LogConsumerState, reading: Readi
   if (state.poll?.reading === reading.id) state.poll.upTo = state.poll.from;
   if (position >= 0 && position !== to) {
     ctx.count('resets');
-    ctx.log(
-      `p${String(partition)} no longer has offset ${String(position)}: the consumer continues at ${String(to)}`,
-    );
+    ctx.log(`p${partition} no longer has offset ${position}: the consumer continues at ${to}`);
   }
   reading.position = reading.next = to;
   reading.epoch = -1;

@@ -155,7 +155,7 @@ function onMessage(ctx: ControllerContext, state: ControllerState, message: Rece
 function noteEmptied(ctx: ControllerContext, state: ControllerState, id: string, newAtUs: number): void {
   const { durable, alive } = state;
   const alone = durable.map.partitions.flatMap(({ inSync }, place) =>
-    inSync.join() === id ? [`p${String(place)}`] : [],
+    inSync.join() === id ? [`p${place}`] : [],
   );
   durable.disks.set(id, newAtUs);
   tell(ctx, state, withAlive(withEmptied(durable.map, id), alive, ctx.params.unclean));
@@ -182,7 +182,7 @@ function changeInSync(
   tell(ctx, state, map);
   if (map === before) return;
   ctx.count('inSyncChanges');
-  ctx.log(`p${String(place)}: in-sync replicas are ${map.partitions[place].inSync.join(', ')}`);
+  ctx.log(`p${place}: in-sync replicas are ${map.partitions[place].inSync.join(', ')}`);
 }
 
 /**

@@ -64,7 +64,7 @@ export const producerParams = {
           { param: 'acks', is: ['all'] },
           { param: 'idempotent', is: [true] },
         ],
-        says: `Idempotence is off because a broker remembers only the last ${String(KNOWN_APART)} batches of a producer.`,
+        says: `Idempotence is off because a broker remembers only the last ${KNOWN_APART} batches of a producer.`,
       },
     ],
   }),

@@ -31,7 +31,7 @@ export const invariant = defineInvariant<Memo>({
       for (const [place, offset] of group.committed.entries()) {
         const before = memo.committed[place] ?? -1;
         if (offset < before && !isSetBack) {
-          memo.broken ||= `p${String(place)} went back from offset ${String(before)} to ${String(offset)}.`;
+          memo.broken ||= `p${place} went back from offset ${before} to ${offset}.`;
           blame(memo.trail, world, place);
         }
         if (offset > before) mark(memo.trail, world, place);

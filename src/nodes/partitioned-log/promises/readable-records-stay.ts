@@ -29,8 +29,8 @@ export const invariant = defineInvariant<Memo>({
     }
     for (const [place, { end }] of truthsOf(world).entries()) {
       if (end >= (memo.marks[place] ?? 0)) continue;
-      const rest = end === 0 ? 'is empty' : `ends at ${String(end - 1)}`;
-      memo.broken ||= `p${String(place)} was readable up to offset ${String(memo.marks[place] - 1)}; the log of its leader ${rest}.`;
+      const rest = end === 0 ? 'is empty' : `ends at ${end - 1}`;
+      memo.broken ||= `p${place} was readable up to offset ${memo.marks[place] - 1}; the log of its leader ${rest}.`;
       blame(memo.trail, world, place);
     }
     return memo.broken === '';

@@ -39,8 +39,8 @@ export const invariant = defineInvariant<Memo>({
   says: ({ fates, broken }) => {
     if (broken !== '') return broken;
     const { made, delivered, waiting, inFlight, givenUp, lost } = fates;
-    const failed = givenUp > 0 ? `, ${String(givenUp)} refused to their producer` : '';
-    return `${records(made)} = ${String(delivered)} took effect, ${String(waiting)} wait, ${String(inFlight)} on the way, ${String(lost)} lost${failed}.`;
+    const failed = givenUp > 0 ? `, ${givenUp} refused to their producer` : '';
+    return `${records(made)} = ${delivered} took effect, ${waiting} wait, ${inFlight} on the way, ${lost} lost${failed}.`;
   },
 });
 

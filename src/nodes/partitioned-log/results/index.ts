@@ -92,7 +92,7 @@ function onWork(ctx: ResultsContext, state: ResultsState, { data }: Work): void 
   if (repeats > 0) {
     ctx.count('repeats', repeats);
     if (effect.from < before) noteAgain(state, effect, before);
-    state.note = `p${String(effect.partition)}: ${String(repeats)} repeated from offset ${String(effect.from)}`;
+    state.note = `p${effect.partition}: ${repeats} repeated from offset ${effect.from}`;
   }
   ctx.stateChanged();
   ctx.reply(message, 'completed');

@@ -9,7 +9,7 @@ function screen(seen: Watched): Screen {
   const empty = { is: 'screen', title: 'Your order', of: '', who: 'one customer' } as const;
   if (!one || one.followed < 0) return { ...empty, items: [] };
   const { followed: at, reader, done, committed, next } = one;
-  const order = { form: 'value', text: `Order ${String(at)}`, end: 'in the log', state: 'good' } as const;
+  const order = { form: 'value', text: `Order ${at}`, end: 'in the log', state: 'good' } as const;
   const by = [
     ...(at < done ? [reader] : []),
     ...(next && at >= committed && at < next.done ? [next.reader] : []),

@@ -22,7 +22,7 @@ type Cluster = {
 const BROKERS = ['b1', 'b2', 'b3'];
 
 export function clusterScenario({ consumers: count, partitions, params = {} }: Cluster): Scenario {
-  const consumers = Array.from({ length: count }, (_, i) => `c${String(i + 1)}`);
+  const consumers = Array.from({ length: count }, (_, i) => `c${i + 1}`);
   const node = (id: string, kind: string, own: Params, group?: string): ScenarioNode => ({
     id,
     kind,

@@ -32,10 +32,10 @@ export const cluster: ClusterWords = {
 
 export function face(state: PaxosNodeState): Face {
   const { role, durable, promisers } = state;
-  const promises = `${String(promisers.length)} of ${String(quorumOf(state, 'promiseQuorum'))}`;
+  const promises = `${promisers.length} of ${quorumOf(state, 'promiseQuorum')}`;
   return {
     headline: {
-      value: `ballot ${String(durable.promised.round)}`,
+      value: `ballot ${durable.promised.round}`,
       unit: '',
       help: 'the server votes in no lower ballot',
     },
@@ -64,7 +64,7 @@ export function inspect({ role, leader, wish, promisers, durable }: PaxosNodeSta
     leader,
     promised: promised.round === 0 ? null : ballotText(promised),
     slotsLearnt: log.length,
-    lastVote: last ? `${valueText(last.value)} in slot ${String(last.slot)}` : null,
+    lastVote: last ? `${valueText(last.value)} in slot ${last.slot}` : null,
     openVotes: [...votes.values()]
       .slice(0, VOTES_LISTED)
       .map(({ slot, ballot, value }) => ({ slot, in: ballotText(ballot), value: valueText(value) })),
@@ -119,7 +119,7 @@ export const answers: Picture<Answers, UpOrDown> = {
         }
       : {
           ...all,
-          title: `Phase 1, ballot ${String(own.round)}`,
+          title: `Phase 1, ballot ${own.round}`,
           noun: ['promise', 'promises'],
           from: [...promisers],
           needs,

@@ -122,7 +122,7 @@ export const kind = defineNodeKind({
       refuse: ({ id, role }) => (role === 'stopped' ? `${id} is no member of the cluster.` : null),
       run: (ctx, state, arg) => {
         const own = WORDS[state.durable.members.indexOf(ctx.id) % WORDS.length];
-        if (arg.length > LONGEST_WORD) return `A value has at most ${String(LONGEST_WORD)} letters.`;
+        if (arg.length > LONGEST_WORD) return `A value has at most ${LONGEST_WORD} letters.`;
         happen(ctx, state, { type: 'wish', name: arg || own });
         return null;
       },

@@ -20,7 +20,7 @@ export const steps: StepWords<Sent<PaxosMessages>> = {
 
 function letterOf(said: PaxosMessage, from: string, to: string): Letter {
   const { round, by } = said.ballot;
-  const ballot = ['ballot', `${String(round)} of ${by}`] as const;
+  const ballot = ['ballot', `${round} of ${by}`] as const;
   switch (said.type) {
     case 'prepare':
       return {
@@ -80,9 +80,9 @@ function reportOf({ from, chosen, votes }: Extract<PaxosMessage, { type: 'promis
       ['voted for', 'nothing'],
       ...(chosen.length > 0 ? [['chosen', slotsText(from, from + chosen.length - 1)] as const] : []),
     ];
-  const more = votes.length > 1 ? ` (+${String(votes.length - 1)} more)` : '';
+  const more = votes.length > 1 ? ` (+${votes.length - 1} more)` : '';
   return [
-    ['slot', `${String(first.slot)}${more}`],
+    ['slot', `${first.slot}${more}`],
     ['voted for', valueText(first.value)],
     ['in ballot', first.ballot.round],
   ];

@@ -31,7 +31,7 @@ function newsOf<T extends News['type']>({ server }: Happened, type: T) {
 }
 
 function named({ round, by }: Ballot): string {
-  return `ballot ${String(round)} of {${by}}`;
+  return `ballot ${round} of {${by}}`;
 }
 
 export const sayAboutBallot: Wording<Happened> = (happened, id) => {
@@ -57,7 +57,7 @@ function began(happened: Happened, { ballot, slot, wanted }: NewsOf<'asked'>, me
   const wants = `${isTimeout ? 'still wants' : 'wants'} ${wanted === '' ? 'to lead' : `“${wanted}” in ${slotsText(slot)}`}`;
   const why = isTimeout && wanted === '' ? `${timeout} and times out` : wants;
   const needs = quorumOf(server, 'promiseQuorum');
-  const round = `ballot ${String(ballot.round)}`;
+  const round = `ballot ${ballot.round}`;
   const does =
     needs === 1
       ? `Its own promise for ${round} is enough.`
@@ -74,14 +74,14 @@ function promises({ promise, isRepeated }: Of<'promised'>, who: string): Step {
   ];
   const report = reports.length > 0 ? `It reports ${reports.join(', and ')}.` : 'It has no vote to report.';
   return {
-    says: `${who} promises {${ballot.by}} to vote in no ballot below ${String(ballot.round)}. ${report}`,
+    says: `${who} promises {${ballot.by}} to vote in no ballot below ${ballot.round}. ${report}`,
   };
 }
 
 function votesText(votes: readonly Vote[], hasRoom: boolean): string {
   if (votes.length > 1) return `its votes in ${counted(votes.length, 'slot')}`;
   const [{ slot, ballot, value }] = votes;
-  return `its vote for ${quoted(value)} in ${slotsText(slot)}${hasRoom ? `, from ballot ${String(ballot.round)}` : ''}`;
+  return `its vote for ${quoted(value)} in ${slotsText(slot)}${hasRoom ? `, from ballot ${ballot.round}` : ''}`;
 }
 
 function promisesCounted(happened: Happened, { has, needs, isBound }: Of<'gotPromise'>, me: string): string {
@@ -175,12 +175,12 @@ function proposes(
   const { slot, ballot, value } = proposal;
   const what = `${quoted(value)} for ${slotsText(slot)}`;
   if (event.type === 'command')
-    return `{${id}} has finished phase 1 for all slots, in ballot ${String(ballot.round)}. Phase 2: it proposes a client’s ${what}, and votes for it.`;
+    return `{${id}} has finished phase 1 for all slots, in ballot ${ballot.round}. Phase 2: it proposes a client’s ${what}, and votes for it.`;
   if (!boundBy) return `Phase 2: no vote is reported, so it is free to propose ${what}.`;
   const voter = `{${boundBy.voter}}`;
   if (server.settings.takesAnyValue)
     return `Phase 2: it proposes ${what}, only because ${voter} reported that first.`;
-  return `Phase 2: it must propose ${what}: ${voter} voted for that in ballot ${String(boundBy.ballot.round)}, so it may be chosen already.`;
+  return `Phase 2: it must propose ${what}: ${voter} voted for that in ballot ${boundBy.ballot.round}, so it may be chosen already.`;
 }
 
 function votes(
@@ -194,7 +194,7 @@ function votes(
   const what = `${quoted(value)} in ${of}`;
   if (before && isSame(before.ballot, ballot))
     return { says: `${me} repeats its vote for ${what}.`, of, isMinor: true };
-  const why = `it has promised no ballot above ${String(ballot.round)}`;
+  const why = `it has promised no ballot above ${ballot.round}`;
   const needs = quorumOf(happened.server, 'voteQuorum');
   const isChosen = !isLearnt && !factOf(happened, 'gaveUp') && isDecisive(vote, needs, nodes);
   const chosen = isChosen

@@ -16,7 +16,7 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
   if (leader) {
     const { id, durable, takenOver } = leader.state;
     if (count(leader.node, 'ballotsWon') === 0) return null;
-    const leads = `{${id}} leads with ballot ${String(durable.own.round)}`;
+    const leads = `{${id}} leads with ballot ${durable.own.round}`;
     if (!takenOver) return `${leads}. It found no open vote that it had to take over`;
     return `${leads}. It saw a vote for “${valueText(takenOver.value)}” but not the result, so it had to propose that value again`;
   }
@@ -29,7 +29,7 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
 
 function asks(who: string, state: Readonly<PaxosNodeState>): string {
   const has = counted(state.promisers.length, 'promise');
-  return `${who} wants to lead, but has ${has} and needs ${String(quorumOf(state, 'promiseQuorum'))}`;
+  return `${who} wants to lead, but has ${has} and needs ${quorumOf(state, 'promiseQuorum')}`;
 }
 
 function afterAction({ action, count }: Acted): ReturnType<NonNullable<Tells['afterAction']>> {

@@ -30,7 +30,7 @@ export const invariant = defineInvariant<Memo>({
         const chosen = chosenIn(tally, news.slot)?.value;
         if (chosen?.name === news.value.name) continue;
         const truth = chosen ? `“${valueText(chosen)}” had been chosen` : 'nothing had been chosen';
-        memo.broken ||= `${server.id} learnt “${valueText(news.value)}” for slot ${String(news.slot)}, but ${truth}.`;
+        memo.broken ||= `${server.id} learnt “${valueText(news.value)}” for slot ${news.slot}, but ${truth}.`;
         blame(memo.trail, world, news.slot);
       }
     }

@@ -20,7 +20,7 @@ function onChosen(memo: Memo, ballots: Ballots, vote: Vote, world: SeenWorld): v
   const first = chosenIn(ballots.tally, slot) ?? vote;
   if (first.value.name !== vote.value.name && memo.broken === '') {
     const [a, b] = [first, vote].map(({ value, ballot }) => `“${valueText(value)}” in ${ballotText(ballot)}`);
-    memo.broken = `Two values were chosen for slot ${String(slot)}: ${a}, and ${b}.`;
+    memo.broken = `Two values were chosen for slot ${slot}: ${a}, and ${b}.`;
     ballots.brokenSlot = slot;
     blame(memo.trail, world, slot);
   }
@@ -59,6 +59,6 @@ export const invariant = defineInvariant<Memo>({
   picture,
   says: ({ clusters, broken }) => {
     const count = [...clusters.values()].reduce((sum, { tally }) => sum + tally.chosen.length, 0);
-    return broken === '' ? `Slots with a chosen value: ${String(count)}. Each has one.` : broken;
+    return broken === '' ? `Slots with a chosen value: ${count}. Each has one.` : broken;
   },
 });

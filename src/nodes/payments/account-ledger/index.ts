@@ -150,7 +150,7 @@ function charge(ctx: LedgerContext, state: AccountLedgerState, payment: Payment)
     durable.tooMany++;
     durable.tooManyCents += cents;
     ctx.count('chargedAgain');
-    ctx.log(`order ${String(order)} has been charged ${counted(times, 'time')}`, { detail: true });
+    ctx.log(`order ${order} has been charged ${counted(times, 'time')}`, { detail: true });
   }
   return { $shared: true, number: ++durable.entries, order, cents };
 }
@@ -171,7 +171,7 @@ function face({ station, durable }: AccountLedgerState, params: LedgerContext['p
     },
     chip:
       tooMany > 0
-        ? { text: `${String(tooMany)} too many`, tone: 'bad' }
+        ? { text: `${tooMany} too many`, tone: 'bad' }
         : { text: 'each charged once', tone: 'good' },
     meters: [
       busyMeter(station, params.workers),

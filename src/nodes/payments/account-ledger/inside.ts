@@ -12,7 +12,7 @@ function charges(seen: Watched): LogList {
     .flatMap((one) => one.charges)
     .filter(({ ledger }) => ledger === seen.node.id)
     .map(({ number, order, cents, isRepeat }): LogEntry => {
-      const [name, isFollowed] = [`order ${String(order)}`, order === followed];
+      const [name, isFollowed] = [`order ${order}`, order === followed];
       const state = isRepeat ? 'harm' : isFollowed ? 'fresh' : 'settled';
       return {
         at: number,

@@ -16,7 +16,7 @@ function itemsOf({ payment, charges, tries, lostAnswers, isPaid }: SeenPayment):
   const rows = charges.map(({ number, cents, atUs, isRepeat }): ScreenItem => ({
     id: number,
     form: 'row',
-    text: `Order ${String(payment.order)}`,
+    text: `Order ${payment.order}`,
     end: `−${euros(cents)}`,
     small: `charged ${isRepeat ? 'again ' : ''}at ${lasting(atUs)}`,
     ...(isRepeat && { state: 'harm' }),

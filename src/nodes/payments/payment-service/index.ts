@@ -201,7 +201,7 @@ function answerRepeat(
 ): void {
   const { order, cents } = message.body;
   ctx.count('repeats');
-  state.note = `Order ${String(order)} arrived again: ${ctx.params.refusesRepeats ? 'refused as a duplicate' : 'same answer'}`;
+  state.note = `Order ${order} arrived again: ${ctx.params.refusesRepeats ? 'refused as a duplicate' : 'same answer'}`;
   if (ctx.params.refusesRepeats) answer(ctx, state, message, 400);
   else answer(ctx, state, message, 200, receipt ?? { $shared: true, number: 0, order, cents });
 }

@@ -21,7 +21,7 @@ function stepsOf(
   { payment, keys: sent, charges, receipts }: SeenPayment,
   hasKeys: boolean,
 ): Pick<LogList, 'above' | 'below'> {
-  const name = hasKeys ? `Key ${shortKey(sent[0])}` : `Order ${String(payment.order)}`;
+  const name = hasKeys ? `Key ${shortKey(sent[0])}` : `Order ${payment.order}`;
   if (charges.length === 0) return {};
   const above = { text: `${name} arrives: charge it`, state: 'settled' } as const;
   const why = hasKeys && sent.length > 1 ? 'has a new key' : 'looks new';
@@ -46,7 +46,7 @@ function keys(seen: Service): LogList {
   const entries = stored.map(({ one, key, i }, at): LogEntry => {
     const isFollowed = one === followed;
     const own = i > 0 ? 'harm' : steps.below?.state === 'good' ? 'good' : 'fresh';
-    const end = records?.get(key)?.answer ? `order ${String(one.payment.order)}` : 'open';
+    const end = records?.get(key)?.answer ? `order ${one.payment.order}` : 'open';
     return { at, text: `key ${shortKey(key)}`, end, state: isFollowed ? own : 'settled', isFollowed };
   });
   const last = entries.findLastIndex(({ isFollowed }) => isFollowed);

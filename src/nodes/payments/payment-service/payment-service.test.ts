@@ -17,7 +17,7 @@ function run(asks: readonly Ask[], params = {}, inputs: Parameters<typeof runPla
   return ran;
 }
 
-function pay(atMs: number, order: number, { cents = 100, key = `k${String(order)}` } = {}): Ask {
+function pay(atMs: number, order: number, { cents = 100, key = `k${order}` } = {}): Ask {
   return { atMs, type: 'payment', body: { order, customer: 1, cents, key } };
 }
 

@@ -24,7 +24,7 @@ export const invariant = defineInvariant<Memo>({
       if (durable.orders.size !== memo.orders) mark(memo.trail, world, latest.order);
       memo.orders = durable.orders.size;
       if (latest.times > 1) {
-        memo.broken ||= `Order ${String(latest.order)} was charged ${counted(latest.times, 'time')}.`;
+        memo.broken ||= `Order ${latest.order} was charged ${counted(latest.times, 'time')}.`;
         blame(memo.trail, world, latest.order);
       }
     }

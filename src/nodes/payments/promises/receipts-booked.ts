@@ -21,9 +21,9 @@ export const invariant = defineInvariant<Memo>({
     const { order, cents } = answered.payment;
     memo.receipts++;
     const charged = chargedFor(world, order);
-    if (charged === null) memo.broken ||= `Order ${String(order)} counts as paid, and was never charged.`;
+    if (charged === null) memo.broken ||= `Order ${order} counts as paid, and was never charged.`;
     else if (!charged.cents.includes(cents))
-      memo.broken ||= `Order ${String(order)} counts as paid with another amount than was charged.`;
+      memo.broken ||= `Order ${order} counts as paid with another amount than was charged.`;
   },
   check: ({ broken }) => broken === '',
   says: ({ receipts, broken }) =>

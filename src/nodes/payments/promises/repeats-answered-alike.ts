@@ -34,8 +34,8 @@ export const invariant = defineInvariant<Memo>({
     }
     memo.repeats++;
     if (before === now) return;
-    const given = now < 0 ? 'an error' : `receipt ${String(now)}`;
-    memo.broken ||= `Key ${key.slice(0, 8)} was answered with receipt ${String(before)} first, and then with ${given}.`;
+    const given = now < 0 ? 'an error' : `receipt ${now}`;
+    memo.broken ||= `Key ${key.slice(0, 8)} was answered with receipt ${before} first, and then with ${given}.`;
     blame(memo.trail, world, key);
   },
   check: ({ broken }) => broken === '',

@@ -73,7 +73,7 @@ function ask(ctx: ClientContext, state: ClientState, user: number): void {
     $shared: true,
     id,
     client: ctx.id,
-    session: `${ctx.id}/${String(user)}`,
+    session: `${ctx.id}/${user}`,
     amount,
   };
   const timer = ctx.setTimer('timeout', ctx.params.timeoutMs * US_PER_MS, id);

@@ -9,7 +9,7 @@ export const steps: StepWords<never> = {
 };
 
 export const sayAsked: Wording<{ request: Request; primary: string }> = ({ request, primary }, me) => ({
-  says: `{${me}} wants ${String(request.amount)} added to the sum. It sends that request to {${primary}}, which it takes for the primary.`,
+  says: `{${me}} wants ${request.amount} added to the sum. It sends that request to {${primary}}, which it takes for the primary.`,
   of: caseOf(request),
   opens: true,
 });
@@ -39,7 +39,7 @@ interface Replied {
 export const sayReply: Wording<Replied> = ({ request, replies, from, sum, needs, isAgain }, id) => {
   const [me, of] = [`{${id}}`, caseOf(request)];
   const equal = [...replies].flatMap(([one, reply]) => (reply.sum === sum ? [one] : []));
-  const tells = `{${from}} replies that the sum is ${String(sum)}.`;
+  const tells = `{${from}} replies that the sum is ${sum}.`;
   if (equal.length < needs)
     return {
       says: `${tells} ${me} has ${ofNeeded(equal.length, needs, 'equal reply', 'equal replies')}.`,

@@ -86,7 +86,7 @@ export function machines({ role, roleStep, phaseStep }: ReplicaState): MachineVi
   const phase = step.last?.to ?? ('empty' satisfies Phase);
   return [
     { id: 'role', title: 'Role', chart: roleMachine.chart, mode: role, ...roleStep },
-    { id: 'phase', title: `Number ${String(seq)}`, chart: phaseMachine.chart, mode: phase, ...step },
+    { id: 'phase', title: `Number ${seq}`, chart: phaseMachine.chart, mode: phase, ...step },
   ];
 }
 
@@ -127,7 +127,7 @@ export const answers: Picture<Answers, ReplicaState | Pick<ReplicaState, 'durabl
       const from = [...state.changes.values()].filter((one) => one.view === view).map(({ by }) => by);
       return {
         ...all,
-        title: `View ${String(view)}`,
+        title: `View ${view}`,
         noun: ['view change', 'view changes'],
         from,
         letter: 'View-change',
@@ -142,7 +142,7 @@ export const answers: Picture<Answers, ReplicaState | Pick<ReplicaState, 'durabl
     if (!slot?.proposal) return null;
     const { request } = slot.proposal;
     const { prepare = [], commit = [] } = slot.tallies.find(({ id }) => id === request.id) ?? {};
-    const what = `${requestText(request)}, as number ${String(number)}`;
+    const what = `${requestText(request)}, as number ${number}`;
     return slot.phase === 'proposed'
       ? {
           ...all,

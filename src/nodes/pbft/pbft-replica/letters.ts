@@ -44,7 +44,7 @@ function letterOf(said: PbftMessage | Reply, from: string, to: string): Letter {
         says: `${from} sends ${to} the request ${quoted(said.signed)}`,
         fields: [
           ['client', said.signed.client],
-          ['operation', `add ${String(said.signed.amount)}`],
+          ['operation', `add ${said.signed.amount}`],
         ],
       };
     case 'pre-prepare':
@@ -102,7 +102,7 @@ function upkeepLetter(
       const { view, stable, prepared } = said.change;
       return {
         title: 'View-change',
-        says: `${from} tells ${to} that it wants view ${String(view)}`,
+        says: `${from} tells ${to} that it wants view ${view}`,
         fields: [
           ['view', view],
           ['checkpoint', stable.seq],
@@ -114,7 +114,7 @@ function upkeepLetter(
       const { view, changes } = said.newView;
       return {
         title: 'New-view',
-        says: `${from} tells ${to} that view ${String(view)} begins`,
+        says: `${from} tells ${to} that view ${view} begins`,
         fields: [
           ['view', view],
           ['view changes', changes.length],

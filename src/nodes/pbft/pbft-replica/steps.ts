@@ -20,7 +20,7 @@ export function tellSteps(ctx: ReplicaContext, happened: Happened): void {
 }
 
 function numberOf({ seq }: Proposal): string {
-  return `number ${String(seq)}`;
+  return `number ${seq}`;
 }
 
 const sayNumbered: Wording<{ happened: Happened; fact: Of<'split' | 'numbered'> }> = (
@@ -159,10 +159,10 @@ function outcome(happened: Happened, { seq, request }: Proposal): string {
     if (!isCommitted) return '';
     return durable.store.seq >= seq
       ? ' It has executed that number before.'
-      : ` It cannot execute ${quoted(request)} before number ${String(durable.store.seq + 1)}.`;
+      : ` It cannot execute ${quoted(request)} before number ${durable.store.seq + 1}.`;
   }
   if (done.sum === null) return ` It passes over ${quoted(request)}, which changes nothing.`;
   if (!isCommitted) return ` It executes ${quoted(request)} without commits.`;
-  const reply = hasNews(happened, 'repliedFalsely') ? 'a false sum' : `the sum ${String(done.sum)}`;
+  const reply = hasNews(happened, 'repliedFalsely') ? 'a false sum' : `the sum ${done.sum}`;
   return ` It executes ${quoted(request)}, ${andSends(happened, reply, `{${request.client}}`)}.`;
 }

@@ -17,7 +17,7 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
   const signers = others.filter(({ settings }) => settings.behaviour !== 'silent').length;
   const needed = quorumOf(first);
   if (signers < needed)
-    return `a request needs ${counted(needed, 'signature')}, and only ${String(signers)} can come`;
+    return `a request needs ${counted(needed, 'signature')}, and only ${signers} can come`;
   const next = peers.find((node) => node.up && node.mode === 'primary' && count(node, 'viewsBegun') > 0);
   if (next) return `clients waited in vain, so the backups made {${next.id}} the primary`;
   const changing = others.filter(({ role }) => role === 'changing').map(({ id }) => id);

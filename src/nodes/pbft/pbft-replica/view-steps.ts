@@ -12,7 +12,7 @@ export const sayAboutView: Wording<Happened> = (happened, id) => {
   if (left) return { says: leaves(happened, left, me), notices: true };
   const [stable, change] = [factsOf(happened, 'stable').at(0), factsOf(happened, 'gotChange').at(0)];
   if (stable) {
-    const checkpoint = `the checkpoint at number ${String(stable.seq)}`;
+    const checkpoint = `the checkpoint at number ${stable.seq}`;
     return hasNews(happened, 'caughtUp')
       ? { says: `${me} was behind. It takes its state from ${checkpoint}, which a quorum has signed.` }
       : {
@@ -32,14 +32,14 @@ function enters({ replica }: Happened, { view, again }: Of<'entered'>, me: strin
   const numbers = counted(again, 'earlier number');
   if (role !== 'primary') {
     const signs = again > 0 ? ` It signs ${numbers} again.` : '';
-    return `${me} enters view ${String(view)} with {${primaryOf(durable.members, view)}} as primary: ${changes} prove it.${signs}`;
+    return `${me} enters view ${view} with {${primaryOf(durable.members, view)}} as primary: ${changes} prove it.${signs}`;
   }
   const takes = settings.forgetsPrepared
     ? ' It ignores what was prepared.'
     : again > 0
       ? ` It proposes ${numbers} again.`
       : '';
-  return `${me} has the ${changes} it needs, and is the primary of view ${String(view)}.${takes}`;
+  return `${me} has the ${changes} it needs, and is the primary of view ${view}.${takes}`;
 }
 
 function leaves(happened: Happened, { from, hadBegun, view, why }: Of<'left'>, me: string): string {
@@ -47,19 +47,19 @@ function leaves(happened: Happened, { from, hadBegun, view, why }: Of<'left'>, m
   const others = [...replica.changes.values()].filter(
     (one) => one.by !== replica.id && one.view > from,
   ).length;
-  const timeout = hadBegun ? 'a request is still not executed' : `view ${String(from)} has not begun`;
+  const timeout = hadBegun ? 'a request is still not executed' : `view ${from} has not begun`;
   const reason =
     why === 'timeout'
       ? `times out: ${timeout}`
-      : `hears that ${counted(others, 'replica wants', 'replicas want')} a new view, and at most ${String(liarsOf(replica))} can lie`;
+      : `hears that ${counted(others, 'replica wants', 'replicas want')} a new view, and at most ${liarsOf(replica)} can lie`;
   const primary = primaryOf(replica.durable.members, view);
-  const next = `view ${String(view)}, with ${primary === replica.id ? 'itself' : `{${primary}}`} as primary`;
+  const next = `view ${view}, with ${primary === replica.id ? 'itself' : `{${primary}}`} as primary`;
   return `${me} ${reason}. It wants ${next}, ${andSends(happened, 'a view change')}.`;
 }
 
 function hearsOfChange({ replica }: Happened, { change: { by, view } }: Of<'gotChange'>, me: string): Step {
   const { id, durable, changes } = replica;
-  const hears = `${me} hears that {${by}} wants view ${String(view)}`;
+  const hears = `${me} hears that {${by}} wants view ${view}`;
   if (view > durable.view) return { says: `${hears}, but does not join: so few may all be liars.` };
   if (view < durable.view || !durable.isChanging || primaryOf(durable.members, view) !== id)
     return { says: `${hears}.`, isMinor: true };

@@ -34,7 +34,7 @@ function compare(memo: Memo, { firsts, certificates }: Cluster, now: Execution, 
     mark(memo.trail, world, seq);
   } else if (first.seq === seq && first.request.id !== now.request.id && memo.broken === '') {
     const [a, b] = [first, now].map(({ by, request }) => `${by} executed “${requestText(request)}”`);
-    memo.broken = `Two honest replicas differ at number ${String(seq)}: ${a}, and ${b}.`;
+    memo.broken = `Two honest replicas differ at number ${seq}: ${a}, and ${b}.`;
     certificates.brokenSeq = seq;
     blame(memo.trail, world, seq);
   }

@@ -36,7 +36,7 @@ export const invariant = defineInvariant<Memo>({
       memo.checked.set(node.id, request.id);
       const known = memo.computed.get(request.session);
       if (known?.id === request.id && known.sums.includes(sum)) continue;
-      memo.broken ||= `The client ${node.id} believed ${listed(from)} that the sum after “${requestText(request)}” is ${String(sum)}, which is false.`;
+      memo.broken ||= `The client ${node.id} believed ${listed(from)} that the sum after “${requestText(request)}” is ${sum}, which is false.`;
     }
     return memo.broken === '';
   },

@@ -40,7 +40,7 @@ export function rearrange(ctx: RouterContext, state: HashRouterState): void {
     ctx.count('keysMovedNeedlessly', moved - needed);
     ctx.gauge('neededRatio', needed / state.layout.owners.length);
   }
-  ctx.log(`${why}: ${String(moved)} of ${counted(state.layout.owners.length, 'key')} move`);
+  ctx.log(`${why}: ${moved} of ${counted(state.layout.owners.length, 'key')} move`);
   showShares(ctx, state);
 }
 

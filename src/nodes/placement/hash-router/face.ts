@@ -15,7 +15,7 @@ function titleOf(scheme: string): string {
 }
 
 function percent(part: number, whole: number): string {
-  return `${String(Math.round((100 * part) / Math.max(1, whole)))} %`;
+  return `${Math.round((100 * part) / Math.max(1, whole))} %`;
 }
 
 export function face({ nodes, layout, last }: HashRouterState, params: Params): Face {
@@ -31,7 +31,7 @@ export function face({ nodes, layout, last }: HashRouterState, params: Params): 
     meters: [
       {
         label: 'in service',
-        text: `${String(serving)} of ${String(all)}`,
+        text: `${serving} of ${all}`,
         ratio: all > 0 ? serving / all : 0,
         tone: serving < all ? 'warn' : 'calm',
       },

@@ -27,7 +27,7 @@ function paramsOf(kind: string): Params {
 
 /** Five nodes of seven are there. */
 function scenarioOf(router: Params, source: Params, kind: string): Scenario {
-  const ids = Array.from({ length: 7 }, (_, i) => `n${String(i)}`);
+  const ids = Array.from({ length: 7 }, (_, i) => `n${i}`);
   return {
     version: 1,
     title: 'Hash router',
@@ -72,7 +72,7 @@ function run({ router = {}, source = {}, kind = 'service', inputs = [], seconds 
   const sim = new Simulation(model, { recorder: createRecorder(200_000) });
   sim.setInputs(
     inputs.map((text, i) => {
-      const parsed = parseInput(text, `i${String(i)}`);
+      const parsed = parseInput(text, `i${i}`);
       if (!parsed.ok) throw new Error(parsed.problem);
       return parsed.value;
     }),
@@ -96,7 +96,7 @@ function holders(ids: readonly string[], key: number, count: number): string[] {
   const options = { ...defaultParams(hashRouterParams), tableSize: 1021 };
   const members = ids.map((id) => ({ id, weight: 1 }));
   const placement = createPlacement(members, options as never);
-  return holdersOf(placement, `key-${String(key)}`, count).map((place) => ids[place]);
+  return holdersOf(placement, `key-${key}`, count).map((place) => ids[place]);
 }
 
 const FIVE = ['n0', 'n1', 'n2', 'n3', 'n4'];

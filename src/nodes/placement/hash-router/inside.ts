@@ -16,7 +16,7 @@ const OVERFULL = 1.8;
 
 function head({ state: { layout }, params }: Router): Pick<Inside, 'setting' | 'said'> {
   const rules: Partial<Record<string, string>> = {
-    modulo: `owner = hash modulo ${String(layout.ids.length)}`,
+    modulo: `owner = hash modulo ${layout.ids.length}`,
     ring: `a ring: each node has ${counted(params.virtualNodes, 'part')} of it`,
   };
   return { setting: rules[params.scheme] ?? `owner by ${params.scheme}`, said: NO_NUMBER };
@@ -39,7 +39,7 @@ function owners({ state: { layout, last } }: Router): Slots {
       id,
       title: isNew ? `${id}, new` : id,
       state: isNew ? 'loading' : moved > kept ? 'stale' : isFullest ? 'warns' : 'held',
-      note: [moved > 0 ? `${String(moved)} keys moved here` : counted(kept, 'key'), String(kept + moved)],
+      note: [moved > 0 ? `${moved} keys moved here` : counted(kept, 'key'), String(kept + moved)],
       dotRoom: Math.ceil(most / unit) + 1,
       dots: [
         { look: isFullest ? 'repeat' : 'asks', count: Math.ceil(kept / unit) },
@@ -57,8 +57,8 @@ function captionOf(
 ): Slots['caption'] {
   const moved = counts.reduce((sum, one) => sum + one.moved, 0);
   if (most > OVERFULL * mean) {
-    const words = `One node has ${String(most)} keys`;
-    return { words: [`${words}, where ${String(Math.round(mean))} would be fair`, words], stress: 'warns' };
+    const words = `One node has ${most} keys`;
+    return { words: [`${words}, where ${Math.round(mean)} would be fair`, words], stress: 'warns' };
   }
   if (moved === 0)
     return { words: ['Each node caches the keys that it owns. A dot is a key.', 'A dot is a key'] };

@@ -24,7 +24,7 @@ export type Layout = Shared & {
 
 /** The name that is hashed for a key. */
 export function keyName(key: number): string {
-  return `key-${String(key)}`;
+  return `key-${key}`;
 }
 
 /** The options of a layout as one text. */

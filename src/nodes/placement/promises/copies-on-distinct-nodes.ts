@@ -24,7 +24,7 @@ export const invariant = defineInvariant<Memo>({
     const { placement, ids } = router.layout;
     if (copies === 1) return;
     memo.asked++;
-    const name = `key-${String(keyOf(message))}`;
+    const name = `key-${keyOf(message)}`;
     const holders = holdersOf(placement, name, Number(copies), nextPoints === true).map(
       (place) => ids[place],
     );
@@ -34,7 +34,5 @@ export const invariant = defineInvariant<Memo>({
   },
   check: ({ broken }) => broken === '',
   says: ({ asked, broken }) =>
-    broken === ''
-      ? `Requests for keys with copies: ${String(asked)}. Each has them on different nodes.`
-      : broken,
+    broken === '' ? `Requests for keys with copies: ${asked}. Each has them on different nodes.` : broken,
 });

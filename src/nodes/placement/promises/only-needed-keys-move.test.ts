@@ -51,7 +51,7 @@ describe('only keys that must move, move', () => {
     router.layout.owners[stays] = 2;
     expect(invariant.check(memo, world, -1)).toBe(false);
     expect(invariant.says(memo)).toBe(
-      `1 key moved between nodes that stayed, such as key-${String(stays)} from node-1 to node-2.`,
+      `1 key moved between nodes that stayed, such as key-${stays} from node-1 to node-2.`,
     );
   });
 });

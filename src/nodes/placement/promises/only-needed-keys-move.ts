@@ -29,7 +29,7 @@ export const invariant = defineInvariant<Memo>({
   },
   says: ({ changes, moved, broken }) =>
     broken === ''
-      ? `Changes of nodes: ${String(changes)}. They moved ${counted(moved, 'key')}, each for a reason.`
+      ? `Changes of nodes: ${changes}. They moved ${counted(moved, 'key')}, each for a reason.`
       : broken,
 });
 
@@ -44,7 +44,7 @@ function compare(memo: Memo, before: Layout, after: Layout): void {
     memo.moved++;
     if (!after.ids.includes(from) || !before.ids.includes(to)) continue;
     needless++;
-    example ||= `key-${String(key)} from ${from} to ${to}`;
+    example ||= `key-${key} from ${from} to ${to}`;
   }
   if (needless > 0)
     memo.broken ||= `${counted(needless, 'key')} moved between nodes that stayed, such as ${example}.`;

@@ -14,7 +14,7 @@ const steady = { broker: 'broker', serviceTimeMs: 10, serviceShape: 'constant' }
 
 function nodes(broker: Values, ...subscribers: Values[]): Nodes {
   const each = subscribers.map((params, i) => [
-    `s${String(i + 1)}`,
+    `s${i + 1}`,
     { kind: 'subscriber', params: { ...steady, ...params } },
   ]);
   return { broker: { kind: 'broker', params: broker }, ...(Object.fromEntries(each) as Nodes) };

@@ -216,8 +216,8 @@ function face({ durable }: BrokerState): Face {
   const all = [...durable.subscriptions.values()];
   const there = all.filter(({ connected }) => connected).length;
   const waiting = all.reduce((sum, one) => sum + waitingFor(one), 0);
-  const kept = there < all.length && waiting > 0 ? ` · ${String(waiting)} kept` : '';
-  const chip = `${String(there)} of ${String(all.length)} connected${kept}`;
+  const kept = there < all.length && waiting > 0 ? ` · ${waiting} kept` : '';
+  const chip = `${there} of ${all.length} connected${kept}`;
   return {
     headline: {
       value: { metric: 'published', stat: 'rate' },
@@ -251,7 +251,7 @@ export const kind = defineNodeKind({
   face,
   inspect: ({ durable }: BrokerState) => ({
     published: Object.fromEntries(
-      [...durable.topic.numbers].map(([subject, n]) => [`subject ${String(subject)}`, n]),
+      [...durable.topic.numbers].map(([subject, n]) => [`subject ${subject}`, n]),
     ),
     history: durable.topic.history.length,
     subscriptions: Object.fromEntries(

@@ -23,7 +23,7 @@ function keptRow(seen: Watched): LogRow {
   const [entries, names] = [[...kept.values()].sort((a, b) => a.at - b.at), listed([...whom])];
   const { length } = entries.filter(({ state }) => state === 'harm');
   const note =
-    noteOver(entries, 'harm', [`${String(length)} copies pile up for ${names}`, 'they pile up'], 'hurts') ??
+    noteOver(entries, 'harm', [`${length} copies pile up for ${names}`, 'they pile up'], 'hurts') ??
     noteOver(entries, 'good', [`kept for ${names}, and sent later`, 'sent later']);
   return { name: 'kept', entries, note };
 }

@@ -36,7 +36,7 @@ export const invariant = defineInvariant<Memo>({
       if (books === null) continue;
       const published = countPassing(books.topic.numbers, 0);
       if (published !== acknowledged) {
-        memo.broken ||= `${node.id} acknowledged ${counted(acknowledged, 'message')} and knows of ${String(published)}.`;
+        memo.broken ||= `${node.id} acknowledged ${counted(acknowledged, 'message')} and knows of ${published}.`;
       }
       for (const [subscriber, one] of books.subscriptions) {
         const wanted = countPassing(books.topic.numbers, one.filter) - one.before;
@@ -44,7 +44,7 @@ export const invariant = defineInvariant<Memo>({
         memo.copies += known;
         memo.lost += one.lost;
         if (wanted !== known) {
-          memo.broken ||= `${counted(wanted, 'message was', 'messages were')} for ${subscriber}, and ${String(known)} of them are accounted for.`;
+          memo.broken ||= `${counted(wanted, 'message was', 'messages were')} for ${subscriber}, and ${known} of them are accounted for.`;
         }
       }
     }
@@ -52,6 +52,6 @@ export const invariant = defineInvariant<Memo>({
   },
   says: ({ copies, lost, broken }) =>
     broken === ''
-      ? `${counted(copies, 'copy is', 'copies are')} accounted for, ${String(lost)} of them lost.`
+      ? `${counted(copies, 'copy is', 'copies are')} accounted for, ${lost} of them lost.`
       : broken,
 });

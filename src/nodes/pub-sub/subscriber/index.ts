@@ -170,7 +170,7 @@ function see(
   ctx.observe('ageMs', (ctx.nowUs - publishedAtUs) / US_PER_MS);
   if (missed > 0) {
     ctx.count('missed', missed);
-    state.note = `${String(missed)} missed on subject ${String(subject)}`;
+    state.note = `${missed} missed on subject ${subject}`;
     ctx.log(state.note, { detail: true });
   }
   ctx.stateChanged();
@@ -178,7 +178,7 @@ function see(
 
 function chipOf(subscription: string, missed: number): Face['chip'] {
   if (missed === 0) return { text: subscription, tone: 'muted' };
-  return { text: `${String(missed)} missed · ${subscription}`, tone: 'bad' };
+  return { text: `${missed} missed · ${subscription}`, tone: 'bad' };
 }
 
 function face(
@@ -259,7 +259,7 @@ export const kind = defineNodeKind({
     waiting: station.queue.length - station.head,
     handled: durable.got,
     missed: durable.missed,
-    seen: Object.fromEntries([...durable.seen].map(([subject, n]) => [`subject ${String(subject)}`, n])),
+    seen: Object.fromEntries([...durable.seen].map(([subject, n]) => [`subject ${subject}`, n])),
   }),
   tells: {
     explains: ({ me, it, isGone, params }) => (isGone && it === me ? WHILE_AWAY[params.subscription] : null),

@@ -24,13 +24,13 @@ function copies(seen: Subscriber): LogRows {
     noteOver(
       entries,
       'gap',
-      [`${String(count('gap'))} messages are lost for good`, `${String(count('gap'))} lost`],
+      [`${count('gap')} messages are lost for good`, `${count('gap')} lost`],
       'hurts',
     ) ??
     noteOver(entries, 'late', ['they came late, but none is lost', 'came late']) ??
     (node.up || params.subscription === 'ephemeral'
       ? undefined
-      : noteOver(entries, 'due', [`${String(count('due'))} wait in ${params.broker}`], 'warns'));
+      : noteOver(entries, 'due', [`${count('due')} wait in ${params.broker}`], 'warns'));
   const isLate = note && note.to > (entries.at(-1)?.at ?? 0) - HELD;
   const keep = isLate ? [...keptAround(note.from), note.to] : [];
   return {

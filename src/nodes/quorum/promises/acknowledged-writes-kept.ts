@@ -74,7 +74,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   says: ({ acknowledged, broken }) =>
-    broken === '' ? `Writes acknowledged: ${String(acknowledged)}. None is lost.` : broken,
+    broken === '' ? `Writes acknowledged: ${acknowledged}. None is lost.` : broken,
 });
 
 /** Removes the writes that later ones have correctly superseded, and finds those that are on no disk. */
@@ -95,7 +95,7 @@ function lookForOwed(memo: Memo, world: SeenWorld): void {
       rule === 'vectorClocks' || (memo.ackedUs.get(value) ?? Infinity) >= begunUs;
     if (!standsIn(rule, there, version, mayReplace)) {
       const what = version.deleted ? 'a delete' : String(version.value);
-      memo.broken ||= `Key ${String(key)}: ${what} was acknowledged, and is on no disk. There is ${thereText(there)}.`;
+      memo.broken ||= `Key ${key}: ${what} was acknowledged, and is on no disk. There is ${thereText(there)}.`;
       blameTimes(memo.trail, ...[version, ...there].flatMap(({ value }) => memo.ackedUs.get(value) ?? []));
       return;
     }

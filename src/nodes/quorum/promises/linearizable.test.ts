@@ -49,7 +49,7 @@ function momentsOf(list: readonly Course[], histories: readonly ClientHistory[])
     if (kind !== 'read' && end !== 'failed') past.push(value);
     const shown = end === 'toldOld' ? past[0] : before;
     const history = histories[i % CLIENTS];
-    const session = `c${String(i % CLIENTS)}-${String(i)}`;
+    const session = `c${i % CLIENTS}-${i}`;
     const place = history.open.push(null) - 1;
     return [
       [

@@ -56,7 +56,7 @@ export const invariant = defineInvariant<Memo>({
   },
   check: ({ broken }) => broken === '',
   blames,
-  says: ({ reads, broken }) => (broken === '' ? `Reads answered: ${String(reads)}. None was stale.` : broken),
+  says: ({ reads, broken }) => (broken === '' ? `Reads answered: ${reads}. None was stale.` : broken),
 });
 
 function noteWritten(
@@ -104,6 +104,6 @@ function judge(
   if (!isStale) return;
   const found = valuesOf(versions).join(' and ') || 'nothing';
   const known = newest.lastDeletes ? 'a delete' : String(newest.lastValue);
-  memo.broken ||= `${from} told ${client} that key ${String(key)} holds ${found}; ${known} had been acknowledged before the client asked.`;
+  memo.broken ||= `${from} told ${client} that key ${key} holds ${found}; ${known} had been acknowledged before the client asked.`;
   blameTimes(memo.trail, memo.ackedUs.get(newest.lastValue) ?? newest.ackedUs);
 }

@@ -52,7 +52,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   says: ({ acknowledged, broken }) =>
-    broken === '' ? `Writes acknowledged: ${String(acknowledged)}. None was replaced unseen.` : broken,
+    broken === '' ? `Writes acknowledged: ${acknowledged}. None was replaced unseen.` : broken,
 });
 
 function goesOn({ params }: SeenNode): boolean {
@@ -67,7 +67,7 @@ function lookForOwed(memo: Memo, world: SeenWorld): void {
     if (isOnDisks(disks, key, version)) return true;
     const there = versionsThere(world, store, key);
     if (!there.some(({ context }) => countIn(context, version.node) >= version.count)) {
-      memo.broken ||= `Key ${String(key)}: ${String(version.value)} was acknowledged, and what took its place knew nothing of it.`;
+      memo.broken ||= `Key ${key}: ${version.value} was acknowledged, and what took its place knew nothing of it.`;
       blame(memo.trail, world, ...[version, ...there].map(({ value }) => value));
     }
     return false;

@@ -57,7 +57,7 @@ export const invariant = defineInvariant<Memo>({
   blames,
   says: ({ scores, broken }) => {
     const asked = [...scores.clients.values()].reduce((sum, one) => sum + one.asked, 0);
-    return broken === '' ? `Operations counted: ${String(asked)}. None errs where it must not.` : broken;
+    return broken === '' ? `Operations counted: ${asked}. None errs where it must not.` : broken;
   },
   picture,
 });

@@ -36,7 +36,7 @@ function treeOf(ctx: QuorumContext, state: QuorumNodeState, other: string): Tree
 }
 
 function hashOf(versions: readonly Version[]): number {
-  return murmur3(versions.map(({ node, count }) => `${node}:${String(count)}`).join(' '));
+  return murmur3(versions.map(({ node, count }) => `${node}:${count}`).join(' '));
 }
 
 /** Begins a comparison with a random other node. */

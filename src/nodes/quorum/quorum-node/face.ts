@@ -28,9 +28,7 @@ export function face(state: QuorumNodeState, params: QuorumParams): Face {
     },
     chip: splitChip(state, params) ?? {
       text:
-        read === write
-          ? `reads ${String(read)} ${read === 1 ? 'copy' : 'copies'}`
-          : `reads ${String(read)}, writes ${String(write)}`,
+        read === write ? `reads ${read} ${read === 1 ? 'copy' : 'copies'}` : `reads ${read}, writes ${write}`,
       tone: read + write > n || split !== null ? 'muted' : 'warn',
     },
     meters: [
@@ -91,11 +89,11 @@ export function inspect(
     underWay: operations.size,
     takesForDown: [...suspects.keys()],
     ...(split && { onItsSide: split.side.slice(), standing: split.standing }),
-    ...(params.settlesConflicts && { conflicts: conflicts.map((key) => `key ${String(key)}`) }),
+    ...(params.settlesConflicts && { conflicts: conflicts.map((key) => `key ${key}`) }),
     hints: Object.fromEntries(
-      [...durable.hints].map(([owner, kept]) => [owner, [...kept.keys()].map((key) => `key ${String(key)}`)]),
+      [...durable.hints].map(([owner, kept]) => [owner, [...kept.keys()].map((key) => `key ${key}`)]),
     ),
-    keys: Object.fromEntries(keys.map(([key, versions]) => [`key ${String(key)}`, versions.map(shown)])),
+    keys: Object.fromEntries(keys.map(([key, versions]) => [`key ${key}`, versions.map(shown)])),
   };
 }
 
@@ -126,6 +124,6 @@ export function explains({
   const { read, write } = needsOf(params, n);
   const needed = Math.max(read, write);
   return needed < n
-    ? `clients still try {it} now and then; all other servers answer, since ${String(needed)} of ${counted(n, 'copy is', 'copies are')} enough`
+    ? `clients still try {it} now and then; all other servers answer, since ${needed} of ${counted(n, 'copy is', 'copies are')} enough`
     : null;
 }

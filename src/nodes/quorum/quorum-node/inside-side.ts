@@ -27,7 +27,7 @@ function deedOf({ node, named, params }: Node, isBehind: boolean): LogStep | und
   const split = stateOf(node, QUORUM_NODE)?.split;
   if (!split) return undefined;
   const all = named(params.group);
-  const reach = `${String(split.side.length)} of ${String(all.length)}`;
+  const reach = `${split.side.length} of ${all.length}`;
   const step = (does: string, state: LogStep['state']): LogStep => ({
     text: `Reaches ${reach} copies: ${does}|${reach}: ${does}`,
     state,

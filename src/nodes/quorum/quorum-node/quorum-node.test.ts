@@ -196,7 +196,7 @@ describe('GT K-3c: hinted handoff', () => {
   const fromMs = 1_000;
   const toMs = 21_000;
   const asks = Array.from({ length: 2_000 }, (_, i) =>
-    write(fromMs + i * 10, `s${String(1 + (i % 4))}`, i + 1, { key: i }),
+    write(fromMs + i * 10, `s${1 + (i % 4)}`, i + 1, { key: i }),
   );
   const down = [during(fromMs - 10, toMs, 'crash', 's5')];
 

@@ -93,7 +93,7 @@ function noteRevived(
   );
   for (const value of valuesOf(revived)) {
     ctx.count('revived');
-    ctx.log(`key ${String(key)} was deleted, but its value ${String(value)} is back`, { detail: true });
+    ctx.log(`key ${key} was deleted, but its value ${value} is back`, { detail: true });
   }
 }
 

@@ -44,7 +44,7 @@ function merge(ctx: QuorumContext, state: QuorumNodeState, key: number, versions
   const rule = ruleOf(ctx.params);
   const news = { value: last.value, context: contextOf(versions), deleted: last.deleted };
   const { sent } = issue(issuer, rule, ctx.id, key, news, ctx.clockUs());
-  ctx.log(`resolves key ${String(key)}: keeps ${last.deleted ? 'the delete' : String(last.value)}`, {
+  ctx.log(`resolves key ${key}: keeps ${last.deleted ? 'the delete' : String(last.value)}`, {
     detail: true,
   });
   writeToDisk(ctx, state, {

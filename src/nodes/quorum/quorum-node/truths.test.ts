@@ -223,7 +223,7 @@ describe('GT K-3g, K-3h: a replica that writes one thing after the other', PATIE
       const later = (way: string, to: string, thinkMs: number, atLeast: readonly Version[] = []): void => {
         ctx.setTimer('read', thinkMs * MS, { way, to, key, value, atLeast });
       };
-      for (const thinkMs of THINK_MS) later(`after ${String(thinkMs)}`, 's2', thinkMs);
+      for (const thinkMs of THINK_MS) later(`after ${thinkMs}`, 's2', thinkMs);
       later('pinned', 's1', 0);
       later('token', 's2', 0, versions);
     },
@@ -254,7 +254,7 @@ describe('GT K-3g, K-3h: a replica that writes one thing after the other', PATIE
   it.each(THINK_MS)(
     'K-3g: a read %i ms after the acknowledgement is stale with a chance of exp(−20 t)',
     (thinkMs) => {
-      const way = `after ${String(thinkMs)}`;
+      const way = `after ${thinkMs}`;
       const expected = Math.exp(-0.02 * thinkMs);
       // STAT, 3 %: or four standard errors.
       const bound = Math.max(0.03 * expected, 4 * standardError(reads[way], isMissed));

@@ -12,7 +12,7 @@ type StoreContext = Context<typeof storeClientParams>;
 
 /** The purpose of a random draw of a session. Each session has its own part of the script. */
 export function purposeIn({ params }: StoreContext, purpose: string, place: number): string {
-  return params.script === 0 ? purpose : scripted(params.script, `${purpose} ${String(place)}`);
+  return params.script === 0 ? purpose : scripted(params.script, `${purpose} ${place}`);
 }
 
 /**

@@ -25,7 +25,7 @@ export const invariant = defineInvariant<Memo>({
     const { term } = server.durable;
     const before = memo.leaders.get(term);
     if (before !== undefined && before !== server.id) {
-      memo.broken ||= `Both ${before} and ${server.id} were elected in term ${String(term)}.`;
+      memo.broken ||= `Both ${before} and ${server.id} were elected in term ${term}.`;
       blame(memo.trail, world, term);
     }
     memo.leaders.set(term, server.id);
@@ -34,5 +34,5 @@ export const invariant = defineInvariant<Memo>({
   check: ({ broken }) => broken === '',
   blames,
   says: ({ leaders, broken }) =>
-    broken === '' ? `Terms with a leader: ${String(leaders.size)}. Each had one.` : broken,
+    broken === '' ? `Terms with a leader: ${leaders.size}. Each had one.` : broken,
 });

@@ -45,7 +45,7 @@ export const invariant = defineInvariant<Memo>({
       const wanted = logItem(memo.commands, server.commitIndex - 1);
       const { effects } = server.store;
       if (wanted !== undefined && effects !== wanted) {
-        memo.broken ||= `${server.id} let ${counted(effects, 'command')} take effect; its committed log has ${String(wanted)} different ones.`;
+        memo.broken ||= `${server.id} let ${counted(effects, 'command')} take effect; its committed log has ${wanted} different ones.`;
         blameCommit(memo, server.commitIndex);
       }
     }
@@ -53,9 +53,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   says: ({ commands, broken }) =>
-    broken === ''
-      ? `Commands: ${String(commands.items[commands.length - 1] ?? 0)}. Each took effect once.`
-      : broken,
+    broken === '' ? `Commands: ${commands.items[commands.length - 1] ?? 0}. Each took effect once.` : broken,
 });
 
 function countNext({ committed, serials, commands }: Memo): void {

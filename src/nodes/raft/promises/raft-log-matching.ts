@@ -56,7 +56,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   says: ({ first, broken }) =>
-    broken === '' ? `Entries compared: up to index ${String(first.length)}. All agree.` : broken,
+    broken === '' ? `Entries compared: up to index ${first.length}. All agree.` : broken,
 });
 
 /** Checks the new entries in the log of a server. */
@@ -97,14 +97,14 @@ function see(memo: Memo, world: SeenWorld, { id, durable }: RaftNodeState, index
     if (index === memo.first.length + 1) appendToLog(memo.first, place);
     return;
   }
-  const key = `${String(index)}/${String(entry.term)}`;
+  const key = `${index}/${entry.term}`;
   const known = first.entry.term === entry.term ? first : memo.others.get(key);
   if (known === undefined) memo.others.set(key, place);
   else if (known.entry !== entry) {
     memo.broken ||= `${id} has another ${entryText(entry)} than others have.`;
     memo.trail.blamed ??= [known.event];
   } else if (known.before !== place.before) {
-    memo.broken ||= `Before ${entryText(entry)}, ${id} has an entry of term ${String(place.before)} and others one of term ${String(known.before)}.`;
+    memo.broken ||= `Before ${entryText(entry)}, ${id} has an entry of term ${place.before} and others one of term ${known.before}.`;
     memo.trail.blamed ??= [known.event];
   }
 }

@@ -67,8 +67,7 @@ export const invariant = defineInvariant<Memo>({
     return memo.broken === '';
   },
   blames,
-  says: ({ reads, broken }) =>
-    broken === '' ? `Reads answered: ${String(reads)}. All were up to date.` : broken,
+  says: ({ reads, broken }) => (broken === '' ? `Reads answered: ${reads}. All were up to date.` : broken),
 });
 
 function carryOut(memo: Memo): void {
@@ -103,10 +102,10 @@ function judge(memo: Memo, { node }: TraceEntry, message: ReadReply, world: Seen
   const { key } = operation;
   const right = valueAt(memo, key, index);
   if (index < asked.atLeast) {
-    memo.broken ||= `${from} told ${session} what key ${String(key)} held at entry ${String(index)}; when the client asked, ${String(asked.atLeast)} were committed.`;
+    memo.broken ||= `${from} told ${session} what key ${key} held at entry ${index}; when the client asked, ${asked.atLeast} were committed.`;
     blameCommit(memo, Math.max(index, asked.atLeast));
   } else if (value !== right) {
-    memo.broken ||= `${from} told ${session} that key ${String(key)} holds ${String(value)}; at entry ${String(index)} it held ${String(right)}.`;
+    memo.broken ||= `${from} told ${session} that key ${key} holds ${String(value)}; at entry ${index} it held ${String(right)}.`;
     blameCommit(memo, Math.max(index, asked.atLeast));
   }
 }

@@ -32,7 +32,7 @@ function namedIn(arg: string, ctx: RaftContext): string[] {
 
 function setTimer(ctx: RaftContext, state: RaftNodeState, afterMs: number): null {
   happen(ctx, state, { type: 'setTimer', afterUs: afterMs * US_PER_MS });
-  ctx.log(`${ctx.id} sets its election timer to ${String(afterMs)} ms`);
+  ctx.log(`${ctx.id} sets its election timer to ${afterMs} ms`);
   return null;
 }
 
@@ -95,7 +95,7 @@ export const actions: Readonly<Record<string, Action>> = {
       state.commitIndex > state.durable.snapshot.index ? null : 'There are no committed entries to compact.',
     run: (ctx, state) => {
       happen(ctx, state, { type: 'compact' });
-      ctx.log(`${ctx.id} replaces its log up to entry ${String(state.durable.snapshot.index)} by a snapshot`);
+      ctx.log(`${ctx.id} replaces its log up to entry ${state.durable.snapshot.index} by a snapshot`);
       return null;
     },
   },

@@ -13,7 +13,7 @@ type Of<T extends Fact['type']> = Extract<Fact, { type: T }>;
 function votesWords({ has, needs }: Count, isPreVote: boolean): string {
   const vote = isPreVote ? 'pre-vote' : 'vote';
   if (needs !== null) return ofNeeded(has, needs, vote);
-  return `${String(has)} of the ${vote}s, and needs a majority of the old members and of the new ones`;
+  return `${has} of the ${vote}s, and needs a majority of the old members and of the new ones`;
 }
 
 /** The beginning of an election, with the timeout that has caused it. */
@@ -23,7 +23,7 @@ export function stood(
   me: string,
   nodes: readonly SeenNode[],
 ): Step {
-  const inTerm = `term ${String(term)}`;
+  const inTerm = `term ${term}`;
   const does = isPreVote
     ? `asks whether the others would vote for it in ${inTerm}`
     : `starts ${inTerm} as a candidate and votes for itself`;
@@ -43,7 +43,7 @@ export function stood(
 
 export function voted(verdict: Verdict, me: string, nodes: readonly SeenNode[]): Step {
   const { candidate, term, isPreVote, refusal, votedFor } = verdict;
-  const [who, whom, inTerm] = [`{${me}}`, `{${candidate}}`, `in term ${String(term)}`];
+  const [who, whom, inTerm] = [`{${me}}`, `{${candidate}}`, `in term ${term}`];
   if (refusal !== null) return { says: `${who} refuses ${whom}: ${refusalWords(verdict, me)}.` };
   if (isPreVote) return { says: `${who} would vote for ${whom} ${inTerm}: it hears from no leader either.` };
   if (votedFor === candidate) return { says: `${who} repeats its vote for ${whom} ${inTerm}.` };
@@ -56,13 +56,12 @@ function refusalWords(
   me: string,
 ): string {
   if (refusal === 'hasLeader') return 'it still trusts the last leader';
-  if (refusal === 'oldTerm')
-    return `it is in term ${String(ownTerm)} already, and the request is for term ${String(term)}`;
+  if (refusal === 'oldTerm') return `it is in term ${ownTerm} already, and the request is for term ${term}`;
   if (refusal === 'hasVoted')
-    return `it has voted for ${votedFor === me ? 'itself' : `{${votedFor}}`} in term ${String(term)}`;
+    return `it has voted for ${votedFor === me ? 'itself' : `{${votedFor}}`} in term ${term}`;
   return own.term === theirs.term
-    ? `its log is longer. It ends at entry ${String(own.index)}, and that of {${candidate}} at entry ${String(theirs.index)}`
-    : `its log is newer. It ends in term ${String(own.term)}, and that of {${candidate}} in term ${String(theirs.term)}`;
+    ? `its log is longer. It ends at entry ${own.index}, and that of {${candidate}} at entry ${theirs.index}`
+    : `its log is newer. It ends in term ${own.term}, and that of {${candidate}} in term ${theirs.term}`;
 }
 
 /** Why a vote is granted, or which rule it breaks. */
@@ -89,7 +88,7 @@ export function won({ term, voters, noOp }: Of<'won'>, me: string): Step {
     others.length === 0
       ? 'its own vote'
       : `its own vote and ${others.length === 1 ? 'that' : 'those'} of ${linked(others)}`;
-  return { says: `It leads term ${String(term)}, with ${by}.${noOp ? ' It appends a no-op.' : ''}` };
+  return { says: `It leads term ${term}, with ${by}.${noOp ? ' It appends a no-op.' : ''}` };
 }
 
 /**

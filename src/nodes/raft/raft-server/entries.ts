@@ -10,8 +10,8 @@ export function shortEntry(entry: Entry): string {
 
 /** `entry 7`, `entries 7 and 8`, `entries 7 to 12`. */
 export function entriesFromTo(from: number, to: number): string {
-  if (from === to) return `entry ${String(from)}`;
-  return `entries ${String(from)} ${to === from + 1 ? 'and' : 'to'} ${String(to)}`;
+  if (from === to) return `entry ${from}`;
+  return `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`;
 }
 
 /** The same for entries at hand. A single one comes with its content: `entry 7 (x=3)`. */

@@ -42,7 +42,7 @@ export function face(state: RaftNodeState, params: ParamsOf<typeof raftServerPar
   const meters: Face['meters'] = [
     {
       label: 'committed',
-      text: `${String(commitIndex)} of ${String(lastIndex)}`,
+      text: `${commitIndex} of ${lastIndex}`,
       ratio: committed,
       tone: commitIndex < lastIndex ? 'warn' : 'calm',
     },
@@ -52,10 +52,10 @@ export function face(state: RaftNodeState, params: ParamsOf<typeof raftServerPar
     meters.push({ label: 'log', text: String(length), ratio: Math.min(1, length / params.snapshotEntries) });
   }
   if (view.votes.length > 0) {
-    meters.push({ label: 'votes', text: `${String(view.votes.length)} of ${String(view.members.length)}` });
+    meters.push({ label: 'votes', text: `${view.votes.length} of ${view.members.length}` });
   } else if (view.leader !== '' && role !== 'leader') meters.push({ label: 'leader', text: view.leader });
   return {
-    headline: { value: `term ${String(term)}`, unit: '', help: 'the term grows with every election' },
+    headline: { value: `term ${term}`, unit: '', help: 'the term grows with every election' },
     chip: { text: TITLES[role], tone: TONES[role] },
     leads: role === 'leader',
     meters,
@@ -99,7 +99,7 @@ export function inspect(state: RaftNodeState): Plain {
 }
 
 function lastEntryText(entry: Entry | undefined): string | null {
-  return entry ? `${String(entry.index)}, term ${String(entry.term)}` : null;
+  return entry ? `${entry.index}, term ${entry.term}` : null;
 }
 
 /** The election timer, or a leader's timer for its next heartbeat. */
@@ -174,6 +174,6 @@ function contentText(content: Content): string {
   const { operation } = entry;
   const key = keyName(operation.key);
   if (operation.kind === 'read') return `read ${key}`;
-  if (operation.kind === 'write') return `write ${key} = ${String(operation.value)}`;
-  return `${key}: ${String(operation.expected)} → ${String(operation.value)}`;
+  if (operation.kind === 'write') return `write ${key} = ${operation.value}`;
+  return `${key}: ${String(operation.expected)} → ${operation.value}`;
 }

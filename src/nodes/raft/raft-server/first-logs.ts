@@ -23,7 +23,7 @@ const LAST_TERM = 7;
 const entries = new Map<string, Entry>();
 
 function entryOf(index: number, term: number): Entry {
-  const name = `${String(index)}/${String(term)}`;
+  const name = `${index}/${term}`;
   let entry = entries.get(name);
   if (entry === undefined) {
     const operation = { $shared: true, kind: 'write', key: 0, value: index } as const;
@@ -32,7 +32,7 @@ function entryOf(index: number, term: number): Entry {
       index,
       term,
       kind: 'command',
-      session: `leader of term ${String(term)}`,
+      session: `leader of term ${term}`,
       serial: index,
       operation,
     };

@@ -71,7 +71,7 @@ describe('the disk', () => {
   it('writes what comes meanwhile together', () => {
     const inputs = [
       at(10, 'do', 's1', 'forceTimeout'),
-      ...[1, 2, 3, 4].map((n) => at(200 + n, 'do', `c${String(n)}`, 'write')),
+      ...[1, 2, 3, 4].map((n) => at(200 + n, 'do', `c${n}`, 'write')),
     ];
     const run = runCluster({ ...CALM, clients: 4, each: { s1: { diskMs: 30 } } }, inputs, 400);
     const writes = entriesOf(run.sim, 'work').filter(({ atUs }) => atUs > 200 * MS);

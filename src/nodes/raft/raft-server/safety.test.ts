@@ -46,17 +46,13 @@ function answeredSince(sim: Simulation, sinceUs: number): number {
 
 describe('random schedules', () => {
   const seeds = process.env.FAULTLINE_LONG === undefined ? 1_000 : 20_000;
-  it(
-    `break no promise, and afterwards the cluster goes on: ${String(seeds)} seeds`,
-    { timeout: 1_200_000 },
-    () => {
-      const found: string[] = [];
-      for (let seed = 1; seed <= seeds && found.length < 5; seed++) {
-        const { parts, inputs } = scheduleOf(seed, FAULTS_END_MS);
-        const what = trouble(parts, inputs);
-        if (what !== '') found.push(`seed ${String(seed)}: ${what}`);
-      }
-      expect(found).toEqual([]);
-    },
-  );
+  it(`break no promise, and afterwards the cluster goes on: ${seeds} seeds`, { timeout: 1_200_000 }, () => {
+    const found: string[] = [];
+    for (let seed = 1; seed <= seeds && found.length < 5; seed++) {
+      const { parts, inputs } = scheduleOf(seed, FAULTS_END_MS);
+      const what = trouble(parts, inputs);
+      if (what !== '') found.push(`seed ${seed}: ${what}`);
+    }
+    expect(found).toEqual([]);
+  });
 });

@@ -262,7 +262,7 @@ function problemsIn({ parts, inputs }: Schedule, used: Set<number>): string[] {
       problems.push(...heard.map(({ says }) => untrueIn(says, scene, used)).filter((rest) => rest !== ''));
       const isStop = heard.some(({ isMinor }) => !isMinor);
       if (hasChanged(scene) && !isStop)
-        problems.push(`${scene.is.id} changes without a step at ${String(next.atUs)}`);
+        problems.push(`${scene.is.id} changes without a step at ${next.atUs}`);
       if (
         isStop &&
         !hasChanged(scene) &&

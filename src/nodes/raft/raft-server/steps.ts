@@ -47,10 +47,10 @@ function sayFact(fact: Fact, facts: readonly Fact[], id: string, nodes: readonly
     case 'won':
       return won(fact, id);
     case 'newTerm':
-      return { says: `${me} learns of term ${String(fact.term)}${givesUp(fact.was)}.` };
+      return { says: `${me} learns of term ${fact.term}${givesUp(fact.was)}.` };
     case 'follows': {
       const was = facts.find((one) => one.type === 'newTerm')?.was ?? fact.was;
-      return { says: `${me} learns that {${fact.leader}} leads term ${String(fact.term)}${givesUp(was)}.` };
+      return { says: `${me} learns that {${fact.leader}} leads term ${fact.term}${givesUp(was)}.` };
     }
     case 'quorumLost':
       return { says: `${me} has heard from no majority for too long, and steps down.`, notices: true };
@@ -72,14 +72,14 @@ function sayAboutLog(fact: Fact, me: string): Step | null {
       return { says: `${me} hears from {${fact.leader}}, and restarts its election timer.`, isMinor: true };
     case 'refusedOldTerm':
       return {
-        says: `${me} refuses {${fact.leader}}: term ${String(fact.term)} is over, and it is in term ${String(fact.ownTerm)}.`,
+        says: `${me} refuses {${fact.leader}}: term ${fact.term} is over, and it is in term ${fact.ownTerm}.`,
       };
     case 'refusedEntries': {
-      const entry = `entry ${String(fact.index)}`;
+      const entry = `entry ${fact.index}`;
       const why =
         fact.ownTerm === null
           ? `it lacks ${entry}`
-          : `its ${entry} is of term ${String(fact.ownTerm)}, not of term ${String(fact.term)}`;
+          : `its ${entry} is of term ${fact.ownTerm}, not of term ${fact.term}`;
       return { says: `${me} refuses the entries of {${fact.leader}}: ${why}.` };
     }
     case 'dropped': {
@@ -95,7 +95,7 @@ function sayAboutLog(fact: Fact, me: string): Step | null {
       return confirmed(fact, me);
     case 'goesBack':
       return {
-        says: `${me} learns that the log of {${fact.follower}} differs. It tries again from entry ${String(fact.next)}.`,
+        says: `${me} learns that the log of {${fact.follower}} differs. It tries again from entry ${fact.next}.`,
       };
     case 'committed': {
       const entries = entriesFromTo(fact.from, fact.to);
@@ -105,9 +105,9 @@ function sayAboutLog(fact: Fact, me: string): Step | null {
       };
     }
     case 'compacted':
-      return { says: `${me} replaces its log up to entry ${String(fact.index)} by a snapshot.` };
+      return { says: `${me} replaces its log up to entry ${fact.index} by a snapshot.` };
     case 'installed':
-      return { says: `${me} takes the snapshot of {${fact.leader}}, up to entry ${String(fact.index)}.` };
+      return { says: `${me} takes the snapshot of {${fact.leader}}, up to entry ${fact.index}.` };
     default:
       return null;
   }
@@ -115,10 +115,10 @@ function sayAboutLog(fact: Fact, me: string): Step | null {
 
 function confirmed(fact: Extract<Fact, { type: 'confirmed' }>, me: string): Step {
   const { follower, index, has, needs } = fact;
-  const confirms = `{${follower}} confirms entry ${String(index)}`;
+  const confirms = `{${follower}} confirms entry ${index}`;
   if (fact.isCommitted) return { says: `${confirms}, which is committed already.`, isMinor: true };
   if (fact.isOfOldTerm)
     return { says: `${confirms}. A majority has it, but ${me} may commit only an entry of its own term.` };
-  const copies = needs === null ? `${String(has)} copies` : ofNeeded(has, needs, 'copy', 'copies');
+  const copies = needs === null ? `${has} copies` : ofNeeded(has, needs, 'copy', 'copies');
   return { says: `${confirms}. ${me} counts ${copies}.` };
 }

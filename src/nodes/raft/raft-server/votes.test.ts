@@ -94,7 +94,7 @@ it('agrees with the servers after every event of random schedules', () => {
         const voter = run.server(id);
         const chosen = answers.flatMap(({ isYes, to }) => (isYes ? to : [])).join();
         if (isReal && chosen !== (voter.durable.term === epoch ? voter.durable.votedFor : ''))
-          expect.fail(`seed ${String(seed)}: ${id} has not voted for ${chosen}`);
+          expect.fail(`seed ${seed}: ${id} has not voted for ${chosen}`);
         for (const answer of answers) {
           for (const to of answer.to.filter((one) => !known.has(`${title} ${id} ${one}`))) {
             known.add(`${title} ${id} ${to}`);
@@ -110,7 +110,7 @@ it('agrees with the servers after every event of random schedules', () => {
         const leads = role === 'leader' && durable.term === epoch;
         const isTrue = says[1].includes('leads') === leads && !(leads && note.isAlarm);
         if (!isTrue || (role !== 'follower' && durable.term === epoch && counted.join() !== votes.join()))
-          expect.fail(`seed ${String(seed)}: wrong count of ${candidate}`);
+          expect.fail(`seed ${seed}: wrong count of ${candidate}`);
       }
     }
   }

@@ -56,7 +56,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
   const winners = voters.filter(({ reign }) => !round.isPreVote && reign?.epoch === round.term);
   const standing = winners.length > 0 ? winners : voters.filter((voter) => stands(voter, round));
   const counts = standing.map((one) => countOf(one, voters, round));
-  const term = `term ${String(round.term)}`;
+  const term = `term ${round.term}`;
   return {
     title: candidates.length === 0 ? 'Vote' : round.isPreVote ? `Pre-vote, ${term}` : `Vote in ${term}`,
     epoch: round.term,
@@ -121,7 +121,7 @@ function rankOf({ refusal }: Verdict): number {
 function reasonOf({ refusal, own, theirs, ownTerm }: Verdict): string {
   if (refusal === 'hasVoted') return 'it has voted';
   if (refusal === 'hasLeader') return 'still has a leader';
-  if (refusal === 'oldTerm') return `is in term ${String(ownTerm)}`;
+  if (refusal === 'oldTerm') return `is in term ${ownTerm}`;
   const isAhead = own.term === theirs.term ? own.index > theirs.index : own.term > theirs.term;
   return refusal === null && isAhead ? 'ignores the logs' : compared(own, theirs);
 }
@@ -137,7 +137,7 @@ function shownVoter(voter: Voter, round: Round, isHeld: boolean): ShownVoter {
   const { id, state, disk, reign, answers, asked } = voter;
   if (!state) {
     const vote = answers.at(0)?.to[0];
-    const led = reign?.epoch === disk.term ? `led term ${String(disk.term)}` : '';
+    const led = reign?.epoch === disk.term ? `led term ${disk.term}` : '';
     const voted = vote === undefined ? '' : `voted for ${vote === id ? 'itself' : vote}`;
     return { id, answers: [], instead: { says: '', why: led || voted } };
   }
@@ -150,7 +150,7 @@ function shownVoter(voter: Voter, round: Round, isHeld: boolean): ShownVoter {
   if (state.role === 'stopped') return { id, answers, instead: { says: 'no member', why: '' } };
   const isBehind = isHeld && disk.term < round.term - (round.isPreVote ? 1 : 0);
   const leads = state.role === 'leader';
-  const why = leads || isBehind ? `${leads ? 'leads' : 'still in'} term ${String(disk.term)}` : '';
+  const why = leads || isBehind ? `${leads ? 'leads' : 'still in'} term ${disk.term}` : '';
   return { id, answers, instead: { says: 'no vote', why } };
 }
 
@@ -180,8 +180,8 @@ function countOf(candidate: Voter, voters: readonly Voter[], round: Round): Vote
   const leads = state?.role === 'leader' && disk.term === round.term;
   const votes = round.isPreVote ? votesText(has.length).replace('vote', 'pre-vote') : votesText(has.length);
   const says: VoteCount['says'] = won
-    ? [`won with ${votes}`, `and ${leads ? 'leads' : 'led'} term ${String(round.term)}`]
-    : [`has ${votes}`, needs === null ? 'and needs more' : `and needs ${String(needs)}`];
+    ? [`won with ${votes}`, `and ${leads ? 'leads' : 'led'} term ${round.term}`]
+    : [`has ${votes}`, needs === null ? 'and needs more' : `and needs ${needs}`];
   const seats = seatsOf(
     has,
     others.map((one) => one.id),
@@ -216,7 +216,7 @@ function noteOf(
   ).length;
   if (coming > 0 && counts.length === 1)
     return {
-      says: `${String(coming)} more ${coming === 1 ? 'is' : 'are'} given, and not yet received`,
+      says: `${coming} more ${coming === 1 ? 'is' : 'are'} given, and not yet received`,
       isAlarm: false,
     };
   const isAlarm = first.needs !== null && 2 * first.needs <= first.voters;

@@ -212,14 +212,14 @@ function decide(ctx: WitnessContext, state: WitnessState): void {
   state.leftAt = 0;
   happen(ctx, state, { type: 'answered', enough });
   if (!enough) {
-    say(ctx, state, `${String(candidates.length)} of ${counted(answers, 'answer')}: the witness asks again`);
+    say(ctx, state, `${candidates.length} of ${counted(answers, 'answer')}: the witness asks again`);
     ctx.setTimer('again', askMs * US_PER_MS);
     return;
   }
   const { id, position } = choose(candidates, picksAnyone);
   durable.primary = id;
   state.lacks = wordsFor(leftAt - position.index, retired);
-  const chosen = `${id} becomes primary of term ${String(durable.term)}`;
+  const chosen = `${id} becomes primary of term ${durable.term}`;
   say(ctx, state, state.lacks === '' ? chosen : `${chosen}, and lacks ${state.lacks}`, id);
   const body: Promotion = { term: durable.term, leaseUs: leaseMs * US_PER_MS, lostAtUs: state.lostAtUs };
   ctx.call(id, 'promote', body, { policies: ASK, control: true, data: durable.term });

@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
       memo.term = found.term;
       memo.primary = found.id;
     } else {
-      memo.broken ||= `Split brain: ${found.id} acknowledges a write in term ${String(found.term)}, and ${memo.primary} has done so in term ${String(memo.term)}.`;
+      memo.broken ||= `Split brain: ${found.id} acknowledges a write in term ${found.term}, and ${memo.primary} has done so in term ${memo.term}.`;
       blame(memo.trail, world, memo.term);
     }
   },
@@ -36,6 +36,6 @@ export const invariant = defineInvariant<Memo>({
   blames,
   says: ({ acknowledged, term, broken }) =>
     broken === ''
-      ? `${counted(acknowledged, 'write was', 'writes were')} acknowledged, the last in term ${String(term)}, and never by two at a time.`
+      ? `${counted(acknowledged, 'write was', 'writes were')} acknowledged, the last in term ${term}, and never by two at a time.`
       : broken,
 });

@@ -99,7 +99,7 @@ export function face(state: RegionState, params: RegionContext['params']): Face 
     meters: [
       {
         label: 'servers',
-        text: `${String(servers)} of ${String(params.servers)}`,
+        text: `${servers} of ${params.servers}`,
         ratio: Math.min(1, servers / params.servers),
         tone: growing === NO_EVENT ? 'calm' : 'warn',
       },
@@ -119,9 +119,9 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
     if (!isHealthy(record, gone.id))
       return `{${names.id}} has noticed it, but moves the users only when a standby is ready`;
     const [failed, needed] = [failedChecks(record, gone.id), Number(names.params.failedChecks)];
-    const sent = `${String(percentAt(record, gone.id))} % of the users`;
+    const sent = `${percentAt(record, gone.id)} % of the users`;
     if (failed === 0) return `${sent} still go there: no health check has failed yet`;
-    const checks = `${String(failed)} of ${counted(needed, 'check')} ${failed === 1 ? 'has' : 'have'} failed`;
+    const checks = `${failed} of ${counted(needed, 'check')} ${failed === 1 ? 'has' : 'have'} failed`;
     return `{${names.id}} still sends ${sent} there: only ${checks}`;
   }
   const hasSwitched = count(names, 'switches') > 0;
@@ -131,7 +131,7 @@ function whileGone({ gone, nodes, count }: Absence): string | null {
   const state = next && stateOf(next, REGION);
   if (!state) return null;
   if (state.growing !== NO_EVENT)
-    return `${news}, but only ${String(state.servers)} of its ${counted(Number(next.params.servers), 'server')} run`;
+    return `${news}, but only ${state.servers} of its ${counted(Number(next.params.servers), 'server')} run`;
   if (gone.params.writesAt === 'home')
     return `{${leader}} has all users, but cannot write the keys of {${gone.id}}`;
   return hasSwitched && !isOverloaded(state) ? `${news}, and serves all users now` : null;

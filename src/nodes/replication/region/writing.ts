@@ -35,7 +35,7 @@ function apply(ctx: RegionContext, state: RegionState, write: Write): void {
   if (dropped?.site !== ctx.id) return;
   durable.dropped++;
   ctx.count('droppedWrites');
-  ctx.log(`Drops its write of key ${String(write.key)}: another has a later timestamp`, { detail: true });
+  ctx.log(`Drops its write of key ${write.key}: another has a later timestamp`, { detail: true });
   ctx.stateChanged();
 }
 

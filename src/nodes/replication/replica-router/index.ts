@@ -70,7 +70,7 @@ function onMessage(ctx: RouterContext, state: ReplicaRouterState, message: Route
 }
 
 function nameOf(client: number, key: number): string {
-  return `${String(client)} ${String(key)}`;
+  return `${client} ${key}`;
 }
 
 /** Sends a request to a database that fits it. */

@@ -26,7 +26,7 @@ function outcomeOf(seen: Router, copies: Copies, saved: Saved): Pick<Screen, 'it
     return { items, verdict: { text: 'Your change is safe.', stress: 'calm' } };
   }
   const { length } = copies.all.filter(({ kept }) => kept >= entry.index);
-  const text = length > 1 ? `It is on ${String(length)} databases.` : `It is only on ${copy.id}.`;
+  const text = length > 1 ? `It is on ${length} databases.` : `It is only on ${copy.id}.`;
   return { items: [first], verdict: { text, stress: length > 1 ? 'calm' : 'warns' } };
 }
 

@@ -89,7 +89,7 @@ function noteDiscarded(ctx: ReplicaContext, state: ReplicaState, discarded: numb
   countLostAtDiscard(ctx, durable, kept);
   durable.acknowledged = Math.min(durable.acknowledged, kept);
   ctx.count('discarded', discarded);
-  say(ctx, state, `Deletes ${counted(discarded, 'write')}, ${String(lost)} of them acknowledged`);
+  say(ctx, state, `Deletes ${counted(discarded, 'write')}, ${lost} of them acknowledged`);
 }
 
 function confirmTo(ctx: ReplicaContext, { durable }: ReplicaState, to: string, upTo: number): void {

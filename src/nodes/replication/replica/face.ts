@@ -80,7 +80,7 @@ export function face(state: ReplicaState, params: ReplicaContext['params']): Fac
   return {
     headline: { value: last, unit: 'writes', help: 'writes in the log of this replica' },
     leads,
-    chip: { text: `${TITLES[role]} · term ${String(durable.term)}`, tone: TONES[role] },
+    chip: { text: `${TITLES[role]} · term ${durable.term}`, tone: TONES[role] },
     meters: [
       busyMeter(station, params.workers),
       leads
@@ -132,7 +132,7 @@ export function machines({ role, roleSinceUs, lastChange }: ReplicaState): Machi
 }
 
 function textOf({ key, value }: Entry): Pick<LogEntry, 'text' | 'short'> {
-  return { text: `key ${String(key)} = ${String(value)}`, short: `k${String(key)}` };
+  return { text: `key ${key} = ${value}`, short: `k${key}` };
 }
 
 /** Of a replica that is down, what its disk has. */

@@ -151,7 +151,7 @@ export function takeOver(
   extendLease(ctx, state, ctx.clockUs() + leaseUs);
   become(ctx, state, { type: 'promoted' });
   state.warmingUp = true;
-  say(ctx, state, `Primary of term ${String(term)}: warms up`);
+  say(ctx, state, `Primary of term ${term}: warms up`);
   ctx.work(WARMING_UP, ctx.params.warmUpMs * US_PER_MS, term);
 }
 
@@ -161,7 +161,7 @@ export function openWhenReady(ctx: ReplicaContext, state: ReplicaState): void {
   if (state.role !== 'warmingUp' || state.warmingUp || store.applied < lastIndex(store)) return;
   lead(ctx, state);
   become(ctx, state, { type: 'caughtUp' });
-  say(ctx, state, `Accepts writes from ${String(lastIndex(store) + 1)} on`);
+  say(ctx, state, `Accepts writes from ${lastIndex(store) + 1} on`);
   shipAll(ctx, state);
 }
 

@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
     for (const [row, count] of acknowledged) {
       const value = valueOf(world, row);
       if (value < count) {
-        memo.broken ||= `${row} is ${String(value)} after ${counted(count, 'acknowledged update')}.`;
+        memo.broken ||= `${row} is ${value} after ${counted(count, 'acknowledged update')}.`;
         blame(memo.trail, world, 'acknowledged');
       }
     }

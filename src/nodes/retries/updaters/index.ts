@@ -127,7 +127,7 @@ function finish(ctx: UpdatersContext, state: UpdatersState, updater: number): vo
   ctx.observe('roundTimeMs', tookMs);
   ctx.observe('roundWrites', state.writes);
   const updates = String(state.updaters.length);
-  state.note = `${updates} updates took ${counted(state.writes, 'write')} and ${String(Math.round(tookMs))} ms`;
+  state.note = `${updates} updates took ${counted(state.writes, 'write')} and ${Math.round(tookMs)} ms`;
   if (state.due) startRound(ctx, state);
 }
 
@@ -144,11 +144,11 @@ function onTimer(ctx: UpdatersContext, state: UpdatersState, timer: Timer): void
 function face(state: UpdatersState, params: UpdatersContext['params']): Face {
   return {
     headline: { value: state.left, unit: 'to go', help: 'updaters whose write was not accepted yet' },
-    chip: { text: `round ${String(state.round)}`, tone: 'muted' },
+    chip: { text: `round ${state.round}`, tone: 'muted' },
     meters: [
       {
         label: 'done',
-        text: `${String(state.updaters.length - state.left)} of ${String(state.updaters.length)}`,
+        text: `${state.updaters.length - state.left} of ${state.updaters.length}`,
         ratio: state.updaters.length > 0 ? 1 - state.left / state.updaters.length : 0,
       },
       { label: 'writes', text: String(state.writes) },

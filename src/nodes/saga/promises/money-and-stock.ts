@@ -23,12 +23,12 @@ export const invariant = defineInvariant<Memo>({
       const disk = diskOf(node);
       if (disk === null || disk.books.started === 0) continue;
       const { available, held, taken } = worthOf(disk.books);
-      const order = `${node.id} ${String(disk.books.changed)}`;
+      const order = `${node.id} ${disk.books.changed}`;
       if (memo.held.get(node.id) !== held) mark(memo.trail, world, order);
       memo.held.set(node.id, held);
       const more = available + held + taken - disk.books.started;
       if (more !== 0) {
-        memo.broken ||= `${node.id} has ${String(Math.abs(more))} ${more > 0 ? 'more' : 'less'} than at the start.`;
+        memo.broken ||= `${node.id} has ${Math.abs(more)} ${more > 0 ? 'more' : 'less'} than at the start.`;
         blame(memo.trail, world, order);
       }
     }
@@ -37,7 +37,7 @@ export const invariant = defineInvariant<Memo>({
   blames,
   says: ({ held, broken }) => {
     if (broken !== '') return broken;
-    const parts = [...held].map(([id, amount]) => `${id} holds ${String(amount)}`);
+    const parts = [...held].map(([id, amount]) => `${id} holds ${amount}`);
     return parts.length === 0 ? 'Nothing is held yet.' : `Nothing is missing; ${parts.join(', ')}.`;
   },
 });

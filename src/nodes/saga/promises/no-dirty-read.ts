@@ -30,7 +30,7 @@ export const invariant = defineInvariant<Memo>({
     for (const node of changedNodes(world, only)) {
       const latest = latestEffect(node);
       if (latest?.dirty === true) {
-        memo.broken ||= `Order ${String(latest.saga)} was shown as confirmed, and is cancelled.`;
+        memo.broken ||= `Order ${latest.saga} was shown as confirmed, and is cancelled.`;
         blame(memo.trail, world, latest.saga);
       }
     }

@@ -116,8 +116,8 @@ function judgeIn(world: SeenWorld, quietSinceUs: number): Judge {
     if (hand === 'list') return ON_LIST;
     const sinceUs = Math.max(reservedAtUs, quietSinceUs);
     if (quietSinceUs >= 0 && world.nowUs - sinceUs > mostUs && !isOnList(world, saga))
-      return `Order ${String(saga)} is open long after the last fault has ended.`;
-    return hand === 'nobody' ? `Order ${String(saga)} is open, and nobody goes on with it.` : '';
+      return `Order ${saga} is open long after the last fault has ended.`;
+    return hand === 'nobody' ? `Order ${saga} is open, and nobody goes on with it.` : '';
   };
 }
 

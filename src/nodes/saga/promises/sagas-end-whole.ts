@@ -75,7 +75,7 @@ export const invariant = defineInvariant<Memo>({
   blames,
   says: ({ done, compensated, broken }) =>
     broken === ''
-      ? `${counted(done, 'saga is', 'sagas are')} done and ${String(compensated)} compensated, all of them whole.`
+      ? `${counted(done, 'saga is', 'sagas are')} done and ${compensated} compensated, all of them whole.`
       : broken,
 });
 
@@ -125,9 +125,9 @@ function end(memo: Memo, world: SeenWorld, saga: number, done: boolean): void {
   const stray = strayRoles(booksByRole(world), saga, done);
   if (stray.length === 0) return;
   memo.broken ||= done
-    ? `Order ${String(saga)} counts as done, and not at ${stray.join(' and ')}.`
-    : `Order ${String(saga)} counts as compensated, and still stands at ${stray.join(' and ')}.`;
-  blame(memo.trail, world, saga, ...stray.map((role) => `${role} ${String(saga)}`));
+    ? `Order ${saga} counts as done, and not at ${stray.join(' and ')}.`
+    : `Order ${saga} counts as compensated, and still stands at ${stray.join(' and ')}.`;
+  blame(memo.trail, world, saga, ...stray.map((role) => `${role} ${saga}`));
 }
 
 /** The remaining steps of a saga according to a list, and their direction. */
@@ -151,7 +151,7 @@ function judgeLists(
     standing.findIndex((stands, step) => stands === goesBack && !steps.includes(step)),
   );
   if (missing.includes(-1)) return;
-  memo.broken = `Order ${String(saga)} needs a person, and the list does not name ${ORDER_SAGA[missing[0]].id}.`;
+  memo.broken = `Order ${saga} needs a person, and the list does not name ${ORDER_SAGA[missing[0]].id}.`;
 }
 
 /** Checks the listed orders. There may be thousands, so unchanged ones are not checked again. */
@@ -176,10 +176,10 @@ function lookAtParticipant(memo: Memo, world: SeenWorld, node: SeenNode, all: bo
   const latest = latestEffect(node);
   if (latest === null) return;
   const { saga, step, undo, choreographed } = latest;
-  const key = `${String(saga)} ${String(step)} ${String(undo)}`;
+  const key = `${saga} ${step} ${String(undo)}`;
   if (memo.seen.get(node.index) === key) return;
   memo.seen.set(node.index, key);
-  mark(memo.trail, world, `${String(node.params.role)} ${String(saga)}`);
+  mark(memo.trail, world, `${String(node.params.role)} ${saga}`);
   const known = memo.ended.get(saga);
   const isEnd = choreographed && (undo ? step === 0 : step === ORDER_SAGA.length - 1);
   if (known !== undefined) end(memo, world, saga, known);

@@ -78,9 +78,7 @@ describe('a world that was tampered with', () => {
     const world = worldAfter(5);
     const [{ id }] = orchestratorOf(world).ended.items;
     partOf(world, 'shipping').durable.books.holdings.delete(id);
-    expect(verdict(sagasEndWhole, world).says).toBe(
-      `Order ${String(id)} counts as done, and not at shipping.`,
-    );
+    expect(verdict(sagasEndWhole, world).says).toBe(`Order ${id} counts as done, and not at shipping.`);
   });
 
   it('has a list that does not name what is left', () => {
@@ -91,7 +89,7 @@ describe('a world that was tampered with', () => {
     expect(verdict(sagasEndWhole, world).held).toBe(true);
     listed.steps[0] = 'undone';
     expect(verdict(sagasEndWhole, world).says).toBe(
-      `Order ${String(listed.id)} needs a person, and the list does not name open.`,
+      `Order ${listed.id} needs a person, and the list does not name open.`,
     );
   });
 });

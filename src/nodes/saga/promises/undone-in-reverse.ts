@@ -34,7 +34,7 @@ export const invariant = defineInvariant<Memo>({
       const latest = latestEffect(node);
       if (latest === null) continue;
       const { saga, step, undo } = latest;
-      const key = `${String(saga)} ${String(step)} ${String(undo)}`;
+      const key = `${saga} ${step} ${String(undo)}`;
       if (memo.seen.get(node.index) === key) continue;
       memo.seen.set(node.index, key);
       if (!undo) mark(memo.trail, world, [saga, step].join());
@@ -66,7 +66,7 @@ function pop(memo: Memo, world: SeenWorld, saga: number, step: number): void {
   memo.undone++;
   if (at < stack.length - 1) {
     const standing = stack.slice(at + 1).map((one) => ORDER_SAGA[one].id);
-    memo.broken ||= `Order ${String(saga)}: ${ORDER_SAGA[step].id} was undone while ${standing.join(' and ')} still stood.`;
+    memo.broken ||= `Order ${saga}: ${ORDER_SAGA[step].id} was undone while ${standing.join(' and ')} still stood.`;
     blame(memo.trail, world, ...stack.slice(at + 1).map((one) => [saga, one].join()));
   }
   stack.splice(at, 1);

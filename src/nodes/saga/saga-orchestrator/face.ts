@@ -47,7 +47,7 @@ export function face(state: OrchestratorState, params: OrchestratorContext['para
     headline: { value: sagas.size - persons, unit: 'open orders', help: 'sagas that have not ended' },
     chip:
       persons > 0
-        ? { text: `${String(persons)} need a person`, tone: 'bad' }
+        ? { text: `${persons} need a person`, tone: 'bad' }
         : params.memoryOnly
           ? { text: 'no log', tone: 'warn' }
           : { text: 'calls each step', tone: 'muted' },
@@ -73,12 +73,12 @@ export function inspect(state: OrchestratorState): Plain {
       [...sagas.values()]
         .filter(({ mode }) => mode !== 'needsPerson')
         .slice(0, 10)
-        .map(({ id, mode, at }) => [`order ${String(id)}`, `${mode}, ${ORDER_SAGA[at].id}`]),
+        .map(({ id, mode, at }) => [`order ${id}`, `${mode}, ${ORDER_SAGA[at].id}`]),
     ),
     needPerson: Object.fromEntries(
       needingPerson(state)
         .slice(0, 20)
-        .map((saga) => [`order ${String(saga.id)}`, sayLeft(saga).join(', ')]),
+        .map((saga) => [`order ${saga.id}`, sayLeft(saga).join(', ')]),
     ),
   };
 }

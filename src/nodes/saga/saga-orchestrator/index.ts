@@ -185,7 +185,7 @@ function isPlain(mode: string): boolean {
 }
 
 function countEnd(ctx: OrchestratorContext, state: OrchestratorState, saga: Saga, from: string): void {
-  const name = `Order ${String(saga.id)}`;
+  const name = `Order ${saga.id}`;
   if (saga.mode === 'needsPerson' && from !== 'needsPerson') {
     ctx.count('sagasToPerson');
     say(ctx, state, `${name} needs a person: ${sayLeft(saga).join(', ')}`, { detail: true });

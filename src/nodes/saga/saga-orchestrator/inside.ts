@@ -71,7 +71,7 @@ function buyer(seen: Watched): Inside {
   const { id, mode, steps: states } = order.saga;
   const small = states.includes('refused') ? 'no delivery' : mode === 'done' ? 'confirmed' : 'under way';
   const [money, verdict] = fateOf(order);
-  const items = [{ form: 'row', text: `Order ${String(id)}`, small } as const, money];
+  const items = [{ form: 'row', text: `Order ${id}`, small } as const, money];
   return { said: NO_NUMBER, instruments: [{ ...empty, items, verdict }] };
 }
 
@@ -84,13 +84,13 @@ function wires(_: readonly Wire[], seen: Watched<Record<string, unknown>>): Wire
     const state = states.at(i) ?? 'waiting';
     if (state === 'waiting') return [];
     const isUndo = state === 'undone' || state === 'undoing' || state === 'stuck';
-    const number = isReverse && refused > i ? `${String(2 * refused + 1 - i)}. ` : '';
+    const number = isReverse && refused > i ? `${2 * refused + 1 - i}. ` : '';
     const undo = {
       id: `undo ${id}`,
       text: `${number}undo`,
       look: state === 'stuck' ? 'wrong' : 'repeat',
     } as const;
-    const step = { id, text: `${String(i + 1)}. ${id}`, look: 'asks' } as const;
+    const step = { id, text: `${i + 1}. ${id}`, look: 'asks' } as const;
     return [{ from: seen.node.id, to: String(seen.params[at]), pieces: [isUndo ? undo : step] }];
   });
 }

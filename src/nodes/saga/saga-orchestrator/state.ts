@@ -93,7 +93,7 @@ export function orderIn({ data }: Saga): Order {
 }
 
 export function underwayKey({ id }: { id: number }, step: number): string {
-  return `${String(id)} ${String(step)}`;
+  return `${id} ${step}`;
 }
 
 /** Sagas that need a person, the oldest first. */

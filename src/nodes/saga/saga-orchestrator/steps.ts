@@ -105,7 +105,7 @@ function entered(turn: Entered, me: string, isAssumed: boolean): Step {
   const order = orderName(saga.id);
   if (from === null)
     return {
-      says: `${me} accepts ${order}, and will lead it through ${String(ORDER_SAGA.length)} steps. ${asking(turn)}`,
+      says: `${me} accepts ${order}, and will lead it through ${ORDER_SAGA.length} steps. ${asking(turn)}`,
       opens: params.memoryOnly,
     };
   if (entry.event === 'personRetries')
@@ -140,8 +140,7 @@ function entered(turn: Entered, me: string, isAssumed: boolean): Step {
 
 function ending({ saga, entry }: Entered, me: string, isAssumed: boolean): string {
   const order = orderName(saga.id);
-  if (saga.mode === 'done')
-    return `${me} ends ${order}: all ${String(ORDER_SAGA.length)} steps are complete.`;
+  if (saga.mode === 'done') return `${me} ends ${order}: all ${ORDER_SAGA.length} steps are complete.`;
   if (entry.event !== 'undone')
     return `${me} ends ${order}: its first step was refused, so there is nothing to undo.`;
   if (isAssumed) return `${me} ends ${order} without waiting for any compensation.`;

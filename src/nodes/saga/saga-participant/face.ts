@@ -64,7 +64,7 @@ export function face(state: ParticipantState, params: ParticipantContext['params
   const { station, durable, note } = state;
   const { parked, outbox, dirtyReads, books } = durable;
   const chip = (): Face['chip'] => {
-    if (parked.length > 0) return { text: `${String(parked.length)} need a person`, tone: 'bad' };
+    if (parked.length > 0) return { text: `${parked.length} need a person`, tone: 'bad' };
     if (dirtyReads > 0) return { text: counted(dirtyReads, 'dirty read'), tone: 'bad' };
     return params.idempotent ? undefined : { text: 'no keys', tone: 'warn' };
   };
@@ -97,10 +97,10 @@ export function inspect({ station, durable }: ParticipantState): Plain {
     waiting: waitingCount(station),
     dirtyReads,
     eventsToSend: Object.fromEntries(
-      [...outbox.values()].slice(0, 10).map(({ news }) => [`order ${String(news.saga)}`, sayNews(news)]),
+      [...outbox.values()].slice(0, 10).map(({ news }) => [`order ${news.saga}`, sayNews(news)]),
     ),
     needPerson: Object.fromEntries(
-      parked.slice(0, 10).map(({ news }) => [`order ${String(news.saga)}`, sayLeft(news).join(', ')]),
+      parked.slice(0, 10).map(({ news }) => [`order ${news.saga}`, sayLeft(news).join(', ')]),
     ),
   };
 }

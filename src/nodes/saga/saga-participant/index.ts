@@ -133,7 +133,7 @@ function carryOut(
 /** Tells whether the participant fails now, or can never undo this step. */
 function fails(ctx: ParticipantContext, { saga, undo }: Told): boolean {
   const { failureRatio, stuckRatio } = ctx.params;
-  if (undo && stuckRatio > 0 && murmur3(`${ctx.id} ${String(saga)}`) / 2 ** 32 < stuckRatio) return true;
+  if (undo && stuckRatio > 0 && murmur3(`${ctx.id} ${saga}`) / 2 ** 32 < stuckRatio) return true;
   return failureRatio > 0 && ctx.uniform('failures') < failureRatio;
 }
 
@@ -199,13 +199,13 @@ function note(
     if (!dirty) return;
     state.durable.dirtyReads++;
     ctx.count('dirtyReads');
-    state.note = `Order ${String(saga)} was shown as confirmed but is cancelled`;
+    state.note = `Order ${saga} was shown as confirmed but is cancelled`;
   } else if (answer === 'refused' && isNew) {
     ctx.count('refusals');
-    state.note = `Order ${String(saga)} refused: ${ORDER_SAGA[step].id}`;
+    state.note = `Order ${saga} refused: ${ORDER_SAGA[step].id}`;
   } else {
     ctx.count('repeats');
-    state.note = `Order ${String(saga)}: ${sayNews(told)} was repeated`;
+    state.note = `Order ${saga}: ${sayNews(told)} was repeated`;
   }
   ctx.log(state.note, { detail: true });
 }

@@ -104,7 +104,7 @@ function outcomeOf({ told, before, answer, effect, refuses }: Booked): string {
   const done = task.replace(' ', 's ');
   const isRepeat = undo ? before === 'back' : before === 'taken' || (before === 'held' && does !== 'settle');
   if (isRepeat) return `${done} once more: it has no idempotency key`;
-  if (undo) return `${done}, which undoes step ${String(step + 1)}`;
+  if (undo) return `${done}, which undoes step ${step + 1}`;
   const then = { compensable: ', and commits at once', pivot: ', which cannot be undone', retriable: '' };
   return done + then[nature];
 }

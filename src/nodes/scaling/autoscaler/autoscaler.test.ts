@@ -31,7 +31,7 @@ function run(scaler: Values, messages: number, untilMs: number, inputs: readonly
   ]);
   const consumers = Array.from({ length: 5 }, (_, i) => {
     const params = { queue: 'queue', serviceTimeMs: 1000, serviceShape: 'constant' };
-    return [`c${String(i + 1)}`, part('consumer', params, { group: 'cs', present: i < 1 })] as const;
+    return [`c${i + 1}`, part('consumer', params, { group: 'cs', present: i < 1 })] as const;
   });
   const nodes = {
     burst,
@@ -48,7 +48,7 @@ function comings(sim: ReturnType<typeof run>): string[] {
   return entriesOf(sim, 'node').flatMap(({ node, atUs, subject }) => {
     const { what } = subject as { what: string };
     const { id } = sim.model.nodes[node];
-    return id.startsWith('c') && atUs > 0 ? [`${String(atUs / 1_000_000)} ${id} ${what}`] : [];
+    return id.startsWith('c') && atUs > 0 ? [`${atUs / 1_000_000} ${id} ${what}`] : [];
   });
 }
 

@@ -205,8 +205,8 @@ function waitsToRemove({ params }: ScalerContext, { waits, retiring }: ScalerSta
 
 /** The measured values, for the log. */
 function reasonOf({ params }: ScalerContext, { backlog, utilisation }: ScalerState): string {
-  if (params.rule === 'backlog') return `backlog ${String(backlog)}`;
-  return `servers ${String(Math.round(utilisation * 100))} % busy`;
+  if (params.rule === 'backlog') return `backlog ${backlog}`;
+  return `servers ${Math.round(utilisation * 100)} % busy`;
 }
 
 function bringIn(ctx: ScalerContext, state: ScalerState, count: number): void {

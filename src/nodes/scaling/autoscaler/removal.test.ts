@@ -20,7 +20,7 @@ function presentIn({ session }: ReturnType<typeof runSystem>, group: string): st
 }
 
 describe('[AS8] dead servers', () => {
-  const crashes = [1, 2, 3, 4].map((i) => `5s crash api${String(i)}`);
+  const crashes = [1, 2, 3, 4].map((i) => `5s crash api${i}`);
 
   it('cause no removal, and are made up for, while the others are above the target', () => {
     const run = runSystem(scaled({}), 60, crashes);

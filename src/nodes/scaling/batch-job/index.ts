@@ -188,8 +188,7 @@ function face({ systems }: BatchJobState, params: JobContext['params']): Face {
 
 /** The state of a job, in a word or two. */
 function progressOf({ run, done, servers, isDue }: SystemState): string {
-  if (run !== null)
-    return `${run.phases[run.begun - 1].name} ${String(run.begun)}/${String(run.phases.length)}`;
+  if (run !== null) return `${run.phases[run.begun - 1].name} ${run.begun}/${run.phases.length}`;
   if (isDue) return 'requested';
   if (done !== null) return seconds(done.tookUs);
   return counted(servers, 'server');

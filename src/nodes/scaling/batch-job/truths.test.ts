@@ -15,7 +15,7 @@ const WORK_SEC = 3_600;
 
 /** The speedup of a job on this many servers. */
 function speedUpOf(count: number, serialRatio: number, exchangeRatio: number, inputs: string[] = []): number {
-  const servers = Array.from({ length: count }, (_, i) => `s${String(i + 1)}`);
+  const servers = Array.from({ length: count }, (_, i) => `s${i + 1}`);
   const scenario: Scenario = {
     version: 1,
     title: 'A job',

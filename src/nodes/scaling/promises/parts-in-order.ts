@@ -44,7 +44,7 @@ function begin(memo: Memo, name: string, { phase, client, jobAtUs }: PartBody): 
   const before = memo.jobs.get(name);
   const isSame = before?.jobAtUs === jobAtUs && before.phase === phase;
   if (before?.jobAtUs === jobAtUs && !isSame && before.open.size > 0) {
-    memo.broken ||= `${name}: phase ${String(phase)} began while ${counted(before.open.size, 'part')} of phase ${String(before.phase)} were not done.`;
+    memo.broken ||= `${name}: phase ${phase} began while ${counted(before.open.size, 'part')} of phase ${before.phase} were not done.`;
   }
   const open = isSame ? before.open : new Set<number>();
   open.add(client);

@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
     if (session === 'new' && client !== null) mark(memo.trail, world, client);
     if (session === 'known') memo.known++;
     else if (session === 'lost') {
-      memo.broken ||= `${from} did not know the client of request ${String(request)}, who was logged in.`;
+      memo.broken ||= `${from} did not know the client of request ${request}, who was logged in.`;
       blame(memo.trail, world, client ?? -1);
     }
   },

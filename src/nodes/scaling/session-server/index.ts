@@ -203,7 +203,7 @@ function onParams(ctx: ServerContext, state: SessionServerState): void {
 }
 
 function face({ station, sessions }: SessionServerState, params: ServerContext['params']): Face {
-  const speed = `speed ${String(params.speed)}`;
+  const speed = `speed ${params.speed}`;
   return {
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },

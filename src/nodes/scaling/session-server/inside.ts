@@ -12,7 +12,7 @@ import type { ServerContext, SessionServerState } from './index';
 
 type Server = Seen<SessionServerState, ServerContext['params']>;
 
-const nameOf = (client: number): string => `u${String(client)}`;
+const nameOf = (client: number): string => `u${client}`;
 
 /** The users who had to log in again here, and those who had to elsewhere although their login is here. */
 function movedOf(seen: Server): { came: number[]; left: number[] } {

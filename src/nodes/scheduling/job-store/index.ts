@@ -90,7 +90,7 @@ export type JobStoreState = {
 
 function reportsOf({ reports, spreads }: StoreContext['params']): Job[] {
   return Array.from({ length: reports }, (_, index) => {
-    const name = `report ${String(index + 1)}`;
+    const name = `report ${index + 1}`;
     return { $shared: true, name, group: 'reports', every: 60, offset: spreads ? offsetOf(name, 60) : 0 };
   });
 }
@@ -147,7 +147,7 @@ function write(
     durable.missed += step.missed;
     ctx.count('missed', step.missed);
     ctx.log(
-      `due times of ${job} counted as missed: ${String(step.missed)}`,
+      `due times of ${job} counted as missed: ${step.missed}`,
       notes.job.group === undefined ? {} : { detail: true },
     );
   }

@@ -35,7 +35,7 @@ export const invariant = defineInvariant<Accounts>({
     const { ran, skipped, replaced, missed } = totalsOf([...jobs.values()]);
     return (
       broken ||
-      `${counted(ran, 'run')} took effect, ${String(skipped + replaced)} were left out by a rule, and ${String(missed)} are counted as missed.`
+      `${counted(ran, 'run')} took effect, ${skipped + replaced} were left out by a rule, and ${missed} are counted as missed.`
     );
   },
   picture,

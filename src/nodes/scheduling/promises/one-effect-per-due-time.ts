@@ -32,7 +32,7 @@ export const invariant = defineInvariant<Memo>({
       memo.seen.set(node.index, latest.number);
       memo.effects++;
       const { job, due } = latest;
-      const key = `${job.name} ${String(dueOf(job, due))}`;
+      const key = `${job.name} ${dueOf(job, due)}`;
       if (latest.fate === 'double') {
         memo.broken ||= `The job ${job.name} of ${timeText(localAt(due))} took effect twice.`;
         blame(memo.trail, world, key);

@@ -112,7 +112,7 @@ function read(ctx: StorageContext, state: ResultStorageState): void {
 function refuse(ctx: StorageContext, disk: Disk, run: Run): 'refused' {
   disk.refused++;
   ctx.count('fencedOff');
-  ctx.log(`${run.runName}: the launch with token ${String(run.token)} is too old, and is refused`);
+  ctx.log(`${run.runName}: the launch with token ${run.token} is too old, and is refused`);
   return 'refused';
 }
 
@@ -159,9 +159,8 @@ function onWork(ctx: StorageContext, state: ResultStorageState, work: Work): voi
 
 function chipOf({ durable, readAgeMin }: ResultStorageState, ignoresTokens: boolean): Face['chip'] {
   const { doubles, refused } = durable;
-  if (doubles > 0) return { text: `${String(doubles)} ran twice`, tone: 'bad' };
-  if (readAgeMin >= STALE_MIN)
-    return { text: `stale · ${String(Math.floor(readAgeMin))} min old`, tone: 'warn' };
+  if (doubles > 0) return { text: `${doubles} ran twice`, tone: 'bad' };
+  if (readAgeMin >= STALE_MIN) return { text: `stale · ${Math.floor(readAgeMin)} min old`, tone: 'warn' };
   if (ignoresTokens) return { text: 'no fencing', tone: 'warn' };
   return refused > 0 ? { text: `${counted(refused, 'run')} refused`, tone: 'warn' } : undefined;
 }

@@ -16,9 +16,7 @@ export function tokenOf({ leasing }: SchedulerState): number {
 }
 
 function runOf(ctx: SchedulerContext, state: SchedulerState, job: Job, due: number): Run {
-  const name = ctx.params.randomNames
-    ? `${job.name} #${String(ctx.below('name', NAMES))}`
-    : runName(job, due);
+  const name = ctx.params.randomNames ? `${job.name} #${ctx.below('name', NAMES)}` : runName(job, due);
   return {
     $shared: true,
     runName: name,

@@ -40,7 +40,7 @@ export const schedulerParams = {
     options: [
       { value: 'none', title: 'none', help: 'a job waits for its next due time' },
       { value: 'latest', title: 'the latest', help: 'one run stands for all that have passed' },
-      { value: 'all', title: 'all', help: `each gets its run, up to ${String(MOST_CAUGHT_UP)} for a job` },
+      { value: 'all', title: 'all', help: `each gets its run, up to ${MOST_CAUGHT_UP} for a job` },
     ],
     default: 'latest',
   }),

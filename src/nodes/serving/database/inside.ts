@@ -85,7 +85,7 @@ function failures(seen: Database): Slots | null {
     is: 'slots',
     slots: [],
     more: 0,
-    lists: [{ title: `${String(refused)} of them refused`, stress: 'hurts', pieces }],
+    lists: [{ title: `${refused} of them refused`, stress: 'hurts', pieces }],
   };
 }
 
@@ -167,10 +167,10 @@ function isNeedless(read: Message, { recent }: Watched): boolean {
   for (const { kind, subject } of recent()) {
     const other = subject as Message;
     if (other === read) break;
-    if (kind === 'deliver' && other.from === read.to) open.delete(`${other.to} ${String(other.call)}`);
+    if (kind === 'deliver' && other.from === read.to) open.delete(`${other.to} ${other.call}`);
     const isSame = kind === 'send' && other.to === read.to && other.type === 'read';
     if (isSame && clientFields(other).key === clientFields(read).key)
-      open.set(`${other.from} ${String(other.call)}`, other.deadlineUs);
+      open.set(`${other.from} ${other.call}`, other.deadlineUs);
   }
   return [...open.values()].some((untilUs) => untilUs === 0 || untilUs > read.sentAtUs);
 }

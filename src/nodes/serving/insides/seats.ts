@@ -52,7 +52,7 @@ export function seatsOf<M extends Message>(
 ): Seats {
   const shown = ({ message, startedAtUs }: Job<M>, worker: number | null): Seat => ({
     ...pieceOf(message, worker),
-    id: `${String(message.link)} ${String(message.number)}`,
+    id: `${message.link} ${message.number}`,
     sinceUs: startedAtUs,
     ...(isGone(message, nowUs) && { look: 'gone', goneAtUs: message.deadlineUs }),
   });

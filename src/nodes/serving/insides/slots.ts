@@ -89,7 +89,7 @@ export function keyWord(seen: Watched, key: number): string {
   // Not every sender gives its requests a key.
   if (!Number.isFinite(key)) return 'no key';
   const scan = scanNumber(seen, key);
-  return scan > 0 ? `scan ${String(scan)}` : (seen.names.keys?.at(key) ?? `key ${String(key)}`);
+  return scan > 0 ? `scan ${scan}` : (seen.names.keys?.at(key) ?? `key ${key}`);
 }
 
 /** Keys that were never written have the value 0, and yet each gets another name. */

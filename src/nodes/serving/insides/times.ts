@@ -11,6 +11,6 @@ export function trueTimeUs({ clockUs, clockAtUs, clockRate }: SeenNode, shownUs:
 /** A length of time that may be long: `1.8 s`, `59 min`, `24 h`. */
 export function roughly(us: number): string {
   const minutes = Math.floor(us / US_PER_S / 60);
-  if (minutes >= 120) return `${String(Math.floor(minutes / 60))} h`;
-  return minutes >= 2 ? `${String(minutes)} min` : lasting(us);
+  if (minutes >= 120) return `${Math.floor(minutes / 60)} h`;
+  return minutes >= 2 ? `${minutes} min` : lasting(us);
 }

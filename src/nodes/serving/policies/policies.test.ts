@@ -151,9 +151,7 @@ const breakerUse = (params: ParamValues = {}): PolicyUse[] => [
 const timeoutUse = (timeoutMs: number): PolicyUse[] => [{ id: 'timeout', params: { timeoutMs } }];
 
 const moves = (changes: readonly ModeChange[]) =>
-  changes
-    .filter(({ from, to }) => from !== to)
-    .map(({ atUs, from, to }) => `${String(atUs / MS)} ${from} ${to}`);
+  changes.filter(({ from, to }) => from !== to).map(({ atUs, from, to }) => `${atUs / MS} ${from} ${to}`);
 const stateOf = (policy: PolicyState | undefined): BreakerPolicyState => policy?.state as BreakerPolicyState;
 const viewOf = (policy: PolicyState | undefined): BreakerView => viewBreaker(stateOf(policy).breaker);
 

@@ -28,7 +28,7 @@ export const invariant = defineInvariant<Memo>({
     const endsByUs = call.startedAtUs + Math.round(Number(deadline.params.afterMs) * US_PER_MS);
     if (message.deadlineUs > 0 && message.deadlineUs <= endsByUs) return;
     const overMs = ((message.deadlineUs - endsByUs) / US_PER_MS).toFixed(0);
-    memo.broken ||= `Attempt ${String(message.attempt)} of a call of ${message.from} may last ${overMs} ms beyond its deadline.`;
+    memo.broken ||= `Attempt ${message.attempt} of a call of ${message.from} may last ${overMs} ms beyond its deadline.`;
     blameTimes(memo.trail, call.startedAtUs);
   },
   check: ({ broken }) => broken === '',

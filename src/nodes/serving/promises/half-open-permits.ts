@@ -30,7 +30,7 @@ export const invariant = defineInvariant<Memo>({
     const used = callsOut(guard) + (settings.permitsReturn ? 0 : window.calls);
     if (used <= settings.halfOpenPermits) return;
     const permits = String(settings.halfOpenPermits);
-    memo.broken ||= `${message.from} sent ${message.to} trial call number ${String(used)}, and has ${permits} permits.`;
+    memo.broken ||= `${message.from} sent ${message.to} trial call number ${used}, and has ${permits} permits.`;
     blame(memo.trail, world, message.link);
   },
   check: ({ broken }) => broken === '',

@@ -49,7 +49,7 @@ export const invariant = defineInvariant<Memo>({
   check: ({ broken }) => broken === '',
   blames,
   says: ({ refused, broken }) =>
-    broken === '' ? `${String(refused)} were refused at a door, nobody before the less important.` : broken,
+    broken === '' ? `${refused} were refused at a door, nobody before the less important.` : broken,
 });
 
 const RANKS = ['low', 'normal', 'high'];

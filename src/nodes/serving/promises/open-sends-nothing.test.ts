@@ -12,7 +12,7 @@ describe('open sends nothing', () => {
   it.each([[FAILS], [BY_HAND]])('holds for a sound breaker, and counts what was sent: %s', (inputs) => {
     const { brokenAtUs, says, sentAtUs } = run({ inputs });
     expect(brokenAtUs).toBe(-1);
-    expect(says).toBe(`${String(sentAtUs.length)} calls were sent, none of them while open.`);
+    expect(says).toBe(`${sentAtUs.length} calls were sent, none of them while open.`);
     expect(sentAtUs.filter((us) => us > 2.35 * S && us < 3.35 * S)).toEqual([]);
   });
 

@@ -34,7 +34,7 @@ export const invariant = defineInvariant<Memo>({
 /** The missing resources in words, or empty. The resources in use are counted with the kernel's own records. */
 function leakOf(node: SeenNode, { connections, dependencies, station }: ServiceState): string {
   const compare = (what: string, taken: number, inUse: number): string =>
-    taken === inUse ? '' : `${node.id}: ${String(taken)} ${what} are taken, and ${String(inUse)} in use.`;
+    taken === inUse ? '' : `${node.id}: ${taken} ${what} are taken, and ${inUse} in use.`;
   const inside = station.busy + station.queue.length - station.head;
   const bytes = node.openRequests * Math.round(Number(node.params.requestMb) * 1e6);
   let leak =

@@ -75,7 +75,7 @@ function run(
   return { told, node, state: node.state as ServiceState };
 }
 
-const ends = (told: readonly Told[]): string[] => told.map(({ status, atMs }) => `${status} ${String(atMs)}`);
+const ends = (told: readonly Told[]): string[] => told.map(({ status, atMs }) => `${status} ${atMs}`);
 
 describe('a service with several dependencies', () => {
   it('calls the one that the route of a request names, or its type; a route to neither it answers itself', () => {

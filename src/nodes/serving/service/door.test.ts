@@ -28,7 +28,7 @@ function run(priorities: string, params: ParamValues = {}): string {
   const { told, sim } = runPlan({ api: { kind: 'service', params: api } }, asks);
   expect(conservationProblems(sim)).toEqual([]);
   const order = [...told].filter(({ status }) => status === 'completed').sort((a, b) => a.atMs - b.atMs);
-  return order.map(({ ask }) => `${priorities[ask]}${String(ask)}`).join(' ');
+  return order.map(({ ask }) => `${priorities[ask]}${ask}`).join(' ');
 }
 
 describe('a service that sheds by priority', () => {

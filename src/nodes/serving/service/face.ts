@@ -67,7 +67,7 @@ function chipOf(state: ServiceState, params: Params): Face['chip'] {
   const [word = '', ratio = 0] = Object.entries(troubles).find(([, share]) => share > 0) ?? [];
   if (ratio === 0) return undefined;
   return {
-    text: ratio === 1 ? word : `${word} ${String(Math.max(1, Math.round(ratio * 100)))} %`,
+    text: ratio === 1 ? word : `${word} ${Math.max(1, Math.round(ratio * 100))} %`,
     tone: 'chosen',
   };
 }
@@ -112,7 +112,7 @@ function breakerChip(dependencies: readonly string[], params: Params, policies: 
  * fill up after it.
  */
 function emptyPool({ connections, station, limit }: ServiceState, params: Params): Face['chip'] {
-  if (limit !== null) return { text: `limit ${String(Math.floor(limit.value))}`, tone: 'muted' };
+  if (limit !== null) return { text: `limit ${Math.floor(limit.value)}`, tone: 'muted' };
   const says = (text: string): Face['chip'] => ({ text, tone: 'bad' });
   if (connections.line.length > 0) return says('no connection');
   return station.busy >= params.workers && waitingCount(station) > 0 ? says('no thread') : undefined;
@@ -125,7 +125,7 @@ function poolMeter(label: string, { taken, size, line }: Pool): Meter {
 /** A pool as visible places. @param wanted a request waits for a place */
 function meterOf(label: string, taken: number, size: number, wanted: boolean): Meter {
   const tone: Tone = taken >= size || wanted ? 'bad' : taken >= size * NEARLY ? 'warn' : 'calm';
-  return { label, text: `${String(taken)} of ${String(size)}`, ...placesOf(taken / size, size, tone) };
+  return { label, text: `${taken} of ${size}`, ...placesOf(taken / size, size, tone) };
 }
 
 /** Above this share a pool counts as nearly full. */
@@ -145,6 +145,6 @@ function placesOf(ratio: number, size: number, tone: Tone): Pick<Meter, 'ratio' 
 function memoryMeter(state: ServiceState, { requestMb, memoryMb }: Params): Meter {
   const ratio = (insideCount(state) * requestMb) / memoryMb;
   const tone: Tone = ratio >= NEARLY ? 'bad' : ratio >= 0.5 ? 'warn' : 'calm';
-  const text = `${String(Math.round(insideCount(state) * requestMb))} of ${String(memoryMb)}`;
+  const text = `${Math.round(insideCount(state) * requestMb)} of ${memoryMb}`;
   return { label: 'memory', text, unit: 'MB', ...placesOf(ratio, PLACES_DRAWN, tone) };
 }

@@ -31,8 +31,8 @@ function windowOf(guard: Breaker): Omit<Vessel, 'is' | 'name' | 'holds'> {
   });
   const mark =
     tripRule === 'consecutive'
-      ? { level: failuresInARow, says: `opens at ${String(failuresInARow)} in a row` }
-      : { level: failureRatio * limit, says: `opens at ${String(Math.round(100 * failureRatio))} % failed` };
+      ? { level: failuresInARow, says: `opens at ${failuresInARow} in a row` }
+      : { level: failureRatio * limit, says: `opens at ${Math.round(100 * failureRatio)} % failed` };
   // The trial calls have a rule of their own.
   const isJudged = mode !== 'halfOpen' && limit >= callsNeeded;
   return { level: failed, limit, items, calls, state: MODES[mode], ...(isJudged && { mark }) };

@@ -20,7 +20,7 @@ export function sampling(seen: Service): Vessel | null {
   const { node, params, shows } = seen;
   if (!shows.includes('sampling')) return null;
   const pieceOf = ({ message, bar: { end } }: Try): Piece => {
-    const id = `${String(message.link)} ${String(message.number)}`;
+    const id = `${message.link} ${message.number}`;
     const isTraced = contextOf(seen, message).isSampled;
     const hasFailed = end !== undefined && end !== 'answer';
     return { id, text: '', look: isTraced ? 'asks' : hasFailed ? 'wrong' : 'dim' };
@@ -29,8 +29,7 @@ export function sampling(seen: Service): Vessel | null {
     .slice(-SHOWN)
     .map(pieceOf);
   const ratio = params.sampleRatio;
-  const share =
-    ratio === 0 ? 'none' : ratio < 1 ? `about 1 in ${String(Math.round(10 / ratio) / 10)}` : 'all';
+  const share = ratio === 0 ? 'none' : ratio < 1 ? `about 1 in ${Math.round(10 / ratio) / 10}` : 'all';
   const missed = items.some(({ look }) => look === 'wrong') ? '. Orange: failed, not traced' : '';
   const note = remark('calm', `Blue: traced (${share})${missed}`, `Blue: traced${missed}`);
   return {

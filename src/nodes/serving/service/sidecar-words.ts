@@ -22,8 +22,7 @@ function troubleOf(sidecar: Sidecar | null): readonly [chip: string, says: strin
 export function sidecarChip(sidecar: Sidecar | null): Face['chip'] {
   const trouble = troubleOf(sidecar);
   if (trouble) return { text: trouble[0], tone: 'bad' };
-  if (sidecar?.isAlone)
-    return { text: `${String(Math.ceil(sidecar.leftUs / US_PER_S))} s left`, tone: 'warn' };
+  if (sidecar?.isAlone) return { text: `${Math.ceil(sidecar.leftUs / US_PER_S)} s left`, tone: 'warn' };
   return sidecar?.refused ? { text: 'refused a file', tone: 'warn' } : undefined;
 }
 

@@ -83,7 +83,7 @@ export function guardedRun(invariant: string, { inputs, params = {}, leaksWhile 
   const sim = new Simulation({ ...model, policies }, { recorder });
   sim.setInputs(
     inputs.map((text, index) => {
-      const parsed = parseInput(text, `i${String(index)}`);
+      const parsed = parseInput(text, `i${index}`);
       if (!parsed.ok) throw new Error(parsed.problem);
       return parsed.value;
     }),

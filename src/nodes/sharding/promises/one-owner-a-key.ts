@@ -30,8 +30,7 @@ export const invariant = defineInvariant<Memo>({
     return memo.broken === '';
   },
   blames,
-  says: ({ version, broken }) =>
-    broken === '' ? `Every key has one owner by map ${String(version)}.` : broken,
+  says: ({ version, broken }) => (broken === '' ? `Every key has one owner by map ${version}.` : broken),
 });
 
 /** @returns what is wrong, or nothing */
@@ -49,9 +48,9 @@ function judge(memo: Memo, world: SeenWorld): string {
     const owners = shards.filter(({ id, store }) => standingAt(store, id, position) === 'own');
     if (owners.length > 1) blame(memo.trail, world, ...owners.map(({ id }) => id));
     if (owners.length > 1)
-      return `${owners.map(({ id }) => id).join(' and ')} both take writes for the same keys, from ${String(position)} on.`;
+      return `${owners.map(({ id }) => id).join(' and ')} both take writes for the same keys, from ${position} on.`;
     if (owners.length === 0 && move === null && memo.isSettled)
-      return `No shard takes writes for the keys from ${String(position)} on, and none is about to.`;
+      return `No shard takes writes for the keys from ${position} on, and none is about to.`;
   }
   return '';
 }

@@ -51,7 +51,7 @@ export const invariant = defineInvariant<Memo>({
   },
   blames,
   says: ({ acknowledged, broken }) =>
-    broken === '' ? `Writes acknowledged: ${String(acknowledged)}. Their owners have them all.` : broken,
+    broken === '' ? `Writes acknowledged: ${acknowledged}. Their owners have them all.` : broken,
 });
 
 /** @returns what is lost of the writes of some keys, in words, or nothing */
@@ -66,7 +66,7 @@ function lookFor({ newest, trail }: Memo, world: SeenWorld, keys: Iterable<numbe
     if (store !== null && versionOf(store, key) >= (newest.get(key) ?? 0)) continue;
     missing++;
     blame(trail, world, key, owner);
-    first ||= store === null ? `${owner} has left with its disk` : `key ${String(key)} at ${owner}`;
+    first ||= store === null ? `${owner} has left with its disk` : `key ${key} at ${owner}`;
   }
   if (missing === 0) return '';
   const lost =

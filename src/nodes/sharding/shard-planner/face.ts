@@ -67,7 +67,7 @@ export function face({ durable, note }: PlannerState): Face {
           { label: 'move', text: `${move.transfer.from} → ${move.transfer.to}` },
           {
             label: 'copied',
-            text: `${String(Math.min(move.copied, move.total))} of ${String(move.total)}`,
+            text: `${Math.min(move.copied, move.total)} of ${move.total}`,
             ratio: progressOf(move),
           },
           { label: 'missing changes', text: String(move.behind), tone: move.behind > 0 ? 'warn' : 'calm' },
@@ -94,10 +94,7 @@ export function inspect({ durable, loads }: PlannerState): Plain {
     ranges: Object.fromEntries(
       map.ranges
         .slice(0, RANGES_LISTED)
-        .map((range) => [
-          `${String(range.from)} – ${String(range.to - 1)}`,
-          `${range.owner}, epoch ${String(range.epoch)}`,
-        ]),
+        .map((range) => [`${range.from} – ${range.to - 1}`, `${range.owner}, epoch ${range.epoch}`]),
     ),
     rangesInAll: map.ranges.length,
     move:

@@ -63,11 +63,7 @@ function face({ map, note }: RouterState): Face {
     },
     chip: {
       text:
-        map === null
-          ? 'knows no map'
-          : map.version === 1
-            ? 'routes by key'
-            : `map version ${String(map.version)}`,
+        map === null ? 'knows no map' : map.version === 1 ? 'routes by key' : `map version ${map.version}`,
       tone: 'muted',
     },
     meters: [

@@ -26,13 +26,13 @@ function lookup(seen: Seen<RouterState>): Slots {
         note: [`reads neighbouring ${word}s`, 'reads neighbours'],
         state: 'held',
       }
-    : { id: 'asked', title: `${word} ${String(one.key)}`, state: 'held' };
+    : { id: 'asked', title: `${word} ${one.key}`, state: 'held' };
   const rule: Slot = keepsOrder(map)
     ? { id: 'rule', title: 'no hash', note: [`the ${map.scheme} decides`], state: 'off' }
     : { id: 'rule', title: 'hash', note: ['scatters neighbours'], state: 'loading' };
   const found: Slot =
     isScan && !keepsOrder(map) && shards.length > 1
-      ? { id: 'found', title: `asks all ${String(shards.length)} shards`, state: 'warns' }
+      ? { id: 'found', title: `asks all ${shards.length} shards`, state: 'warns' }
       : { id: 'found', title: `goes to ${listed(shards)}`, state: 'held' };
   const refused: Partial<Slot> | false = refusersOf(one).length > 0 && {
     state: 'stale',

@@ -58,7 +58,7 @@ export function sendOut(ctx: RouterContext, state: RouterState, id: number): voi
   if (unknown !== undefined) {
     // No shard owns the key, so the request ends with an error.
     ctx.count('unknownKeys');
-    state.note = `No shard has key ${String(unknown)}`;
+    state.note = `No shard has key ${unknown}`;
     end(ctx, state, id, 'rejected', { error: state.note });
     return;
   }
@@ -144,7 +144,7 @@ function noteRows(job: Job, places: readonly number[], { versions, rows }: Shard
 function again(ctx: RouterContext, state: RouterState, id: number, job: Job): void {
   ctx.count('redirected');
   if (job.rounds >= ctx.params.tries) {
-    state.note = `Key ${String(job.from)}: refused ${counted(job.rounds, 'time')}`;
+    state.note = `Key ${job.from}: refused ${counted(job.rounds, 'time')}`;
     end(ctx, state, id, 'failed', null);
   } else if (state.map !== null && state.map.version > job.version) sendOut(ctx, state, id);
   else ctx.setTimer('again', ctx.params.retryMs * US_PER_MS, id);
@@ -156,7 +156,7 @@ function finish(ctx: RouterContext, state: RouterState, id: number, job: Job): v
   if (message.type === 'write' && written > 0 && written < versions.length) {
     // Each shard has written all its keys or none, and there is no rollback.
     ctx.count('halfWrites');
-    state.note = `Keys ${String(job.from)} – ${String(job.to - 1)}: only partly written`;
+    state.note = `Keys ${job.from} – ${job.to - 1}: only partly written`;
     ctx.log(state.note, { detail: true });
   }
   end(ctx, state, id, bad ?? 'completed', { version: versions[0], versions, rows });

@@ -14,7 +14,7 @@ function chipOf({ durable, received, rows }: ShardState): Face['chip'] {
       ? { text: `closed for ${to}`, tone: 'warn' }
       : { text: `copies to ${to}`, tone: 'calm' };
   }
-  if (received > 0) return { text: `receives ${String(received)}`, tone: 'calm' };
+  if (received > 0) return { text: `receives ${received}`, tone: 'calm' };
   return rows === 0 ? { text: map === null ? 'knows no map' : 'empty', tone: 'muted' } : undefined;
 }
 

@@ -23,7 +23,7 @@ export function doAsAsked(ctx: ShardContext, state: ShardState, message: MoveReq
   if (durable.map !== null && durable.map.version > version) {
     takeStock(ctx, state);
     if (version > 0 && durable.map.changedIn[ctx.id] === durable.map.version)
-      ctx.log(`Has ${state.part === '' ? 'no keys' : state.part} in map ${String(durable.map.version)}`);
+      ctx.log(`Has ${state.part === '' ? 'no keys' : state.part} in map ${durable.map.version}`);
   } else if (durable.leaving?.closed === true && !wasClosed) {
     ctx.log(`Stops serving the keys that move to ${durable.leaving.transfer.to}`);
   } else if (wasClosed && durable.leaving?.closed === false)

@@ -171,7 +171,7 @@ function face({ durable: { backlog }, isLate }: FeedWriterState): Face {
       unit: 's behind',
       help: 'age of the oldest post that is not in all its feeds yet',
     },
-    chip: burst ? { text: `nova ${String(percent)} % done`, tone: 'bad' } : late,
+    chip: burst ? { text: `nova ${percent} % done`, tone: 'bad' } : late,
     meters: [],
   };
 }

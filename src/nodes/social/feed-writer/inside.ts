@@ -22,11 +22,11 @@ function entryOf({ spread, written }: Waiting, at: number, isStuck: boolean): Lo
     return {
       at,
       text: `nova’s photo, for ${feeds}|nova’s photo`,
-      end: `${String(percent)} % copied`,
+      end: `${percent} % copied`,
       state: 'fresh',
     };
   }
-  const name = `post ${String(post)}`;
+  const name = `post ${post}`;
   return {
     at,
     text: `${name}, for ${feeds}|${name}`,

@@ -22,7 +22,7 @@ export const invariant = defineInvariant<{ broken: string }>({
     for (const id of shown) {
       const answers = postOf(books, id)?.answers ?? 0;
       if (answers >= oldest && !shown.includes(answers))
-        memo.broken ||= `A reader was given the answer to photo ${String(answers)}, but not the photo.`;
+        memo.broken ||= `A reader was given the answer to photo ${answers}, but not the photo.`;
     }
   },
   check: ({ broken }) => broken === '',

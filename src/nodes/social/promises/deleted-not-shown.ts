@@ -20,7 +20,7 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
     for (const id of message.body?.shown ?? []) {
       const deletedAtUs = postOf(books, id)?.deletedAtUs ?? -1;
       if (deletedAtUs < 0) continue;
-      memo.broken ||= `Photo ${String(id)} was deleted, and ${message.from} still gave it to a reader.`;
+      memo.broken ||= `Photo ${id} was deleted, and ${message.from} still gave it to a reader.`;
       blameTimes(memo.trail, deletedAtUs);
     }
   },

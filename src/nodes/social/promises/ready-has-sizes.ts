@@ -16,7 +16,7 @@ export const invariant = defineInvariant<{ checked: Map<string, number>; broken:
       memo.checked.set(node.id, id);
       const sizes = world.nodes.reduce((all, store) => all | (diskOf(store, PHOTO_STORE)?.get(id) ?? 0), 0);
       if (countSizes(sizes) < SIZES.length)
-        memo.broken ||= `Photo ${String(id)} was published with ${String(countSizes(sizes))} of its 4 sizes.`;
+        memo.broken ||= `Photo ${id} was published with ${countSizes(sizes)} of its 4 sizes.`;
     }
     return memo.broken === '';
   },

@@ -74,7 +74,7 @@ function verdictOf(seen: Watched<Params>, transfer: Transfer): Coins['verdict'] 
       words: isTransaction ? ['Both writes or neither', 'Both or neither'] : ['It has failed'],
       stress: 'calm',
     };
-  const calls = `${String(isTransaction ? 2 * new Set(shardsOf(seen, transfer)).size : 2)} calls`;
+  const calls = `${isTransaction ? 2 * new Set(shardsOf(seen, transfer)).size : 2} calls`;
   return calls === '4 calls' && SINGLE_WRITERS.includes(seen.params.family)
     ? { words: [`${calls} to shards, in place of 2`, `${calls}, not 2`], stress: 'warns' }
     : { words: [`${calls} to shards`, calls], stress: 'calm' };
@@ -104,7 +104,7 @@ function transfer(seen: Watched<Params>): Coins {
       isOn,
     },
     steps: ['take', 'give'].map((verb, step) => ({
-      name: `${verb} ${String(AMOUNT)}`,
+      name: `${verb} ${AMOUNT}`,
       pieces: one ? piecesOf(seen, one, step) : [],
     })),
     verdict: one ? verdictOf(seen, one) : { words: ['No transfer yet'], stress: 'calm' },

@@ -10,7 +10,7 @@ type Params = Readonly<Record<string, ParamValue>>;
 /** A root before leaves that take so many milliseconds each. Every link takes one. */
 function run(root: Params, tookMs: readonly number[], inputs: Parameters<typeof runPlan>[2] = {}, asks = 1) {
   const leaves = tookMs.map((serviceTimeMs, i) => [
-    `l${String(i + 1)}`,
+    `l${i + 1}`,
     { kind: 'leaf', params: { serviceTimeMs, serviceShape: 'constant' }, group: 'leaves' },
   ]);
   const nodes: Nodes = {
@@ -26,7 +26,7 @@ function run(root: Params, tookMs: readonly number[], inputs: Parameters<typeof 
 const cancelled = ({ sim }: ReturnType<typeof run>): string[] =>
   entriesOf(sim, 'send').flatMap(({ atUs, subject }) => {
     const { type, to } = subject as Message;
-    return type === 'cancel' ? [`${String(atUs / 1000)} ${to}`] : [];
+    return type === 'cancel' ? [`${atUs / 1000} ${to}`] : [];
   });
 
 describe('a fan-out', () => {

@@ -180,7 +180,7 @@ function face({ asked }: FanOutState, params: FanOutContext['params']): Face {
     },
     chip: way === '' ? undefined : { text: way, tone: 'calm' },
     meters: [
-      { label: 'parts needed', text: `${String(wanted)} of ${String(parts)}` },
+      { label: 'parts needed', text: `${wanted} of ${parts}` },
       { label: 'in flight', text: String(asked.size) },
       ...(hedge ? [COPIES_METER] : []),
     ],
@@ -230,7 +230,7 @@ export const kind = defineNodeKind({
     gathering: [...asked.values()].slice(0, 20).map(({ message, arrivedAtUs, gathering }) => ({
       request: message.request,
       sinceUs: arrivedAtUs,
-      parts: `${String(gathering.good)} of ${String(gathering.parts)}`,
+      parts: `${gathering.good} of ${gathering.parts}`,
     })),
   }),
   noteMeaning: () => 'refusal',

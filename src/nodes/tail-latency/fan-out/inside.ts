@@ -106,7 +106,7 @@ export const inside = defineInside<FanOutState, FanOutContext['params']>({
   head: ({ params: { parts, goodEnough, enough } }) => ({
     setting:
       goodEnough && enough < parts
-        ? `an answer needs ${String(enough)} of ${String(parts)} parts`
+        ? `an answer needs ${enough} of ${parts} parts`
         : `an answer needs ${parts > 1 ? 'all ' : ''}${counted(parts, 'part')}`,
     said: NO_NUMBER,
   }),

@@ -12,9 +12,7 @@ function slotOf({ id, up, slow }: SeenNode, copies: readonly string[]): Slot {
   const place = { id, title: id };
   if (!up) return { ...place, state: 'off', note: ['down'] };
   if (copies.includes(id)) return { ...place, state: 'warns', note: ['extra work', 'copies'] };
-  return slow > 1
-    ? { ...place, state: 'off', note: [`slow ×${String(slow)}`, 'slow'] }
-    : { ...place, state: 'held' };
+  return slow > 1 ? { ...place, state: 'off', note: [`slow ×${slow}`, 'slow'] } : { ...place, state: 'held' };
 }
 
 function servers({ members, recent, nowUs, secondUs }: Watched): Slots {

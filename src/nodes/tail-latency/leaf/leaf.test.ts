@@ -14,7 +14,7 @@ const ask = (atMs: number, body: Ask['body'] = {}, to?: string): Ask => ({ atMs,
 describe('a leaf', () => {
   it('serves in order, so long as the work is, and hiccups', () => {
     const steady = runPlan({ l: { kind: 'leaf', params: params() } }, [ask(0), ask(1), ask(50, { work: 3 })]);
-    expect(steady.told.map(({ atMs, status }) => `${String(atMs)} ${status}`)).toEqual([
+    expect(steady.told.map(({ atMs, status }) => `${atMs} ${status}`)).toEqual([
       '10 completed',
       '20 completed',
       '80 completed',

@@ -17,7 +17,7 @@ interface Memo {
 }
 
 function keyOf(caller: string, { call, attempt }: Pick<Message, 'call' | 'attempt'>): string {
-  return `${caller} ${String(call)} ${String(attempt)}`;
+  return `${caller} ${call} ${attempt}`;
 }
 
 /** An answer has as many parts as it says. Each part comes from a leaf that has the part, and counts once. */
@@ -52,7 +52,7 @@ export const invariant = defineInvariant<Memo>({
     memo.answers++;
     const { parts, of } = message.body;
     if (there === parts && there >= wanted) return;
-    memo.broken ||= `The answer to request ${String(message.request)} has ${String(there)} of ${counted(of, 'part')}, and nobody was told.`;
+    memo.broken ||= `The answer to request ${message.request} has ${there} of ${counted(of, 'part')}, and nobody was told.`;
   },
   check: ({ broken }) => broken === '',
   says: ({ answers, broken }) =>

@@ -44,7 +44,7 @@ export const invariant = defineInvariant<Memo>({
     const node = nodes[last.node];
     const job = stillThere(node, last.note);
     if (job !== null) {
-      memo.broken ||= `${node.id} was told to leave request ${String(job.message.request)}, and works on.`;
+      memo.broken ||= `${node.id} was told to leave request ${job.message.request}, and works on.`;
       blameTimes(memo.trail, job.message.sentAtUs);
     }
     return memo.broken === '';

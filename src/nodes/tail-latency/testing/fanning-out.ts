@@ -27,7 +27,7 @@ export type Tree = {
 };
 
 function scenarioOf({ rate, unitMs = 10, leaves = 1, root, leaf, seed = 1 }: Tree): Scenario {
-  const ids = Array.from({ length: leaves }, (_, i) => `l${String(i + 1)}`);
+  const ids = Array.from({ length: leaves }, (_, i) => `l${i + 1}`);
   const ratePerSec = (rate * 1_000) / unitMs;
   const served = {
     workers: UNLIMITED,
@@ -109,8 +109,7 @@ export function fanOut(tree: Tree): Fanned {
   const load = (us: number): number => {
     let area = 0;
     for (let i = 1; i <= leaves; i++)
-      area +=
-        gaugeArea(sim, `l${String(i)}.queueLength`, us) + gaugeArea(sim, `l${String(i)}.busyWorkers`, us);
+      area += gaugeArea(sim, `l${i}.queueLength`, us) + gaugeArea(sim, `l${i}.busyWorkers`, us);
     return area / leaves;
   };
   sim.advance(startUs);

@@ -26,7 +26,7 @@ export function face(state: StoreState): Face {
     : { text: 'no alert', tone: 'muted' };
   return {
     headline: {
-      value: `${String(answering)} of ${String(state.targets.size)}`,
+      value: `${answering} of ${state.targets.size}`,
       unit: 'seen',
       help: 'services that give their counts',
     },
@@ -55,7 +55,7 @@ function standingOf(state: StoreState, params: StoreParams): Pick<Monitoring['pi
   if (Number.isNaN(short)) return { says: 'No alert, and no requests to judge by.', tone: 'calm' };
   if (short <= params.burnLimit) return { says: 'No alert: it watches errors, not slowness.', tone: 'calm' };
   return {
-    says: `No alert yet: errors are at ${long.toFixed(1)} times the budget, and it fires above ${String(params.burnLimit)}.`,
+    says: `No alert yet: errors are at ${long.toFixed(1)} times the budget, and it fires above ${params.burnLimit}.`,
     tone: 'warn',
   };
 }
@@ -68,7 +68,7 @@ export const monitoring: Picture<Monitoring, StoreState, StoreParams> = {
       service: params.sloOf,
       overSec: RECENT_SEC,
       percentiles: PERCENTILES.map((p) => ({
-        name: `p${String(p)}`,
+        name: `p${p}`,
         ms: recent.requests > 0 ? bucketQuantile(recent, p / 100) : null,
       })),
       ...standingOf(state, params),
@@ -95,7 +95,7 @@ function numbersOf(state: StoreState, id: string): (MatrixCell | null)[] {
 export const table: Picture<Matrix, StoreState, StoreParams> = {
   name: 'matrix',
   draw: (state, params) => ({
-    title: `Metrics of the last ${String(RECENT_SEC)} s`,
+    title: `Metrics of the last ${RECENT_SEC} s`,
     columns: [
       { title: 'Health' },
       { title: 'Requests/s' },

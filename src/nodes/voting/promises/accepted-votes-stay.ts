@@ -34,7 +34,7 @@ export const invariant = defineInvariant<Memo>({
     for (const intake of world.nodes) {
       for (const [partition, number] of diskOf(intake, VOTE_INTAKE)?.newest ?? []) {
         const { leader = '', epoch = 0 } = map?.partitions.at(partition) ?? {};
-        const key = `${intake.id} ${String(partition)}`;
+        const key = `${intake.id} ${partition}`;
         const before = memo.found.get(key);
         if (before?.number === number && before.epoch === epoch) continue;
         const broker = world.nodes.find(({ id }) => id === leader);
@@ -43,7 +43,7 @@ export const invariant = defineInvariant<Memo>({
         memo.found.set(key, { number, epoch });
         if (before?.number !== number) mark(memo.trail, world, key);
         if (has(log, intake.id, number)) continue;
-        memo.broken = `${leader} leads p${String(partition)}, but lacks a vote that ${intake.id} has accepted.`;
+        memo.broken = `${leader} leads p${partition}, but lacks a vote that ${intake.id} has accepted.`;
         blame(memo.trail, world, key);
       }
     }

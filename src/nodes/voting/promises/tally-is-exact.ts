@@ -59,13 +59,12 @@ export const invariant = defineInvariant<Memo>({
         if (isBehind && total(tally.votes) <= total(votes)) continue;
         const wrong = tally.votes.findIndex((count, i) => (isBehind ? count > votes[i] : count !== votes[i]));
         if (wrong < 0) continue;
-        memo.broken = `${node.id} has counted ${counted(tally.votes[wrong], 'vote')} for ${OPTIONS[wrong]} in p${String(partition)}, but ${String(votes[wrong])} are valid.`;
+        memo.broken = `${node.id} has counted ${counted(tally.votes[wrong], 'vote')} for ${OPTIONS[wrong]} in p${partition}, but ${votes[wrong]} are valid.`;
         blame(memo.trail, world, partition);
       }
     }
     return memo.broken === '';
   },
-  says: ({ broken, voters }) =>
-    broken === '' ? `Voters counted, each once: ${String(voters.size)}.` : broken,
+  says: ({ broken, voters }) => (broken === '' ? `Voters counted, each once: ${voters.size}.` : broken),
   blames,
 });

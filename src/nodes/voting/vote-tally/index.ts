@@ -61,7 +61,7 @@ function face({ readings, durable }: TallyState): Face {
       unit: 'counted/s',
       help: 'votes counted per second',
     },
-    chip: twice > 0 ? { text: `${String(twice)} counted twice`, tone: 'bad' } : { text, tone: 'muted' },
+    chip: twice > 0 ? { text: `${twice} counted twice`, tone: 'bad' } : { text, tone: 'muted' },
     meters: [],
   };
 }

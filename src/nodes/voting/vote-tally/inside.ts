@@ -42,7 +42,7 @@ function settingOf({ state, world }: Tally): string {
   const options = intake?.params.partitionBy === 'option' ? OPTIONS.filter((_, option) => isOwn(option)) : [];
   if (state.readings.size === 0) return '';
   if (partitions === 1) return 'counts the only partition: all votes';
-  const own = `counts ${String(state.readings.size)} of ${String(partitions ?? 1)} partitions`;
+  const own = `counts ${state.readings.size} of ${partitions ?? 1} partitions`;
   return options.length > 0
     ? `${own}: all votes for ${listed(options)}`
     : `${own}, split by ${String(intake?.params.partitionBy)}`;

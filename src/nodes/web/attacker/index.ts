@@ -48,7 +48,7 @@ function requestOf(attack: Exclude<Attack, 'forgery'>, nth: number): HttpRequest
     case 'guessing':
       return formRequest('POST', '/login', null, { user: ACCOUNTS[0].name, password: pick(GUESSES) });
     case 'object':
-      return formRequest('GET', `/orders/${String(pick(OTHERS).id)}`, ATTACKER);
+      return formRequest('GET', `/orders/${pick(OTHERS).id}`, ATTACKER);
   }
 }
 

@@ -17,7 +17,7 @@ const ROWS = 3;
 const LETTERS = 20;
 
 function resultsOf({ request, response: { status, body } }: Exchange): ScreenItem[] {
-  if (status >= 400) return [{ form: 'row', text: `Error ${String(status)}` }];
+  if (status >= 400) return [{ form: 'row', text: `Error ${status}` }];
   if (request.attack === 'script') return [{ form: 'row', text: 'Posted' }];
   if (request.attack === 'guessing') return [{ form: 'row', text: 'Logged in', state: 'harm' }];
   const content = jsonObjectOf(body);

@@ -47,7 +47,7 @@ export function afterAttack({ action, count }: Acted): ReturnType<NonNullable<Te
   const { does } = WORDS[attack];
   const says =
     stopped > 0
-      ? `${by} stopped ${String(stopped)} of ${tries}; ${String(through)} ${does}${found}`
+      ? `${by} stopped ${stopped} of ${tries}; ${through} ${does}${found}`
       : `no defence stopped it: ${tries} ${does}${found}`;
   return { says, tone: isWrong ? 'warn' : 'bad' };
 }

@@ -127,14 +127,14 @@ function writeDown(
 /** A bug fails on the same messages for everybody, whenever they come. */
 function isPoison({ params }: ConsumerContext, { id }: DeliveryBody): boolean {
   const { poisonRatio, queue } = params;
-  return poisonRatio > 0 && murmur3(`${queue} ${String(id)}`) / 2 ** 32 < poisonRatio;
+  return poisonRatio > 0 && murmur3(`${queue} ${id}`) / 2 ** 32 < poisonRatio;
 }
 
 /** One request has one key: the number of the request, or of the message when no request brought it. */
 function entryOf({ params }: ConsumerContext, body: DeliveryBody): Entry {
   const { id, group, position, request, message } = body;
   const { queue, idempotent, passesOn } = params;
-  const key = request > 0 ? `request ${String(request)}` : `${queue} ${String(id)}`;
+  const key = request > 0 ? `request ${request}` : `${queue} ${id}`;
   const entry = { key, once: idempotent, queue, group, position };
   return passesOn ? { ...entry, message } : entry;
 }
@@ -178,7 +178,7 @@ function goOn(ctx: ConsumerContext, state: ConsumerState): void {
 /** The process ends with all it was doing. Nobody is told; after a while it is started again. */
 function crash(ctx: ConsumerContext, state: ConsumerState, { id }: DeliveryBody): void {
   ctx.count('processCrashes');
-  ctx.log(`${ctx.id} crashed on message ${String(id)}`);
+  ctx.log(`${ctx.id} crashed on message ${id}`);
   const held = [...state.station.workers, ...state.station.queue];
   for (const job of held) if (job !== null) ctx.abandon(job.message, 'dropped');
   for (const { work, call } of state.doing) {
@@ -212,7 +212,7 @@ function face({ station, running }: ConsumerState, params: ConsumerContext['para
       { label: 'refused', text: { metric: 'refused', stat: 'rate' }, unit: '/s' },
     ],
     slots: {
-      label: `${String(station.busy)} of ${String(params.workers)} workers`,
+      label: `${station.busy} of ${params.workers} workers`,
       tones: station.workers.slice(0, 12).map((job) => (job === null ? 'muted' : 'calm')),
       hidden: Math.max(0, station.workers.length - 12),
     },

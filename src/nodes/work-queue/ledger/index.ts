@@ -126,8 +126,7 @@ function face({ station, durable }: LedgerState, params: LedgerContext['params']
   const { times, twice } = durable;
   return {
     headline: { value: times.size + twice, unit: 'booked', help: 'bookings, repeated ones too' },
-    chip:
-      twice > 0 ? { text: `${String(twice)} too many`, tone: 'bad' } : { text: 'none twice', tone: 'muted' },
+    chip: twice > 0 ? { text: `${twice} too many`, tone: 'bad' } : { text: 'none twice', tone: 'muted' },
     meters: [
       busyMeter(station, params.workers),
       { label: 'effects', text: { metric: 'effects', stat: 'rate' }, unit: '/s' },

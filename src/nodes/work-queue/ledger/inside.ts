@@ -25,7 +25,7 @@ function booked(seen: Watched): LogRows {
   const [booked, repeats] = [diskOf(node, LEDGER)?.times, repeatsOf(seen)];
   const entries = Array.from({ length: NEWEST }, (_, i) => world.requests - NEWEST + 1 + i).flatMap(
     (at): LogEntry[] => {
-      const times = booked?.get(`request ${String(at)}`) ?? 0;
+      const times = booked?.get(`request ${at}`) ?? 0;
       return times === 0 ? [] : [{ at, state: times > 1 ? 'harm' : repeats.has(at) ? 'late' : 'settled' }];
     },
   );

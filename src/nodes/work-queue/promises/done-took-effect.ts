@@ -33,7 +33,7 @@ export const invariant = defineInvariant<Memo>({
     if (request === 0) return memo.broken === '';
     memo.request = 0;
     memo.acknowledged++;
-    const key = `request ${String(request)}`;
+    const key = `request ${request}`;
     const isBooked = world.nodes.some((node) => diskOf(node, LEDGER)?.times.has(key));
     if (!isBooked) {
       memo.broken ||= `The message of ${key} was acknowledged, and never took effect.`;

@@ -37,7 +37,7 @@ export const invariant = defineInvariant<Memo>({
       memo.effective.add(position);
       if (memo.effective.size > SWEEP_FROM) sweep(memo, books);
       if (open.length > 0) {
-        memo.broken ||= `In group ${String(group)} place ${String(position)} took effect before place ${String(open[0])}.`;
+        memo.broken ||= `In group ${group} place ${position} took effect before place ${open[0]}.`;
       }
     }
     return memo.broken === '';

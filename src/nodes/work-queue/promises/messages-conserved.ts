@@ -54,7 +54,7 @@ export const invariant = defineInvariant<Memo>({
       const { acknowledged, done, left, lost, doneBefore } = account;
       const missing = acknowledged - doneBefore - done - left - lost;
       if (missing !== 0) {
-        memo.broken ||= `${node.id} acknowledged ${counted(acknowledged, 'message')}, and knows nothing of ${String(missing)} that were not done.`;
+        memo.broken ||= `${node.id} acknowledged ${counted(acknowledged, 'message')}, and knows nothing of ${missing} that were not done.`;
         blame(memo.trail, world, node.index);
       }
     }
@@ -70,7 +70,7 @@ export const invariant = defineInvariant<Memo>({
       sum(({ done, doneBefore }) => done + doneBefore),
       'message is',
       'messages are',
-    )} done, ${String(sum(({ left }) => left))} are in the queue${lost > 0 ? `, ${String(lost)} lost` : ''}.`;
+    )} done, ${sum(({ left }) => left)} are in the queue${lost > 0 ? `, ${lost} lost` : ''}.`;
   },
 });
 

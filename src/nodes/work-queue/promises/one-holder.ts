@@ -27,7 +27,7 @@ export const invariant = defineInvariant<Memo>({
       const books = booksOf(node);
       const shared = books === null ? null : sharedLease(books);
       if (shared === null) continue;
-      memo.broken ||= `${shared.holders.join(' and ')} had message ${String(shared.entry.message.id)} at the same time.`;
+      memo.broken ||= `${shared.holders.join(' and ')} had message ${shared.entry.message.id} at the same time.`;
     }
     return memo.broken === '';
   },

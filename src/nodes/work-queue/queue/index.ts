@@ -191,7 +191,7 @@ function noteDone(ctx: QueueContext, state: QueueState, id: number, message: Que
 
 function noteLate(ctx: QueueContext, state: QueueState, id: number): void {
   ctx.count('lateAnswers');
-  state.note = `Message ${String(id)} was acknowledged after its visibility timeout`;
+  state.note = `Message ${id} was acknowledged after its visibility timeout`;
   ctx.log(state.note, { detail: true });
 }
 
@@ -210,7 +210,7 @@ function noteSetback(
   became: Setback,
   why: string,
 ): void {
-  const name = `Message ${String(id)}`;
+  const name = `Message ${id}`;
   if (became === 'waits') state.note = `${name} is back in the queue: ${why}`;
   else if (became === 'retries') {
     ctx.count('refusals');
@@ -305,8 +305,8 @@ function chipOf(
   lost: number,
   { delivery, order, hidesDelivery }: QueueContext['params'],
 ): Face['chip'] {
-  if (dead > 0) return { text: `${String(dead)} dead`, tone: 'bad' };
-  if (lost > 0) return { text: `${String(lost)} lost`, tone: 'bad' };
+  if (dead > 0) return { text: `${dead} dead`, tone: 'bad' };
+  if (lost > 0) return { text: `${lost} lost`, tone: 'bad' };
   if (hidesDelivery) return undefined;
   if (delivery === 'atMostOnce') return { text: 'at most once', tone: 'muted' };
   return { text: order === 'groups' ? 'in groups' : 'at least once', tone: 'muted' };
@@ -345,7 +345,7 @@ export const kind = defineNodeKind({
       help: 'Makes the first waiting message, or the next new one, impossible to handle for every consumer.',
       run: (ctx, state) => {
         const id = poison(booksOf(state));
-        state.note = id > 0 ? `Message ${String(id)} is poisoned` : 'The next message will be poison';
+        state.note = id > 0 ? `Message ${id} is poisoned` : 'The next message will be poison';
         ctx.log(state.note);
         return null;
       },

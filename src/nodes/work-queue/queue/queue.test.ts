@@ -15,8 +15,7 @@ type Values = Readonly<Record<string, ParamValue>>;
 const steady = { serviceTimeMs: 100, serviceShape: 'constant', queue: 'queue', ledger: 'ledger' };
 
 function nodes(queue: Values = {}, consumer: Values = {}, consumers = 1) {
-  const c = (i: number) =>
-    [`c${String(i)}`, { kind: 'consumer', params: { ...steady, ...consumer } }] as const;
+  const c = (i: number) => [`c${i}`, { kind: 'consumer', params: { ...steady, ...consumer } }] as const;
   return {
     queue: {
       kind: 'queue',

@@ -120,14 +120,14 @@ const LISTED = 10;
 
 /** A message and where it stands, in few words: there is little room. */
 function line({ message, poison }: Entry, ordered: boolean, ...where: string[]): [string, string] {
-  const group = ordered ? [`group ${String(message.group)}`] : [];
+  const group = ordered ? [`group ${message.group}`] : [];
   const words = [...where, ...group, ...(poison ? ['poison'] : [])];
-  return [`message ${String(message.id)}`, words.join(', ')];
+  return [`message ${message.id}`, words.join(', ')];
 }
 
 /** The number of the attempt, when it is not the first. */
 function again({ attempts }: Entry): string[] {
-  return attempts > 1 ? [`attempt ${String(attempts)}`] : [];
+  return attempts > 1 ? [`attempt ${attempts}`] : [];
 }
 
 function listed<T>(items: Iterable<T>, lineOf: (item: T) => [string, string]): Plain {
@@ -153,9 +153,7 @@ export function inspectQueue(state: QueueState, ordered: boolean, clockUs: numbe
     triedAgainLater: listed(postponed, ({ entry, readyAtUs }) =>
       line(entry, ordered, `in ${seconds(readyAtUs - clockUs)}`),
     ),
-    dead: listed(dead, (entry) => line(entry, ordered, `tried ${String(entry.attempts)}×`)),
-    asking: Object.fromEntries(
-      state.asking.map(({ consumer, free }) => [consumer, `can take ${String(free)}`]),
-    ),
+    dead: listed(dead, (entry) => line(entry, ordered, `tried ${entry.attempts}×`)),
+    asking: Object.fromEntries(state.asking.map(({ consumer, free }) => [consumer, `can take ${free}`])),
   };
 }

@@ -23,11 +23,11 @@ export const invariant = defineInvariant<Deliveries & { checked: Map<string, num
       memo.checked.set(id, memory.currentEpoch);
       const lost = missedBy(memo, server);
       if (!lost) continue;
-      memo.broken ||= `The committed ${named(lost)} is lost: ${id} leads epoch ${String(memory.currentEpoch)} without it.`;
+      memo.broken ||= `The committed ${named(lost)} is lost: ${id} leads epoch ${memory.currentEpoch} without it.`;
       blame(memo.trail, world, lost.zxid);
     }
     return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) => broken || `Changes committed: ${String(committed.length)}. None is lost.`,
+  says: ({ committed, broken }) => broken || `Changes committed: ${committed.length}. None is lost.`,
 });

@@ -24,7 +24,7 @@ export const invariant = defineInvariant<Memo>({
     const known = memo.committed.length;
     followDeliveries(memo, world, only, ({ id }, change, position) => {
       if (position <= known || epochOf(change.zxid) >= memo.epoch) return;
-      memo.broken ||= `${id} applied ${named(change)}, which the leader of epoch ${String(memo.epoch)} had not applied before its first proposal.`;
+      memo.broken ||= `${id} applied ${named(change)}, which the leader of epoch ${memo.epoch} had not applied before its first proposal.`;
       blame(memo.trail, world, 'proposal');
     });
     for (const server of changedServers(world, only)) {
@@ -34,7 +34,7 @@ export const invariant = defineInvariant<Memo>({
       mark(memo.trail, world, 'proposal');
       const missed = missedBy(memo, server);
       if (!missed) continue;
-      memo.broken ||= `${id} made a proposal in epoch ${String(leading.epoch)} without having applied ${named(missed)}.`;
+      memo.broken ||= `${id} made a proposal in epoch ${leading.epoch} without having applied ${named(missed)}.`;
       blame(memo.trail, world, missed.zxid);
     }
     return memo.broken === '';

@@ -23,5 +23,5 @@ export const invariant = defineInvariant<Deliveries>({
     return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) => broken || `Changes applied: ${String(committed.length)}, without a gap.`,
+  says: ({ committed, broken }) => broken || `Changes applied: ${committed.length}, without a gap.`,
 });

@@ -19,5 +19,5 @@ export const invariant = defineInvariant<Deliveries>({
     return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) => broken || `Changes applied: ${String(committed.length)}, in one order.`,
+  says: ({ committed, broken }) => broken || `Changes applied: ${committed.length}, in one order.`,
 });

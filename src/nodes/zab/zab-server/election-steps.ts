@@ -76,7 +76,7 @@ function troubleText({ why, leader }: Of<'looks'>, isTimeout: boolean): string {
 function whyBetter({ from, to }: Of<'changedVote'>, me: string): string {
   const [better, worse] = [`{${to.leader}}`, from.leader === me ? 'its own' : `that of {${from.leader}}`];
   if (to.currentEpoch !== from.currentEpoch)
-    return `the log of ${better} is of epoch ${String(to.currentEpoch)}, and ${worse} only of epoch ${String(from.currentEpoch)}`;
+    return `the log of ${better} is of epoch ${to.currentEpoch}, and ${worse} only of epoch ${from.currentEpoch}`;
   if (to.zxid !== from.zxid)
     return `the log of ${better} is newer. That ends at ${zxidText(to.zxid)}, and ${worse} ${endText(from.zxid)}`;
   return `the log of ${better} is as new as ${worse}, and a tie goes to the higher server number`;

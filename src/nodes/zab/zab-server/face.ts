@@ -49,7 +49,7 @@ export function face(state: ZabNodeState): Face {
   const meters: Face['meters'] = [
     {
       label: 'committed',
-      text: `${String(delivered)} of ${String(length)}`,
+      text: `${delivered} of ${length}`,
       ratio: length === 0 ? 0 : delivered / length,
       tone: delivered < length ? 'warn' : 'calm',
     },
@@ -59,7 +59,7 @@ export function face(state: ZabNodeState): Face {
     meters.push({ label: role === 'looking' ? 'votes for' : 'leader', text: vote.leader });
   return {
     headline: {
-      value: `epoch ${String(memory.currentEpoch)}`,
+      value: `epoch ${memory.currentEpoch}`,
       unit: '',
       help: 'the epoch grows with every new leader',
     },
@@ -105,7 +105,7 @@ export function dial({ upstream, leading, timer, timerUs }: ZabNodeState): Dial 
 }
 
 function changeText({ zxid, key, result }: Change): string {
-  const what = result.ok ? `key ${String(key)} = ${String(result.value)}` : 'a refused compare-and-set';
+  const what = result.ok ? `key ${key} = ${String(result.value)}` : 'a refused compare-and-set';
   return `${what} (zxid ${zxidText(zxid)})`;
 }
 

@@ -33,7 +33,7 @@ function followerStep(happened: Happened, me: string): Step | null {
   }
   const accepted = factOf(happened, 'acceptedEpoch');
   if (accepted) {
-    const epoch = `epoch ${String(accepted.epoch)}`;
+    const epoch = `epoch ${accepted.epoch}`;
     const does = accepted.isNew
       ? `accepts ${epoch} from ${leader}, and will follow no older one`
       : `has accepted ${epoch} before`;
@@ -61,7 +61,7 @@ const LOSSES: Readonly<Record<Of<'lostFollower'>['why'], string>> = {
 function leaderStep(happened: Happened, me: string): Step | null {
   const { leading, deliveredZxid } = happened.server;
   if (!leading) return null;
-  const [epoch, needs] = [`epoch ${String(leading.epoch)}`, majorityOf(happened)];
+  const [epoch, needs] = [`epoch ${leading.epoch}`, majorityOf(happened)];
   const peers = leading.peers.filter(({ phase }) => phase !== 'closed');
   if (factOf(happened, 'opened')) {
     const all = deliveredZxid === 0 ? '' : ` All changes up to ${zxidText(deliveredZxid)} are committed.`;

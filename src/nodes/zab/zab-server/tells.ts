@@ -23,7 +23,7 @@ function whileGone({ gone, nodes }: Absence): string | null {
   if (!waiting) return 'the others elect a new leader, and answer no client meanwhile';
   if (isKilled(gone)) return 'its connections are closed, and its followers have not heard of that yet';
   const seconds = (waiting.settings.silentTicks * waiting.settings.tickUs) / US_PER_S;
-  return `no write is committed without the leader. Its followers notice only after ${String(seconds)} s of silence`;
+  return `no write is committed without the leader. Its followers notice only after ${seconds} s of silence`;
 }
 
 function whenBack({ gone, count }: Absence): string | null {

@@ -24,15 +24,12 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
   const follower = counts.length === 0 ? voting.find(({ role }) => role === 'follower') : undefined;
   const reign = follower && reignOf(world, follower.vote.leader);
   if (follower && reign) {
-    const says = [
-      `won with ${votesText(reign.voters.length)}`,
-      `and led epoch ${String(reign.epoch)}`,
-    ] as const;
+    const says = [`won with ${votesText(reign.voters.length)}`, `and led epoch ${reign.epoch}`] as const;
     counts.push({ ...seatsFor(follower, follower.vote.leader, reign.voters, voting, true), says });
   }
   const first = counts.at(0);
   return {
-    title: round === 0 ? 'Vote' : `Vote in round ${String(round)}`,
+    title: round === 0 ? 'Vote' : `Vote in round ${round}`,
     epoch: Math.max(0, ...voting.map(({ memory }) => memory.currentEpoch)),
     candidates: ids.filter((id) => voting.some(({ vote }) => vote.leader === id)),
     voters: nodes.map((node): ShownVoter => {
@@ -41,7 +38,7 @@ export function electionOf(world: SeenWorld, ids: readonly string[]): ElectionPi
       if (server) return voterOf(server, round);
       const epoch = diskOf(node, ZAB_SERVER)?.currentEpoch;
       const hasLed = epoch !== undefined && reignOf(world, id)?.epoch === epoch;
-      return { id, answers: [], instead: { says: '', why: hasLed ? `led epoch ${String(epoch)}` : '' } };
+      return { id, answers: [], instead: { says: '', why: hasLed ? `led epoch ${epoch}` : '' } };
     }),
     counts,
     note: { says: first ? majorityText(first) : 'No running server stands for leader.', isAlarm: false },
@@ -56,7 +53,7 @@ function voterOf(server: Server, round: number): ShownVoter {
     return { id, answers: [{ isYes: true, to: [vote.leader], why }], instead: null };
   }
   const follows = vote.leader === id ? 'still leads' : `still follows ${vote.leader}`;
-  const why = role === 'looking' ? `still in round ${String(server.round)}` : follows;
+  const why = role === 'looking' ? `still in round ${server.round}` : follows;
   return { id, answers: [], instead: { says: 'no vote', why } };
 }
 
@@ -91,10 +88,9 @@ function countOf(candidate: Server, voting: readonly Server[]): VoteCount {
   const seats = seatsFor(candidate, id, has, voting, role !== 'looking');
   const votes = votesText(has.length);
   if (role === 'looking') {
-    const lacks = has.length < seats.needs ? `and needs ${String(seats.needs)}` : 'and waits a moment';
+    const lacks = has.length < seats.needs ? `and needs ${seats.needs}` : 'and waits a moment';
     return { ...seats, says: [`has ${votes}`, lacks] };
   }
-  const office =
-    role === 'leader' ? `and leads epoch ${String(memory.currentEpoch)}` : 'and prepares to lead';
+  const office = role === 'leader' ? `and leads epoch ${memory.currentEpoch}` : 'and prepares to lead';
   return { ...seats, says: [`won with ${votes}`, office] };
 }

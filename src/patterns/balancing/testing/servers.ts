@@ -9,7 +9,7 @@ export function server(id: string, but: Partial<Candidate> = {}): Candidate {
 
 /** Servers s0, s1, … with the loads given. */
 export function serversWithLoads(loads: readonly number[]): Candidate[] {
-  return loads.map((load, place) => server(`s${String(place)}`, { load }));
+  return loads.map((load, place) => server(`s${place}`, { load }));
 }
 
 /** `count` idle servers s0, s1, … */

@@ -69,7 +69,7 @@ export function enter(known: Known, key: number): void {
 
 export function use(known: Known, key: number, renewed: boolean): void {
   const entry = known.entries.find((one) => one.key === key);
-  if (!entry) throw new Error(`${String(key)} is not there.`);
+  if (!entry) throw new Error(`${key} is not there.`);
   entry.usedAt = known.ticks++;
   if (renewed) entry.renewedAt = entry.usedAt;
   entry.uses++;

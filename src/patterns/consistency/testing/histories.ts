@@ -15,7 +15,7 @@ export type Step = readonly [
  * of writes.
  */
 function placeOf(value: number): { stamp: number; site: string } {
-  return { stamp: value, site: `w${String(value)}` };
+  return { stamp: value, site: `w${value}` };
 }
 
 export function operationOf(
@@ -31,9 +31,7 @@ export function operationOf(
     place: value === null ? null : placeOf(value),
     askedUs,
     toldUs,
-    had: Object.fromEntries(
-      [...had, ...(value === null ? [] : [value])].map((one) => [`w${String(one)}`, one]),
-    ),
+    had: Object.fromEntries([...had, ...(value === null ? [] : [value])].map((one) => [`w${one}`, one])),
   };
 }
 

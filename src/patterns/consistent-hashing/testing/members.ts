@@ -4,12 +4,12 @@ import { createPlacement, ownerOf, type Member, type Placement, type PlacementOp
 
 /** Nodes `node-0`, `node-1`, … of weight 1. */
 export function nodes(count: number, prefix = 'node'): Member[] {
-  return Array.from({ length: count }, (_, i) => ({ id: `${prefix}-${String(i)}`, weight: 1 }));
+  return Array.from({ length: count }, (_, i) => ({ id: `${prefix}-${i}`, weight: 1 }));
 }
 
 /** Keys `key-0`, `key-1`, … */
 export function keys(count: number): string[] {
-  return Array.from({ length: count }, (_, k) => `key-${String(k)}`);
+  return Array.from({ length: count }, (_, k) => `key-${k}`);
 }
 
 export const OPTIONS: PlacementOptions = {
@@ -49,5 +49,5 @@ export function estimate(values: readonly number[]): { mean: number; error: numb
 
 /** Nodes for ring number `r`. Their points are as good as random ones. */
 export function randomNodes(r: number, count: number): Member[] {
-  return nodes(count, `ring-${String(murmur3(String(r)))}`);
+  return nodes(count, `ring-${murmur3(String(r))}`);
 }

@@ -40,7 +40,7 @@ export class Group {
 
   constructor(size: number, settings: Partial<Settings> = {}) {
     this.settings = { ...SETTINGS, ...settings };
-    const ids = Array.from({ length: size }, (_, i) => `m${String(i + 1)}`);
+    const ids = Array.from({ length: size }, (_, i) => `m${i + 1}`);
     for (const id of ids) {
       const others = ids.filter((other) => other !== id);
       this.members[id] = createMember(id, FIRST_INCARNATION, others, others, 0);
@@ -79,6 +79,6 @@ export class Group {
   /** An entry in words: `suspected 1`. */
   entry(id: string, about: string): string {
     const known = this.members[id].list.get(about);
-    return known ? `${known.standing} ${String(known.incarnation)}` : 'unknown';
+    return known ? `${known.standing} ${known.incarnation}` : 'unknown';
   }
 }

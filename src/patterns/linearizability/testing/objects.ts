@@ -254,8 +254,8 @@ export function flawOf<C>(
   for (const [at, index] of order.entries()) {
     const { command, result, calledAt } = operations[index];
     const isLate = order.slice(at).some((later) => (operations[later].returnedAt ?? Infinity) < calledAt);
-    if (isLate) return `${String(index)} comes before one that returned before its call`;
-    if (!isAnswer(result, subject.run(held, command))) return `${String(index)} has another result`;
+    if (isLate) return `${index} comes before one that returned before its call`;
+    if (!isAnswer(result, subject.run(held, command))) return `${index} has another result`;
   }
   return undefined;
 }
@@ -303,7 +303,7 @@ export function happened<C>(
       const answer = fate === 'lostBefore' ? undefined : subject.run(held, command);
       const atUs = index * 10;
       return {
-        client: `c${String(client + 1)}`,
+        client: `c${client + 1}`,
         command,
         ...(fate === 'answered' && answer !== undefined ? { result: answer } : {}),
         calledAt: atUs - leadUs,

@@ -76,7 +76,7 @@ export function etcdHistories(): KnownHistory[] {
     const indexOf = new Map<number, number>();
     for (const [nowUs, event] of events.entries()) {
       if (event.t === 'call') {
-        indexOf.set(event.id, recordCall(history, `p${String(event.p)}`, registerCommand(event), nowUs));
+        indexOf.set(event.id, recordCall(history, `p${event.p}`, registerCommand(event), nowUs));
       } else {
         recordReturn(history, indexOf.get(event.id) ?? NaN, event.ok ?? event.value, nowUs);
       }
@@ -96,7 +96,7 @@ export function smallHistories(): KnownHistory[] {
   return (readLines('small.jsonl') as TimedCase[]).map(({ name, linearizable, model, init, ops }) => {
     const timed = <C>(commandOf: (call: RecordedCall) => C): Operation<C>[] =>
       ops.map((call) => ({
-        client: `p${String(call.p)}`,
+        client: `p${call.p}`,
         command: commandOf(call),
         result: call.op === 'read' && call.unknown !== true ? call.value : undefined,
         calledAt: call.call,

@@ -197,5 +197,5 @@ function entryOf(index: number, term: number): Entry {
 
 /** Ids of this many servers. */
 export function ids(count: number): string[] {
-  return Array.from({ length: count }, (_, index) => `s${String(index + 1)}`);
+  return Array.from({ length: count }, (_, index) => `s${index + 1}`);
 }

@@ -84,7 +84,7 @@ class Walk {
     while (++this.at < this.stops.length) {
       const { place } = this.stops[this.at];
       if (place.ends === 3) return { states: this.known.size, broken: this.pathTo(this.at) };
-      if (this.known.size > most) throw new Error(`There are more than ${String(most)} states.`);
+      if (this.known.size > most) throw new Error(`There are more than ${most} states.`);
       if (this.bounded) this.follow(place);
       else this.followAny(place);
     }
@@ -105,7 +105,7 @@ class Walk {
       const done = pick(12) === 0 ? pick(effects.length + 1) : effects.length;
       for (const effect of effects.slice(0, done)) this.carryOut(place, who, effect);
       if (done < effects.length) crash(machineOf(place, who));
-      steps.push(done < effects.length ? `${step}, and crashes after ${String(done)}` : step);
+      steps.push(done < effects.length ? `${step}, and crashes after ${done}` : step);
     }
     return { ends: place.ends, steps };
   }
@@ -166,7 +166,7 @@ class Walk {
         const cut = copyPlace(next);
         for (const effect of effects.slice(0, done)) this.carryOut(cut, who, effect);
         crash(machineOf(cut, who));
-        this.reach(cut, `${step}, and crashes after ${String(done)} of ${String(effects.length)}`);
+        this.reach(cut, `${step}, and crashes after ${done} of ${effects.length}`);
       }
       for (const effect of effects) this.carryOut(next, who, effect);
       this.reach(next, step);

@@ -98,7 +98,7 @@ export function waits(place: Place, who: number): boolean {
 }
 
 export function nameOf(who: number): string {
-  return who === COORDINATOR ? 'the coordinator' : `p${String(who + 1)}`;
+  return who === COORDINATOR ? 'the coordinator' : `p${who + 1}`;
 }
 
 /** All events that can happen to a machine, except messages and timeouts. */

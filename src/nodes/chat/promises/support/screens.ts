@@ -21,7 +21,7 @@ function judgeAll(memo: Memo, judged: number[], devices: readonly Device[], judg
     for (const taken of timeline.shown) {
       const found = taken.nth > judged[place] && memo.broken === '' && judge(taken, device, others);
       if (!found) continue;
-      memo.broken = `In room ${String(room)}, ${name} ${found.says}.`;
+      memo.broken = `In room ${room}, ${name} ${found.says}.`;
       memo.blamed = found.earlier ? [{ atUs: found.earlier.atUs }] : [];
     }
     judged[place] = timeline.taken;
@@ -48,7 +48,7 @@ export function screenPromise(
     },
     says: ({ broken, judged }) => {
       const count = [...judged.values()].flat().reduce((sum, one) => sum + one, 0);
-      return broken === '' ? `It holds for all messages that devices have shown: ${String(count)}.` : broken;
+      return broken === '' ? `It holds for all messages that devices have shown: ${count}.` : broken;
     },
     blames: ({ blamed }) => blamed,
   });

@@ -39,7 +39,7 @@ export function drawBoard(ballots: Ballots): BoardPicture {
   return {
     frame: {
       title: 'Votes for the slots of the log',
-      note: `A value is chosen when ${String(tally.quorum)} of the ${counted(members.length, 'server')} vote for it${2 * tally.quorum > members.length ? '' : ', which is no majority'}.`,
+      note: `A value is chosen when ${tally.quorum} of the ${counted(members.length, 'server')} vote for it${2 * tally.quorum > members.length ? '' : ', which is no majority'}.`,
       isUnsafe: tally.quorum + ballots.promiseQuorum <= members.length,
       verdict: verdictOf(ballots, lines),
       rowsAre: 'ballot',
@@ -62,7 +62,7 @@ function verdictOf(
     const voters = polls.flatMap((poll) => poll.voters);
     const why = new Set(voters).size === voters.length ? ' No server voted on both.' : '';
     return {
-      text: `Slot ${String(brokenSlot)} was the first to get two values.${why}`,
+      text: `Slot ${brokenSlot} was the first to get two values.${why}`,
       tone: 'bad',
     };
   }
@@ -70,12 +70,12 @@ function verdictOf(
   const has = asking?.promisers.length ?? 0;
   if (ballot && !poll && has < promiseQuorum)
     return {
-      text: `${ballot.by} has only ${counted(has, 'promise')}, and needs ${String(promiseQuorum)} to lead.`,
+      text: `${ballot.by} has only ${counted(has, 'promise')}, and needs ${promiseQuorum} to lead.`,
       tone: 'warn',
     };
   const bound = lines.find((line) => line.poll?.boundBy);
   if (!bound) return undefined;
-  const text = `The new leader ${bound.ballot.by} heard of a vote in slot ${String(bound.slot)}, and kept its value.`;
+  const text = `The new leader ${bound.ballot.by} heard of a vote in slot ${bound.slot}, and kept its value.`;
   return { text, tone: 'good' };
 }
 
@@ -144,10 +144,10 @@ function rowOf(ballots: Ballots, line: Line, lines: readonly Line[]): BoardRow {
     of: slotsText(slot),
     by: `by ${ballot.by}`,
     values: value ? [{ text: valueText(value), colour: 1 + names.indexOf(value.name) }] : [],
-    remark: `slot ${String(slot)}${why}${isOld ? ', long ago' : ''}`,
+    remark: `slot ${slot}${why}${isOld ? ', long ago' : ''}`,
     inFull: {
       name: poll || wanted !== '' ? slotsText(slot) : 'election',
-      by: `ballot ${String(ballot.round)} by ${ballot.by}`,
+      by: `ballot ${ballot.round} by ${ballot.by}`,
       remark: poll || wanted !== '' ? why.slice(2) || undefined : `${ballot.by} wants to lead`,
     },
     marks: [
@@ -170,17 +170,16 @@ function edgeOf(
     const count = asking?.promisers.length ?? 0;
     const winner = lines.find((one) => one.poll && isHigher(one.ballot, ballot))?.ballot;
     if (winner) return { text: 'lost', detail: `the ballot of ${winner.by} is higher`, tone: 'muted' };
-    const detail = count < promiseQuorum ? `needs ${String(promiseQuorum)}` : 'no votes';
-    return { text: `${String(count)} promised`, detail, tone: count < promiseQuorum ? 'warn' : 'muted' };
+    const detail = count < promiseQuorum ? `needs ${promiseQuorum}` : 'no votes';
+    return { text: `${count} promised`, detail, tone: count < promiseQuorum ? 'warn' : 'muted' };
   }
   const count = poll.voters.length;
-  if (count < tally.quorum)
-    return { text: `${String(count)} voted`, detail: `needs ${String(tally.quorum)}`, tone: 'calm' };
+  if (count < tally.quorum) return { text: `${count} voted`, detail: `needs ${tally.quorum}`, tone: 'calm' };
   if (chosenIn(tally, slot)?.value.name !== poll.proposal.value.name)
     return { text: 'chosen too', detail: 'a second value', tone: 'bad' };
   return {
     text: 'chosen',
-    detail: `${String(count)} of ${String(members.length)} voted`,
+    detail: `${count} of ${members.length} voted`,
     tone: slot === brokenSlot ? 'bad' : 'good',
   };
 }

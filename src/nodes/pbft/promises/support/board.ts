@@ -26,7 +26,7 @@ export function drawBoard(all: Certificates): BoardPicture {
   return {
     frame: {
       title: 'Signatures',
-      note: `A request counts when ${String(all.quorum)} of the ${counted(all.members.length, 'replica')} sign it.`,
+      note: `A request counts when ${all.quorum} of the ${counted(all.members.length, 'replica')} sign it.`,
       isUnsafe: 2 * all.quorum - all.members.length <= all.liars,
       verdict: verdictOf(all, shown),
       rowsAre: 'no.',
@@ -52,23 +52,23 @@ function verdictOf(all: Certificates, shown: readonly Certificate[][]): BoardFra
   const { brokenSeq, quorum, members } = all;
   if (brokenSeq > 0)
     return {
-      text: `Honest replicas disagree: two requests got through as number ${String(brokenSeq)}.`,
+      text: `Honest replicas disagree: two requests got through as number ${brokenSeq}.`,
       tone: 'bad',
     };
   const rivals = shown.find((some) => some.length > 1);
   if (rivals?.filter(({ phases }) => phases.size >= quorum).length === 1) {
     const [{ view, seq }, other] = rivals.map(({ proposal }) => proposal);
-    const enough = `Only one got ${String(quorum)} signatures.`;
+    const enough = `Only one got ${quorum} signatures.`;
     if (view === other.view)
       return {
-        text: `${primaryOf(members, view)} lied: it gave number ${String(seq)} to two requests. ${enough}`,
+        text: `${primaryOf(members, view)} lied: it gave number ${seq} to two requests. ${enough}`,
         tone: 'good',
       };
   }
   const stuck = shown.flat().filter(({ phases }) => phases.size < quorum && phases.size > 1);
   if (!rivals && stuck.length > 1)
     return {
-      text: `The new requests lack signatures. Without ${String(quorum)}, they must wait.`,
+      text: `The new requests lack signatures. Without ${quorum}, they must wait.`,
       tone: 'warn',
     };
   return { text: argumentOf(all), tone: 'muted' };
@@ -101,7 +101,7 @@ function rowOf(all: Certificates, own: Certificate, rivals: readonly Certificate
     values: [{ text: requestText(request), colour: 1 + rivals.indexOf(own) }],
     ...(remark !== '' && { remark }),
     inFull: {
-      name: `number ${String(seq)}`,
+      name: `number ${seq}`,
       by: `given by ${primaryOf(members, view)}`,
       ...(remark !== '' && { remark: rivals.length > 1 ? 'same number' : remark }),
     },
@@ -120,16 +120,16 @@ function edgeOf(
   rivals: readonly Certificate[],
 ): BoardRow['edge'] {
   const signed = own.phases.size;
-  const needs = `needs ${String(quorum)}`;
+  const needs = `needs ${quorum}`;
   if (signed < quorum)
-    return { text: `${String(signed)} signed`, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
+    return { text: `${signed} signed`, detail: needs, tone: rivals.length > 1 ? 'warn' : 'calm' };
   const isBroken = own.proposal.seq === brokenSeq;
   if (![...own.phases.values()].includes('committed'))
     return {
-      text: `${String(signed)} signed`,
+      text: `${signed} signed`,
       detail: 'enough; they now commit',
       tone: isBroken ? 'bad' : 'calm',
     };
   if (isBroken) return { text: 'committed', detail: 'and so is its rival', tone: 'bad' };
-  return { text: 'committed', detail: `${String(signed)} signed`, tone: 'good' };
+  return { text: 'committed', detail: `${signed} signed`, tone: 'good' };
 }

@@ -58,7 +58,7 @@ export interface StoreRun {
 }
 
 export function nodeIds(count: number): string[] {
-  return Array.from({ length: count }, (_, i) => `s${String(i + 1)}`);
+  return Array.from({ length: count }, (_, i) => `s${i + 1}`);
 }
 
 /** Runs a store with links of 5 ms between all nodes. It has clients only when the test asks for them. */
@@ -87,7 +87,7 @@ export function runStore(parts: StoreParts, inputs: readonly Input[] = [], until
     ),
     ...outside.map((id) => make(id, 'quorum-node', id, { group: 'nodes', ...parts.node })),
     ...Array.from({ length: clients }, (_, i) =>
-      make(`c${String(i + 1)}`, 'store-client', 'clients', { to: 'nodes', ...parts.client }),
+      make(`c${i + 1}`, 'store-client', 'clients', { to: 'nodes', ...parts.client }),
     ),
     caller,
   ];

@@ -26,7 +26,7 @@ export type ClusterParts = {
 
 /** The ids of so many servers. */
 export function serverIds(count: number): string[] {
-  return Array.from({ length: count }, (_, index) => `s${String(index + 1)}`);
+  return Array.from({ length: count }, (_, index) => `s${index + 1}`);
 }
 
 export function clusterModel(parts: ClusterParts): Model {
@@ -46,7 +46,7 @@ export function clusterModel(parts: ClusterParts): Model {
       }),
     ),
     ...Array.from({ length: clients }, (_, index) =>
-      node(`c${String(index + 1)}`, 'raft-client', 'clients', true, { to: 'servers', ...parts.client }),
+      node(`c${index + 1}`, 'raft-client', 'clients', true, { to: 'servers', ...parts.client }),
     ),
   ];
   const links = mesh(

@@ -66,7 +66,7 @@ export function scheduleOf(seed: number, untilMs: number): Schedule {
     const fromMs = Math.floor(chance() * untilMs);
     const toMs = Math.min(untilMs, fromMs + 50 + Math.floor(chance() * 900));
     const values = args.filter((arg) => arg !== undefined);
-    inputs.push({ ...during(fromMs, toMs, action, target, ...values), id: `f${String(count)}` });
+    inputs.push({ ...during(fromMs, toMs, action, target, ...values), id: `f${count}` });
   }
   const reads = one(chance, ['log', 'readIndex']);
   return {

@@ -35,7 +35,7 @@ export interface GroupParts {
 }
 
 export function databaseIds(count: number): string[] {
-  return Array.from({ length: count }, (_, i) => `db${String(i + 1)}`);
+  return Array.from({ length: count }, (_, i) => `db${i + 1}`);
 }
 
 function make(id: string, kindName: string, group: string, params: Values): ModelNode {

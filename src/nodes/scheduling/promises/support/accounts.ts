@@ -64,7 +64,7 @@ export function totalsOf(accounts: readonly Account[]): Totals {
 }
 
 function keyOf({ job }: Account, due: number): string {
-  return `${job.name} ${String(due)}`;
+  return `${job.name} ${due}`;
 }
 
 function lose(all: Accounts, world: SeenWorld, account: Account, due: number, why: string): void {

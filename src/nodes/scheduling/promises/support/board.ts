@@ -25,7 +25,7 @@ const WORSE: readonly Fate[] = [
 function whenText(job: Job): string {
   if ('dailyAt' in job) return `daily ${timeText(job.dailyAt)}`;
   if (job.every === 60) return 'hourly';
-  return job.every === 1 ? 'every minute' : `every ${String(job.every)} min`;
+  return job.every === 1 ? 'every minute' : `every ${job.every} min`;
 }
 
 function cellsOf(accounts: readonly Account[], instants: number[], now: number): ScheduleRow['cells'] {

@@ -53,7 +53,7 @@ function bulkheadIn({ sim }: PlannedRun): BulkheadState {
 
 /** The end of each request with its time, in order. */
 const ends = ({ told }: PlannedRun) =>
-  [...told].sort((a, b) => a.ask - b.ask).map(({ status, atMs }) => `${status} ${String(atMs)}`);
+  [...told].sort((a, b) => a.ask - b.ask).map(({ status, atMs }) => `${status} ${atMs}`);
 
 describe('a bulkhead', () => {
   it('[BH1] [BH3] lets two calls out at once and refuses the third, at once', () => {

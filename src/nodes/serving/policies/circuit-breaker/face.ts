@@ -24,13 +24,13 @@ export function breakerFace(
   return {
     chip: { text: title.toLowerCase(), tone: MODE_TONES[view.mode] },
     slots: {
-      label: `last calls: ${String(view.failed)} of ${String(view.calls)} failed`,
+      label: `last calls: ${view.failed} of ${view.calls} failed`,
       tones: shown.map((slot) => TONES[slot]),
       hidden: view.slots.length - shown.length,
     },
     meter: {
       label: 'failures',
-      text: `${String(percent)} %`,
+      text: `${percent} %`,
       ratio: view.failureRatio,
       tone: view.failureRatio > 0 ? 'bad' : 'calm',
     },

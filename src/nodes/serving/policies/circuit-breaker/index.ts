@@ -98,7 +98,7 @@ export const policy = definePolicy({
     const { ignored, change } = countResult(breaker, attempt.memo, !isGood(status), tookUs, ctx.nowUs);
     if (before) ctx.step(sayResult, { breaker, before, ignored, change, to: attempt.to, status, tookUs });
     if (ignored)
-      ctx.log(`call ${String(attempt.call)} does not count: sent before the last mode change`, {
+      ctx.log(`call ${attempt.call} does not count: sent before the last mode change`, {
         detail: true,
       });
     show(ctx, state, change);

@@ -22,7 +22,7 @@ export const TIMER_EVENTS = {
 };
 
 function percent(ratio: number): string {
-  return `${String(Math.round(1000 * ratio) / 10)} %`;
+  return `${Math.round(1000 * ratio) / 10} %`;
 }
 
 /** A timer or a user has changed the mode. */
@@ -113,7 +113,7 @@ function trial({ breaker, before, change, to }: Result, nodes: readonly SeenNode
   if (view.mode === 'halfOpen') {
     const kind =
       halfOpenRule === 'rates' ? 'results that it needs to decide' : 'successes that it needs to close';
-    return { says: `The breaker has ${String(view.calls)} of the ${needed} ${kind}.` };
+    return { says: `The breaker has ${view.calls} of the ${needed} ${kind}.` };
   }
   if (view.mode === 'closed')
     return {
@@ -121,8 +121,8 @@ function trial({ breaker, before, change, to }: Result, nodes: readonly SeenNode
     };
   const share =
     change?.guard === 'tooManySlowCalls'
-      ? `${String(view.slow)} of ${String(view.calls)} were slow`
-      : `${String(view.failed)} of ${String(view.calls)} failed`;
+      ? `${view.slow} of ${view.calls} were slow`
+      : `${view.failed} of ${view.calls} failed`;
   const down = downAmong([to], nodes);
   return {
     says: `${halfOpenRule === 'rates' ? `${share}, so the` : 'The'} breaker opens again for ${lasting(openTimeUs)}.${down && ` ${down}: restart it to end this cycle.`}`,
@@ -168,7 +168,7 @@ function tallyOf(
     return { has: `That makes ${counted(bad, 'failure')} in a row`, limit: String(settings.failuresInARow) };
   const ratio = percent(bySlow ? settings.slowRatio : settings.failureRatio);
   return {
-    has: `${String(bad)} of the last ${String(view.calls)} ${bySlow ? 'were slow' : 'failed'}: ${percent(bad / view.calls)}`,
+    has: `${bad} of the last ${view.calls} ${bySlow ? 'were slow' : 'failed'}: ${percent(bad / view.calls)}`,
     limit: settings.threshold === 'above' ? `over ${ratio}` : ratio,
   };
 }

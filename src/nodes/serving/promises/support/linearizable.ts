@@ -64,10 +64,8 @@ export function linearizability(id: string, clients: KindName<{ durable: ClientH
     },
     blames,
     says: ({ checked, full, broken }) => {
-      const upTo = full ? `, as far as ${String(MOST_OPERATIONS)} of a key` : '';
-      return broken === ''
-        ? `Operations checked: ${String(checked)}${upTo}. One order explains them.`
-        : broken;
+      const upTo = full ? `, as far as ${MOST_OPERATIONS} of a key` : '';
+      return broken === '' ? `Operations checked: ${checked}${upTo}. One order explains them.` : broken;
     },
   });
 }

@@ -33,7 +33,7 @@ export function tableOf(all: readonly Measures[], missing: ReadonlyMap<string, n
   const lossOf = ({ database }: Measures): MatrixCell => {
     const coins = missing.get(database) ?? 0;
     return {
-      text: coins < 0 ? `${String(-coins)} extra` : String(coins),
+      text: coins < 0 ? `${-coins} extra` : String(coins),
       tone: coins === 0 ? 'muted' : 'bad',
     };
   };
