@@ -154,12 +154,11 @@ const gauge = (help: string, better: MetricSpec['better'], unit = 'items'): Metr
   better,
 });
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: STAGE,
   title: 'Stage',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: stageParams,
   metrics: {
     buffered: gauge('items in the buffer', 'less'),

@@ -302,8 +302,6 @@ function onMembers(ctx: BalancerContext, state: BalancerNodeState): void {
   callNext(ctx, state);
 }
 
-export const policies = [breakerPolicy, timeoutPolicy];
-
 function isHealthy({ candidates, health }: Fleet, server: string): boolean {
   return candidates.some(({ id }, i) => id === server && health[i].mode === 'healthy');
 }
@@ -312,6 +310,7 @@ export const kind = defineNodeKind({
   kind: BALANCER,
   title: 'Load balancer',
   glyph: 'balancer',
+  policies: [breakerPolicy, timeoutPolicy],
   params: balancerParams,
   metrics: balancerMetrics,
   expects: { answers: { lookup: 'instances' } },

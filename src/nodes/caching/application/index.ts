@@ -77,12 +77,11 @@ function face(state: ApplicationState, params: ApplicationContext['params']): Fa
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: APPLICATION,
   title: 'Application',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: applicationParams,
   metrics: {
     readTimeMs: {

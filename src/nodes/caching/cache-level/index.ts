@@ -91,12 +91,11 @@ function face({ level }: CacheLevelState, params: LevelContext['params']): Face 
 /** Copies shown by the inspector. */
 const SHOWN = 20;
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: CACHE_LEVEL,
   title: 'Cache level',
   glyph: 'cache',
+  policies: [timeoutPolicy],
   params: cacheLevelParams,
   metrics: {
     lookups: { type: 'counter', unit: 'reads', help: 'reads that arrived at this level', better: 'neither' },

@@ -124,12 +124,11 @@ function onParams(ctx: CacheContext, state: CacheNodeState): void {
   showFill(ctx, state);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: CACHE,
   title: 'Cache',
   glyph: 'cache',
+  policies: [timeoutPolicy],
   params: cacheParams,
   metrics: cacheMetrics,
   boot,

@@ -168,12 +168,11 @@ function face(state: CrowdState): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: CHAT_CROWD,
   title: 'Crowd',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   params: crowdParams,
   metrics: {
     offline: {

@@ -105,12 +105,11 @@ function onMessage(ctx: DevicesContext, state: DevicesState, message: Received<C
     for (const device of state.sessions.keys()) if (isConnected(device)) hangUp(ctx, state, device);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: CHAT_DEVICES,
   title: 'Chat devices',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: devicesParams,
   metrics: {

@@ -149,12 +149,11 @@ function face(state: GatewayState, { backlog, handshakesPerSec }: GatewayContext
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: CHAT_GATEWAY,
   title: 'Chat gateway',
   glyph: 'gateway',
+  policies: [timeoutPolicy],
   params: gatewayParams,
   metrics: {
     arrivals: { type: 'counter', unit: 'attempts', help: 'attempts to connect', better: 'neither' },

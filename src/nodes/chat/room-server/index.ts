@@ -116,12 +116,11 @@ function whileGone({ gone, nodes }: Absence): string | null {
   return owners.length > 0 ? `now ${listed(owners)}` : null;
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: ROOM_SERVER,
   title: 'Room server',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params,
   metrics: {
     numbered: { type: 'counter', unit: 'messages', help: 'messages numbered and stored', better: 'neither' },

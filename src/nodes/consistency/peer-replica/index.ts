@@ -196,8 +196,6 @@ function inspect({ durable, held, waiting }: PeerReplicaState): Plain {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
   ({ type: 'counter', unit, help, better }) as const;
 
@@ -205,6 +203,7 @@ export const kind = defineNodeKind({
   kind: PEER_REPLICA,
   title: 'Replica',
   glyph: 'database',
+  policies: [timeoutPolicy],
   params: peerReplicaParams,
   metrics: {
     served: counter('requests', 'reads and writes served', 'more'),

@@ -246,8 +246,6 @@ const picture: Picture<Anomalies, Pick<RoamingClientState, 'durable'>, ClientCon
   }),
 };
 
-export const policies = [timeoutPolicy];
-
 const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
   ({ type: 'counter', unit, help, better }) as const;
 
@@ -255,6 +253,7 @@ export const kind = defineNodeKind({
   kind: ROAMING_CLIENT,
   title: 'Roaming clients',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: roamingClientParams,
   metrics: {

@@ -114,12 +114,11 @@ const beliefs: Picture<Beliefs, GatewayState, GatewayParams> = {
   },
 };
 
-export const policies = [breakerPolicy, timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: API_GATEWAY,
   title: 'API gateway',
   glyph: 'gateway',
+  policies: [breakerPolicy, timeoutPolicy],
   params: gatewayParams,
   metrics: gatewayMetrics,
   boot: (ctx: GatewayContext) => start(ctx, { stream: `${ctx.id} ${ctx.nowUs}`, made: 0, records: [] }),

@@ -181,12 +181,11 @@ const exchanges: Picture<Exchanges, ClientState, ClientParams> = {
     ),
 };
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: TOKEN_CLIENT,
   title: 'Users with tokens',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: clientParams,
   metrics: {

@@ -341,8 +341,6 @@ function face(state: AggregateServiceState): Face {
 /** Accounts in memory shown by the inspector. */
 const ACCOUNTS_SHOWN = 12;
 
-export const policies = [timeoutPolicy];
-
 /** The versions of the accounts in memory. */
 const picture: Picture<EventStream, AggregateServiceState> = {
   name: 'event-stream',
@@ -356,6 +354,7 @@ export const kind = defineNodeKind({
   kind: AGGREGATE_SERVICE,
   title: 'Aggregate service',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: aggregateServiceParams,
   metrics: aggregateServiceMetrics,
   boot,

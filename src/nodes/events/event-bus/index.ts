@@ -216,12 +216,11 @@ function onParams(ctx: BusContext, state: EventBusState): void {
   for (const [to, subscription] of state.durable.subscriptions) handOut(ctx, state, to, subscription);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: EVENT_BUS,
   title: 'Event bus',
   glyph: 'queue',
+  policies: [timeoutPolicy],
   params: eventBusParams,
   metrics: {
     published: {

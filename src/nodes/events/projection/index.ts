@@ -184,8 +184,6 @@ function face(
 /** Balances shown by the inspector. */
 const ACCOUNTS_SHOWN = 12;
 
-export const policies = [timeoutPolicy];
-
 const picture: Picture<EventStream, Pick<ProjectionState, 'durable'>> = {
   name: 'event-stream',
   draw: ({ durable: { balances } }) => ({
@@ -198,6 +196,7 @@ export const kind = defineNodeKind({
   kind: PROJECTION,
   title: 'Projection',
   glyph: 'cache',
+  policies: [timeoutPolicy],
   params: projectionParams,
   metrics: {
     lag: {

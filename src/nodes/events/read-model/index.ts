@@ -205,8 +205,6 @@ function endRebuild(ctx: ModelContext, { durable }: ReadModelState): void {
   ctx.log(`${ctx.id} is rebuilt: ${counted(durable.model.taken, 'event')}`);
 }
 
-export const policies = [timeoutPolicy];
-
 const picture: Picture<EventStream, Pick<ReadModelState, 'durable'>> = {
   name: 'event-stream',
   draw: ({ durable }) => ({ role: 'reader', versions: versionsOf(durable) }),
@@ -216,6 +214,7 @@ export const kind = defineNodeKind({
   kind: READ_MODEL,
   title: 'Read model',
   glyph: 'cache',
+  policies: [timeoutPolicy],
   params: readModelParams,
   metrics: readModelMetrics,
   boot,

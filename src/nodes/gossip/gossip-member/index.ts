@@ -113,12 +113,11 @@ function noteMeaning(note: Received<GossipMessages>): NoteMeaning {
   return isGossip(note) && 'probe' in note.body && note.body.news.length === 1 ? 'beat' : 'news';
 }
 
-export const policies = [timeout];
-
 export const kind = defineNodeKind({
   kind: GOSSIP_MEMBER,
   title: 'Gossip member',
   glyph: 'server',
+  policies: [timeout],
   params: memberParams,
   metrics,
   runMetrics,

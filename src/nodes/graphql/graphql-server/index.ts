@@ -110,12 +110,11 @@ function explains({ state, params, it, isGone, count }: Trouble<ServerState, Ser
   return `${needs} per request fill the pool of {me}, so all pages wait`;
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: GRAPHQL_SERVER,
   title: 'GraphQL server',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: serverParams,
   metrics: {
     sqlQueries: { type: 'counter', unit: 'queries', help: 'SQL queries sent', better: 'less' },

@@ -152,12 +152,11 @@ function onParams(ctx: CheckedContext, state: CheckedServiceState): void {
   if (state.process === 'running') goOn(ctx, state);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: CHECKED_SERVICE,
   title: 'Service',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: checkedServiceParams,
   metrics: {
     ...stationMetrics,

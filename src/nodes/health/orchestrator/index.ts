@@ -234,12 +234,11 @@ function machinesOf({ watched }: OrchestratorState): MachineView[] {
   }));
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: ORCHESTRATOR,
   title: 'Orchestrator',
   glyph: 'gateway',
+  policies: [timeoutPolicy],
   params: orchestratorParams,
   metrics: {
     readyServers: {

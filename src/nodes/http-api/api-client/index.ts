@@ -105,12 +105,11 @@ function counter(unit: string, help: string, better: MetricSpec['better'] = 'les
   return { type: 'counter', unit, help, better };
 }
 
-export const policies = [retryPolicy, breakerPolicy, timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: API_CLIENT,
   title: 'API client',
   glyph: 'clients',
+  policies: [retryPolicy, breakerPolicy, timeoutPolicy],
   isSource: true,
   params: clientParams,
   metrics: {

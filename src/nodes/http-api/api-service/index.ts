@@ -173,12 +173,11 @@ function counter(unit: string, help: string, better: MetricSpec['better'] = 'les
   return { type: 'counter', unit, help, better };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: API_SERVICE,
   title: 'API',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: apiParams,
   metrics: {
     rowsListed: counter('rows', 'rows that the database has read for pages'),

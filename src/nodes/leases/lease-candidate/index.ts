@@ -182,12 +182,11 @@ function face(
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: LEASE_CANDIDATE,
   title: 'Candidate',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: candidateParams,
   metrics: {
     ...leaseMetrics,

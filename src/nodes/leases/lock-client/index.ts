@@ -221,12 +221,11 @@ function onParams(ctx: ClientContext, state: LockClientState): void {
   if (state.phase === 'stopped' && ctx.trafficFactor > 0) begin(ctx, state);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: LOCK_CLIENT,
   title: 'Lock client',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: lockClientParams,
   metrics: {

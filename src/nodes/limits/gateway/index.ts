@@ -243,12 +243,11 @@ function face(
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: GATEWAY,
   title: 'Gateway',
   glyph: 'gateway',
+  policies: [timeoutPolicy],
   params: gatewayParams,
   metrics: {
     letIn: { type: 'counter', unit: 'requests', help: 'requests forwarded', better: 'neither' },

@@ -110,12 +110,11 @@ function chipOf({ durable, hasFailed }: DeskState, hasOutbox: boolean): Face['ch
   return { text: hasOutbox ? 'has an outbox' : 'answers at once', tone: 'muted' };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: ORDER_DESK,
   title: 'Order desk',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: deskParams,
   metrics: {
     accepted: { type: 'counter', unit: 'orders', help: 'orders answered with 202 Accepted', better: 'more' },

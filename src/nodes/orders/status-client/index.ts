@@ -131,12 +131,11 @@ function noteStatus(
   }
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: STATUS_CLIENT,
   title: 'Clients with orders',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: statusClientParams,
   metrics: statusClientMetrics,

@@ -143,12 +143,11 @@ function face({ hand, note }: PublishingState, { events }: ServiceContext['param
   };
 }
 
-export const policies = [retryPolicy, timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: PUBLISHING_SERVICE,
   title: 'Service',
   glyph: 'service',
+  policies: [retryPolicy, timeoutPolicy],
   params: publishingParams,
   metrics: {
     inHand: { type: 'gauge', of: 'memory', unit: 'changes', help: 'changes in progress', better: 'less' },

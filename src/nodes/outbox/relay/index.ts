@@ -111,12 +111,11 @@ function face({ hand }: RelayState, { reads }: RelayContext['params']): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: RELAY,
   title: 'Relay',
   glyph: 'gateway',
+  policies: [timeoutPolicy],
   params: relayParams,
   metrics: {
     published: {

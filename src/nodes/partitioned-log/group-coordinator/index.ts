@@ -287,12 +287,11 @@ function replay(ctx: CoordinatorContext, state: CoordinatorState, arg: string): 
   return null;
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: GROUP_COORDINATOR,
   title: 'Group coordinator',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: coordinatorParams,
   metrics,
   boot,

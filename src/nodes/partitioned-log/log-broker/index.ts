@@ -154,12 +154,11 @@ function cleanUp(ctx: BrokerContext, { durable }: BrokerState, place: number): v
   }
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: LOG_BROKER,
   title: 'Broker',
   glyph: 'queue',
+  policies: [timeoutPolicy],
   params: brokerParams,
   metrics,
   boot,

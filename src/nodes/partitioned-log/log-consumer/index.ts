@@ -154,12 +154,11 @@ const picture: Picture<TopicPartitions, LogConsumerState> = {
   }),
 };
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: LOG_CONSUMER,
   title: 'Consumer',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: logConsumerParams,
   metrics: {
     handled: { type: 'counter', unit: 'records', help: 'records handled', better: 'more' },

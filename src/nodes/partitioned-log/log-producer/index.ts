@@ -178,12 +178,11 @@ function face({ durable: { open } }: ProducerState, { acks }: ProducerContext['p
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: LOG_PRODUCER,
   title: 'Producers',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: producerParams,
   metrics: {

@@ -207,12 +207,11 @@ function face({ underway }: OrderClientState, { users }: ClientContext['params']
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'order-client',
   title: 'Paying clients',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: orderClientParams,
   metrics: {

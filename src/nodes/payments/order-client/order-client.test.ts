@@ -5,7 +5,7 @@ import type { Message } from '../../../kernel/message';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { during, MS, tinyKind, tinyRun } from '../../../kernel/testing/tiny';
 import type { Payment, PaymentCode } from '../messages';
-import { kind, policies } from './index';
+import { kind } from './index';
 
 type Seen = Payment & {
   atMs: number;
@@ -31,7 +31,7 @@ function buy(codes: readonly (PaymentCode | 0)[], params = {}, inputs: readonly 
   const client = { kind, params: { ...one, backoff: 'fixed', baseMs: 50, attempts: 4, ...params } };
   const stop = during(1500, 60_000, 'spike', 'client', 0);
   const nodes = { client, pay: scripted(codes, seen) };
-  const { sim } = tinyRun({ nodes, policies }, [...inputs, stop], 10_000);
+  const { sim } = tinyRun({ nodes, policies: kind.policies }, [...inputs, stop], 10_000);
   expect(conservationProblems(sim)).toEqual([]);
   const ends = ['completed', 'rejected', 'timedOut', 'failed', 'lost'] as const;
   return { seen, ended: ends.filter((end) => counted(sim, `client.requests.${end}`) > 0) };

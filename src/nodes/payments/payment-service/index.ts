@@ -260,12 +260,11 @@ const WITHOUT_CLOCK: Readonly<Record<ServiceContext['params']['keys'], Unaffecte
   ledger: { skew: 'uses the clock of the ledger for the age of keys' },
 };
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'payment-service',
   title: 'Payment service',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: paymentServiceParams,
   metrics: {
     underway: { type: 'gauge', of: 'memory', unit: 'payments', help: 'payments in progress', better: 'less' },

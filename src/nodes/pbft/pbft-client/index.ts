@@ -189,12 +189,11 @@ const answers: Picture<
 
 const REQUESTS_LISTED = 8;
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: PBFT_CLIENT,
   title: 'PBFT client',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params,
   metrics: {

@@ -50,12 +50,11 @@ function onTimer(ctx: RouterContext, state: HashRouterState, timer: Timer): void
   rearrange(ctx, state);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: HASH_ROUTER,
   title: 'Hash router',
   glyph: 'balancer',
+  policies: [timeoutPolicy],
   params: hashRouterParams,
   metrics: {
     inFlight: {

@@ -233,12 +233,11 @@ function face({ durable }: BrokerState): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: BROKER,
   title: 'Broker',
   glyph: 'queue',
+  policies: [timeoutPolicy],
   params: brokerParams,
   metrics: brokerMetrics,
   boot,

@@ -202,8 +202,6 @@ function face(
   };
 }
 
-export const policies = [timeoutPolicy];
-
 const WHILE_AWAY = {
   ephemeral: 'nothing is kept for {me}: its subscription is ephemeral',
   durable: '{me} itself loses nothing: its subscription is durable',
@@ -214,6 +212,7 @@ export const kind = defineNodeKind({
   kind: SUBSCRIBER,
   title: 'Subscriber',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: subscriberParams,
   metrics: {
     ...stationMetrics,

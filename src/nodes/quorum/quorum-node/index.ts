@@ -152,8 +152,6 @@ function onWork(ctx: QuorumContext, state: QuorumNodeState): void {
   else noteOwnRepair(ctx, state, operation);
 }
 
-export const policies = [timeoutPolicy];
-
 const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
   ({ type: 'counter', unit, help, better }) as const;
 
@@ -161,6 +159,7 @@ export const kind = defineNodeKind({
   kind: QUORUM_NODE,
   title: 'Quorum node',
   glyph: 'database',
+  policies: [timeoutPolicy],
   params: quorumNodeParams,
   metrics: {
     coordinated: counter('requests', 'reads and writes coordinated by this node', 'more'),

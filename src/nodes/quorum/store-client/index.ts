@@ -267,8 +267,6 @@ function freely({ script }: StoreContext['params']): boolean {
   return script === 0;
 }
 
-export const policies = [timeoutPolicy];
-
 const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
   ({ type: 'counter', unit, help, better }) as const;
 
@@ -276,6 +274,7 @@ export const kind = defineNodeKind({
   kind: STORE_CLIENT,
   title: 'Store client',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: storeClientParams,
   metrics: {

@@ -210,12 +210,11 @@ function asks(kind: Operation['kind']) {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: RAFT_CLIENT,
   title: 'Client of a cluster',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: raftClientParams,
   metrics: {

@@ -297,12 +297,11 @@ function replace(ctx: WitnessContext, state: WitnessState, lost: string): void {
   if (isPrimary || state.mode === 'leaderless') failOver(ctx, state, 'handOver', FOR_CHECKS);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'failover-witness',
   title: 'Witness',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: witnessParams,
   boot: (ctx) => create(ctx, { term: 1, primary: ctx.places(ctx.params.replicas)[0] }),
   restart: (ctx, durable) => create(ctx, durable as WitnessState['durable']),

@@ -172,12 +172,11 @@ function face(state: NameServiceState): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: NAME_SERVICE,
   title: 'Name service',
   glyph: 'balancer',
+  policies: [timeoutPolicy],
   params,
   metrics: {
     lookups: {

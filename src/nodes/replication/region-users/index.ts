@@ -145,12 +145,11 @@ function face(state: RegionUsersState): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: REGION_USERS,
   title: 'Users',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params,
   metrics: {

@@ -179,13 +179,12 @@ function noteMeaning(note: Received<ReplicationMessages>): NoteMeaning {
   return note.type === 'regionStatus' || note.type === 'regionLost' ? 'news' : database.noteMeaning(note);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: REGION,
   data: { store: 'together' },
   title: 'Region',
   glyph: 'database',
+  policies: [timeoutPolicy],
   params: regionParams,
   metrics: regionMetrics,
   runMetrics: replicaRunMetrics,

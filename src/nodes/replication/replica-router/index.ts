@@ -198,14 +198,13 @@ function face({ lead, note: problem }: ReplicaRouterState): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 const reads = { type: 'counter', unit: 'reads' } as const;
 
 export const kind = defineNodeKind({
   kind: 'replica-router',
   title: 'Application server',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: replicaRouterParams,
   metrics: {
     inFlight: {

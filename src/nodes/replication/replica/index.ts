@@ -35,13 +35,12 @@ export type {
 } from '../messages';
 export type { ReplicaDisk, ReplicaState } from './state';
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: REPLICA,
   data: { store: 'together' },
   title: 'Replicated database',
   glyph: 'database',
+  policies: [timeoutPolicy],
   params: replicaParams,
   metrics: replicaMetrics,
   runMetrics: replicaRunMetrics,

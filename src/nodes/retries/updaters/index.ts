@@ -161,12 +161,11 @@ function face(state: UpdatersState, params: UpdatersContext['params']): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: UPDATERS,
   title: 'Updaters',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: updatersParams,
   metrics: {

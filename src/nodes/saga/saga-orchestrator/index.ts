@@ -281,12 +281,11 @@ function onTimer(ctx: OrchestratorContext, { sagas }: OrchestratorState, timer: 
   send(ctx, saga, { step, undo });
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: SAGA_ORCHESTRATOR,
   title: 'Orchestrator',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: orchestratorParams,
   metrics: orchestratorMetrics,
   boot,

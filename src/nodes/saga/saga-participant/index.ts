@@ -220,12 +220,11 @@ function onParams(ctx: ParticipantContext, state: ParticipantState): void {
   goOn(ctx, state);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: SAGA_PARTICIPANT,
   title: 'Participant',
   glyph: 'database',
+  policies: [timeoutPolicy],
   params: participantParams,
   metrics: participantMetrics,
   boot,

@@ -280,12 +280,11 @@ function face(state: ScalerState, params: ScalerContext['params']): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'autoscaler',
   title: 'Autoscaler',
   glyph: 'balancer',
+  policies: [timeoutPolicy],
   params: autoscalerParams,
   metrics: {
     consumers: {

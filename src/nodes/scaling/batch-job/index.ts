@@ -194,12 +194,11 @@ function progressOf({ run, done, servers, isDue }: SystemState): string {
   return counted(servers, 'server');
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: BATCH_JOB,
   title: 'Batch job',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: batchJobParams,
   metrics: {
     ...figuresOf('first'),

@@ -150,12 +150,11 @@ function figuresOf(where: string): readonly MetricSpec[] {
   ];
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'session-clients',
   title: 'Clients with sessions',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params: sessionClientsParams,
   metrics: {

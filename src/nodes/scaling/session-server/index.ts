@@ -218,12 +218,11 @@ function face({ station, sessions }: SessionServerState, params: ServerContext['
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'session-server',
   title: 'Server with sessions',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: sessionServerParams,
   metrics: {
     ...stationMetrics,

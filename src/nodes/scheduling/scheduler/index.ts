@@ -125,12 +125,11 @@ function face({ leasing, launches }: SchedulerState): Face {
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: SCHEDULER,
   title: 'Scheduler',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: schedulerParams,
   metrics: {
     ...leaseMetrics,

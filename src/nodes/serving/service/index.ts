@@ -138,13 +138,12 @@ function onParams(ctx: ServiceContext, state: ServiceState): void {
   useRegistries(ctx, state);
 }
 
-export const policies = [breakerPolicy, bulkheadPolicy, ...callingPolicies];
-
 export const kind = defineNodeKind({
   kind: SERVICE,
   data: dataWay,
   title: 'Service',
   glyph: 'service',
+  policies: [breakerPolicy, bulkheadPolicy, ...callingPolicies],
   params: serviceParams,
   metrics: serviceMetrics,
   boot,

@@ -254,12 +254,11 @@ function face(state: SourceState, params: SourceContext['params']): Face {
   };
 }
 
-export const policies = callingPolicies;
-
 export const kind = defineNodeKind({
   kind: TRAFFIC_SOURCE,
   title: 'Clients',
   glyph: 'clients',
+  policies: callingPolicies,
   isSource: true,
   params: sourceParams,
   metrics: {

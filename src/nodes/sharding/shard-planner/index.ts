@@ -150,12 +150,11 @@ function onMembers(ctx: PlannerContext, state: PlannerState): void {
   goOn(ctx, state);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: SHARD_PLANNER,
   title: 'Shard planner',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params: plannerParams,
   metrics: plannerMetrics,
   boot,

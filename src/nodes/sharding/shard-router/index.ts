@@ -82,12 +82,11 @@ function counter(unit: string, help: string, better: MetricSpec['better']): Metr
   return { type: 'counter', unit, help, better };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'shard-router',
   title: 'Shard router',
   glyph: 'balancer',
+  policies: [timeoutPolicy],
   params: shardRouterParams,
   metrics: {
     inFlight: {

@@ -100,13 +100,12 @@ function onOutcome(ctx: Ctx, _state: FeedStoreState, end: Ended<SocialMessages>)
   else ctx.reply(read, 'failed');
 }
 
-export const policies = [timeout];
-
 export const kind = defineNodeKind({
   kind: FEED_STORE,
   data: { store: 'together' },
   title: 'Feed store',
   glyph: 'cache',
+  policies: [timeout],
   params,
   metrics: {
     ...stationMetrics,

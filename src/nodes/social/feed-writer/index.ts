@@ -176,12 +176,11 @@ function face({ durable: { backlog }, isLate }: FeedWriterState): Face {
   };
 }
 
-export const policies = [timeout];
-
 export const kind = defineNodeKind({
   kind: FEED_WRITER,
   title: 'Feed writer',
   glyph: 'queue',
+  policies: [timeout],
   params,
   metrics: feedWriterMetrics,
   runMetrics: feedWriterRunMetrics,

@@ -53,13 +53,12 @@ function onWork(ctx: PostContext, state: PostStoreState, work: Work): void {
   serveNext(ctx, state.station);
 }
 
-export const policies = [timeout];
-
 export const kind = defineNodeKind({
   kind: POST_STORE,
   data: { store: 'alone' },
   title: 'Post store',
   glyph: 'service',
+  policies: [timeout],
   params: postStoreParams,
   metrics: postStoreMetrics,
   runMetrics: postStoreRunMetrics,

@@ -92,12 +92,11 @@ function onOutcome(ctx: FrontContext, state: FrontState, end: Ended<ShardMessage
   ctx.reply(job.message, 'completed', answer);
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: STORE_FRONT,
   title: 'Front of a database',
   glyph: 'database',
+  policies: [timeoutPolicy],
   params: frontParams,
   metrics: {
     writeCalls: {

@@ -189,12 +189,11 @@ const times = Object.fromEntries(
   ),
 );
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: TASK_CLIENT,
   title: 'Application',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params,
   metrics: {

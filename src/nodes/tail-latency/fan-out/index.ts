@@ -193,12 +193,11 @@ const COPIES_METER: Face['meters'][number] = {
   unit: '/s',
 };
 
-export const policies = [hedgePolicy, timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: FAN_OUT,
   title: 'Fan-out',
   glyph: 'gateway',
+  policies: [hedgePolicy, timeoutPolicy],
   params: fanOutParams,
   metrics: {
     responseTimeMs: { type: 'histogram', unit: 'ms', help: 'time until an answer is sent', better: 'less' },

@@ -138,12 +138,11 @@ function showNumbers(ctx: StoreContext, state: StoreState): void {
   ctx.gauge('p99Ms', bucketQuantile(recent, 0.99));
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: METRICS_STORE,
   title: 'Metrics store',
   glyph: 'database',
+  policies: [timeoutPolicy],
   params: storeParams,
   metrics: {
     ...lookupMetrics,

@@ -36,12 +36,11 @@ function waitingIn({ ends, reports, hasRestarted }: StoreState): number[] {
   );
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: TALLY_STORE,
   title: 'Store of counts',
   glyph: 'cache',
+  policies: [timeoutPolicy],
   params,
   runMetrics: {
     votesWaiting: {

@@ -15,12 +15,11 @@ export type DisplayState = { reports: Map<number, Report>; lookedAtUs: number };
 
 const LOOK_US = 250_000;
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: VOTE_DISPLAY,
   title: 'Display',
   glyph: 'server',
+  policies: [timeoutPolicy],
   params,
   metrics: {
     shown: { type: 'gauge', of: 'knowledge', unit: 'votes', help: 'votes on the display', better: 'neither' },

@@ -178,12 +178,11 @@ const closePicture: Picture<TopicPartitions, Pick<IntakeState, 'durable'>> = {
   draw: ({ durable }) => ({ role: 'closer', closed: [...durable.marked] }),
 };
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: VOTE_INTAKE,
   title: 'Vote intake',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params,
   metrics: {
     accepted: { type: 'counter', unit: 'votes', help: 'votes that the log has acknowledged', better: 'more' },

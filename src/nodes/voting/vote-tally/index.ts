@@ -79,12 +79,11 @@ const picture: Picture<TopicPartitions, Pick<TallyState, 'durable'> & Partial<Ta
   }),
 };
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: VOTE_TALLY,
   title: 'Tally',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: tallyParams,
   metrics: {
     read: { type: 'counter', unit: 'records', help: 'records of the log that were handled', better: 'more' },

@@ -97,12 +97,11 @@ function actionOf(attack: Attack): NodeAction<AttackerState, typeof params, WebM
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'attacker',
   title: 'Attacker',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   params,
   boot: (ctx): AttackerState => {
     useTimeout(ctx);

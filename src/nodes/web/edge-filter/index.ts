@@ -37,12 +37,11 @@ function onMessage(ctx: Context<typeof params>, _state: object, message: Message
   ctx.reply(message, 'rejected', sentFor(request, problemResponse(403, 'The request looks like an attack.')));
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'edge-filter',
   title: 'Edge filter',
   glyph: 'gateway',
+  policies: [timeoutPolicy],
   params,
   metrics: {
     honestRefused: {

@@ -87,12 +87,11 @@ function face({ durable }: WebAppState, { csp }: WebAppContext['params']): Face 
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: WEB_APP,
   title: 'Web application',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: webAppParams,
   metrics: {
     'honest.validation': { type: 'counter', unit: 'requests', help: 'honest texts refused', better: 'less' },

@@ -129,12 +129,11 @@ function openOtherSite(ctx: UsersContext, state: WebUsersState, { body }: HttpRe
   );
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: WEB_USERS,
   title: 'Users with browsers',
   glyph: 'clients',
+  policies: [timeoutPolicy],
   isSource: true,
   params,
   metrics: {

@@ -219,12 +219,11 @@ function face({ station, running }: ConsumerState, params: ConsumerContext['para
   };
 }
 
-export const policies = [timeoutPolicy];
-
 export const kind = defineNodeKind({
   kind: 'consumer',
   title: 'Consumer',
   glyph: 'service',
+  policies: [timeoutPolicy],
   params: consumerParams,
   metrics: {
     ...stationMetrics,
