@@ -9,20 +9,20 @@ import { describe, expect, it } from 'vitest';
 const SRC = import.meta.dirname;
 
 /**
- * The allowed imports of each layer. A star stands for any folder, and `types:` allows the import of types only.
+ * The allowed imports of each layer. A star stands for any name, and `types:` allows the import of types only.
  * A folder with an entry of its own has the imports of its layer too.
  */
 const LAYERS: Readonly<Record<string, readonly string[]>> = {
   kernel: [],
   patterns: ['kernel/maths', 'kernel/hash', 'types:kernel'],
   nodes: ['kernel', 'patterns'],
-  scenario: ['kernel', 'nodes'],
+  scenario: ['kernel', 'patterns/reading/*', 'nodes'],
   // Claims read the pictures that promises give, in the types that views read.
   labs: ['types:scenario', 'types:kernel', 'types:nodes/*/shown'],
   run: ['kernel', 'patterns', 'nodes', 'scenario', 'labs'],
   protocol: ['types:kernel', 'types:run', 'types:scenario'],
-  worker: ['run', 'protocol', 'labs', 'scenario', 'kernel'],
-  cli: ['run', 'labs', 'scenario', 'kernel'],
+  worker: ['run', 'protocol', 'labs', 'scenario', 'kernel', 'nodes/tasks'],
+  cli: ['run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
   bench: ['run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
   tools: [],
   // Plugins of the build.
@@ -56,9 +56,8 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // The results of a class are found and tabled by the code of the command line. The worker judges them.
     'scenario/guide-result',
     'scenario/class-table',
-    'scenario/text',
     'labs/first-revisions',
-    'run/class-results',
+    'run/judging/class-results',
     'scenario/first-break',
     // Beats as data.
     'labs/beats',
@@ -72,16 +71,15 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/file',
     'scenario/recording',
     'scenario/checking',
-    'scenario/text',
-    'scenario/json',
+    'patterns/reading/*',
     'scenario/fitted',
     // Outcomes as data and words, and the distribution of seeds, which needs no simulation.
     'scenario/outcome',
-    'run/seeds',
+    'run/searching/seeds',
     // The plan of a sweep, and the meaning of its numbers.
-    'run/sweep-plan',
-    'run/figures',
-    'run/statistics',
+    'run/sweeping/sweep-plan',
+    'run/sweeping/figures',
+    'run/sweeping/statistics',
     'scenario/axis',
     'kernel/params',
     'kernel/time',
@@ -89,9 +87,9 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'patterns/consistent-hashing/search',
     // Two views give the queries and payloads of the shop to the real SQLite and to a real sanitiser.
     'patterns/web-defences/index',
-    'run/log',
+    'run/history/log',
     // Links and files open with the scenario of their version, as on the command line.
-    'run/made-with',
+    'run/history/made-with',
     'types:scenario',
     // The page only uses its address and never runs it.
     'worker/main',

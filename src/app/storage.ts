@@ -3,8 +3,8 @@
  * may have written it. None of this causes an error, and data that cannot be stored lasts at least until the user
  * leaves the page.
  */
+import type { Checked } from '../patterns/reading/checked';
 import { migrate, type Migrations } from '../scenario/migrate';
-import type { Checked } from '../scenario/schema';
 import { ABOUT_STORAGE, notify } from './run/store';
 
 /** The format of data that is stored as JSON. */

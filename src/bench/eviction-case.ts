@@ -3,8 +3,8 @@ import { LRUCache } from 'lru-cache';
 import { sampleZipf, zipfTable } from '../kernel/distributions';
 import { createStreams, streamOffset } from '../kernel/random';
 import { createCache, readOrStore } from '../patterns/cache/index';
-import { drawKeyList } from '../run/key-list';
-import { KeyRace } from '../run/key-race';
+import { drawKeyList } from '../nodes/caching/key-lists/key-list';
+import { KeyRace } from '../nodes/caching/key-lists/key-race';
 import { check, rateOf, sized } from './measure';
 
 const READS = 1_000_000;

@@ -14,7 +14,7 @@ import {
 } from '../kernel/queue';
 import { createStreams, nextExponential, streamOffset } from '../kernel/random';
 import { Simulation } from '../kernel/simulation';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import type { Scenario } from '../scenario/types';
 import { check, increments, rateOf, sized } from './measure';

@@ -1,7 +1,7 @@
 /** A read model is rebuilt from 1,000,000 events, with charts, trace and checkpoints as in the playground. */
 import { nodeOf } from '../kernel/world';
 import type { ReadModelState } from '../nodes/events/read-model/index';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import type { Scenario } from '../scenario/types';
 import { check } from './measure';

@@ -4,7 +4,7 @@
  */
 import { nodeOf } from '../kernel/world';
 import type { PlannerState } from '../nodes/sharding/shard-planner/index';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import type { Scenario } from '../scenario/types';
 import { check } from './measure';

@@ -1,7 +1,7 @@
 /** A sweep of 20 points with 20 seeds each, every run of a minute: several numbers of servers at several rates. */
 import { lab } from '../labs/load-balancing/lab';
-import { Sweeper } from '../run/sweep';
-import { runCount, type SweepPlan } from '../run/sweep-plan';
+import { Sweeper } from '../run/sweeping/sweep';
+import { runCount, type SweepPlan } from '../run/sweeping/sweep-plan';
 import { check, sized } from './measure';
 
 const plan: SweepPlan = {

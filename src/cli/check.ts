@@ -2,7 +2,7 @@ import { loadBeats } from '../labs/beats';
 import { loadClaims } from '../labs/claims';
 import { labEntries, loadLab } from '../labs/index';
 import { judgeBeats } from '../run/beats/judge';
-import { judgeExperiment } from '../run/experiment';
+import { judgeExperiment } from '../run/judging/experiment';
 import { loadParts } from '../scenario/parts';
 import { UsageError } from './usage-error';
 

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { labEntries } from '../labs/index';
 import { wordsOf } from '../labs/words';
 import { lab } from '../labs/load-balancing/lab';
-import type { RunSummary } from '../run/view';
+import type { RunSummary } from '../run/measuring/view';
 import { recordingText } from '../scenario/recording';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
 import { smallMoment } from '../scenario/testing/moments';

@@ -1,8 +1,8 @@
 /** Opens a scenario, a recording or a guide from a file, like the page. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { loadLab } from '../labs/index';
-import { createLog } from '../run/log';
-import { labMadeWith } from '../run/made-with';
+import { createLog } from '../run/history/log';
+import { labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { loadParts } from '../scenario/parts';
 import { placedInFile, readFile, sizeProblem, type FileContent } from '../scenario/file';

@@ -1,8 +1,8 @@
 /** `merge`: joins the lines of the shards of a sweep into the output that one machine would have printed. */
 import { fstatSync, openSync, readSync } from 'node:fs';
-import { Joining, parseShardLine, wholeLine } from '../run/joining';
-import { readJson } from '../scenario/json';
-import { readText } from '../scenario/text';
+import { Joining, parseShardLine, wholeLine } from '../run/sweeping/joining';
+import { readJson } from '../patterns/reading/json';
+import { readText } from '../patterns/reading/text';
 import { UsageError } from './usage-error';
 
 /** The place of a line: its open file, and the position of its first byte. */

@@ -1,6 +1,6 @@
 /** Options that several commands share. */
 import { availableParallelism } from 'node:os';
-import type { Shard } from '../run/joining';
+import type { Shard } from '../run/sweeping/joining';
 import { UsageError } from './usage-error';
 
 const MOST_WORKERS = 256;

@@ -1,8 +1,8 @@
 /** Combines the words of a command with the content of a recording into the run to start. */
 import type { Input } from '../kernel/input';
 import { releasedRevision } from '../labs/index';
-import { currentBranch } from '../run/log';
-import type { SweepPlan } from '../run/sweep-plan';
+import { currentBranch } from '../run/history/log';
+import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import type { Axis } from '../scenario/axis';
 import { buildModel } from '../scenario/build';
 import { readInput } from '../scenario/typed-input';

@@ -1,6 +1,13 @@
 /** The results of a class as a table, and the answers of a guide. */
 import { readFileSync, statSync } from 'node:fs';
-import { CLASS_LIMITS, gather, judgePile, TOO_LARGE, unjudged, type Source } from '../run/class-results';
+import {
+  CLASS_LIMITS,
+  gather,
+  judgePile,
+  TOO_LARGE,
+  unjudged,
+  type Source,
+} from '../run/judging/class-results';
 import { judgeOf } from '../run/judging/at-once';
 import type { KnobValues } from '../scenario/build';
 import { csvOfTables, tableOf, type ClassTable } from '../scenario/class-table';

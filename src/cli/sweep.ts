@@ -1,11 +1,11 @@
 /** `sweep`: the same run with one or two varied knobs, and many seeds for each point. */
-import { figureOf, figuresOf } from '../run/figures';
-import { markOf, type Shard } from '../run/joining';
-import { shardOf } from '../run/seeds';
-import { checkSweep } from '../run/sweep';
-import { runAt, runCount, seedCount, variedAt, type SweepPlan } from '../run/sweep-plan';
-import { spreadOf } from '../run/statistics';
-import type { RunSummary } from '../run/view';
+import { figureOf, figuresOf } from '../run/sweeping/figures';
+import { markOf, type Shard } from '../run/sweeping/joining';
+import { shardOf } from '../run/searching/seeds';
+import { checkSweep } from '../run/sweeping/sweep';
+import { runAt, runCount, seedCount, variedAt, type SweepPlan } from '../run/sweeping/sweep-plan';
+import { spreadOf } from '../run/sweeping/statistics';
+import type { RunSummary } from '../run/measuring/view';
 import { parseAxis } from '../scenario/axis';
 import type { ChartSpec } from '../scenario/types';
 import { valueIn } from './knobs';

@@ -1,9 +1,9 @@
 /** The threads of a search or a sweep. Each runs this same bundle and answers questions. */
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { Searcher, type Hit, type SearchPlan } from '../run/search';
-import { SeedBook, type Searched, type Seeds } from '../run/seeds';
-import { InOrder, Sweeper, type Spared, type Swept } from '../run/sweep';
-import type { SweepPlan } from '../run/sweep-plan';
+import { Searcher, type Hit, type SearchPlan } from '../run/searching/search';
+import { SeedBook, type Searched, type Seeds } from '../run/searching/seeds';
+import { InOrder, Sweeper, type Spared, type Swept } from '../run/sweeping/sweep';
+import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import { promisesOf } from '../scenario/outcome';
 import { loadParts } from '../scenario/parts';
 

@@ -1,12 +1,12 @@
 /** One run of the command line, with the line that the page shows at its end. */
 import { US_PER_S } from '../kernel/time';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { Sweeper, type Swept } from '../run/sweep';
-import type { SweepPlan } from '../run/sweep-plan';
+import { Sweeper, type Swept } from '../run/sweeping/sweep';
+import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import { tell, Without } from '../run/telling/index';
 import { textOf } from '../run/telling/parts';
-import { summarise } from '../run/view';
+import { summarise } from '../run/measuring/view';
 
 /** The line goes back once, to the newest fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;

@@ -1,8 +1,8 @@
 /** The words in the pictures of logs and copies agree with the metrics of the run. */
 import { expect, it } from 'vitest';
 import { play } from '../run/beats/play';
-import { showInsides } from '../run/insides';
-import { viewOf } from '../run/view';
+import { showInsides } from '../run/cards/insides';
+import { viewOf } from '../run/measuring/view';
 import { beatsOf } from '../scenario/beats';
 import { loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { play } from '../run/beats/play';
 import { gaugeOf } from '../run/beats/figure';
-import { showInsides, type Instrument } from '../run/insides';
-import { viewOf } from '../run/view';
+import { showInsides, type Instrument } from '../run/cards/insides';
+import { viewOf } from '../run/measuring/view';
 import { beatsOf } from '../scenario/beats';
 import { loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';

@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { httpResponseIn } from '../nodes/serving/http';
-import { traceRows } from '../run/rows';
+import { traceRows } from '../run/trace/rows';
 import { tell } from '../run/telling/index';
 import { textOf } from '../run/telling/parts';
-import { viewOf } from '../run/view';
-import { explainWhy } from '../run/why';
+import { viewOf } from '../run/measuring/view';
+import { explainWhy } from '../run/trace/why';
 import type { Lab, RunView } from '../scenario/types';
 import { lab as apiGateway } from './api-gateway/lab';
 import { lab as backpressure } from './backpressure/lab';

@@ -1,8 +1,8 @@
 /** The logs and screens of opened cards agree with the metrics of the run. */
 import { expect, it } from 'vitest';
 import { play } from '../run/beats/play';
-import { showInsides } from '../run/insides';
-import { countOf } from '../run/metrics-of';
+import { showInsides } from '../run/cards/insides';
+import { countOf } from '../run/measuring/metrics-of';
 import { beatsOf } from '../scenario/beats';
 import { loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';

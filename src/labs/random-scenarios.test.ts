@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { RunStopped } from '../kernel/stopped';
 import { US_PER_S } from '../kernel/time';
 import { TooMuch } from '../kernel/too-much';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { eventWords } from '../run/stepping/event-words';
 import { Scout } from '../run/stepping/scout';

@@ -6,7 +6,7 @@ import type { Model } from '../kernel/model';
 import { findInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/time';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { eventWords, triggerWords } from '../run/stepping/event-words';
 import { stepBack, stepThrough, tellStep } from '../run/stepping/index';

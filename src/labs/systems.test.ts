@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
-import { viewOf } from '../run/view';
+import { viewOf } from '../run/measuring/view';
 import { readFile } from '../scenario/file';
 import { problemsOf } from './testing/runs';
 

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import type { Message } from '../kernel/message';
 import { US_PER_S } from '../kernel/time';
-import { victimOf } from '../run/harm-columns';
-import { createLog } from '../run/log';
-import { entryInRing, replayTime } from '../run/past';
+import { victimOf } from '../run/measuring/harm-columns';
+import { createLog } from '../run/history/log';
+import { entryInRing, replayTime } from '../run/history/past';
 import { play } from '../run/beats/play';
 import { replayOf } from '../run/replay/index';
 import type { Caption, Replay } from '../run/replay/story';

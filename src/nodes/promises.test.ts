@@ -4,11 +4,11 @@ import { standings } from '../kernel/invariant';
 import { US_PER_S } from '../kernel/time';
 import { openLab } from '../labs/testing/open-lab';
 import { experimentOf } from '../labs/testing/runs';
-import { createLog } from '../run/log';
-import { PastTrace } from '../run/past';
-import { reasonsOf } from '../run/reasons';
+import { createLog } from '../run/history/log';
+import { PastTrace } from '../run/history/past';
+import { reasonsOf } from '../run/trace/reasons';
 import { Session } from '../run/session';
-import { explainWhy } from '../run/why';
+import { explainWhy } from '../run/trace/why';
 import { experimentSetup } from '../scenario/experiment';
 import type { BreakingExperiment, Breaks } from './testing/breaks';
 

@@ -1,9 +1,9 @@
 /** A frame: what the page draws of a run at one moment. */
 import type { InvariantStanding } from '../kernel/invariant';
-import type { ShownFace } from '../run/faces';
-import type { ShownInsides } from '../run/insides';
-import type { Clip, InputLog } from '../run/log';
-import type { Mark } from '../run/marks';
+import type { ShownFace } from '../run/cards/faces';
+import type { ShownInsides } from '../run/cards/insides';
+import type { Clip, InputLog } from '../run/history/log';
+import type { Mark } from '../run/history/marks';
 import type { Told } from '../run/telling/told';
 import type { Position, RunId } from './messages';
 

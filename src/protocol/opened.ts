@@ -2,7 +2,7 @@
 import type { ClusterWords } from '../kernel/cluster-words';
 import type { Glyph } from '../kernel/contract';
 import type { ParamSpec } from '../kernel/params';
-import type { OfferedAction } from '../run/faces';
+import type { OfferedAction } from '../run/cards/faces';
 
 export interface OpenedNode {
   id: string;

@@ -1,8 +1,8 @@
 /** The requests for the story chart, and for the beats that it shows. Types only. */
-import type { AskedColumns } from '../run/asked-columns';
+import type { AskedColumns } from '../run/measuring/asked-columns';
 import type { BeatAsk, StagedBeat } from '../run/beats/stage';
-import type { ChartData } from '../run/charts';
-import type { HarmAsk, HarmColumns } from '../run/harm-columns';
+import type { ChartData } from '../run/measuring/charts';
+import type { HarmAsk, HarmColumns } from '../run/measuring/harm-columns';
 import type { ChartSpec } from '../scenario/types';
 
 export type { BeatAsk, StagedBeat, Track } from '../run/beats/stage';

@@ -1,7 +1,7 @@
 /** Long runs: hours of simulated time take a bounded amount of memory, and every moment can be reached quickly. */
 import { expect, it, vi } from 'vitest';
 import { US_PER_S } from '../kernel/time';
-import { bytesOf } from './checkpoints';
+import { bytesOf } from './history/checkpoints';
 import { livingBytes } from './testing/memory';
 import { chain, momentOf, openSession, quiet } from './testing/sessions';
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import type { World } from '../kernel/world';
 import { loadLab } from '../labs/index';
-import { bytesOf } from './checkpoints';
+import { bytesOf } from './history/checkpoints';
 import type { Session } from './session';
 import { livingBytes } from './testing/memory';
 import { openSession } from './testing/sessions';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { parseInput } from '../scenario/words';
 import { US_PER_S } from '../kernel/time';
-import { createLog } from './log';
+import { createLog } from './history/log';
 import type { Act, Session } from './session';
 import { balancing, chain, chainActs, logOf, momentOf, openSession, quiet } from './testing/sessions';
 

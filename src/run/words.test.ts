@@ -15,7 +15,7 @@ import {
 } from '../kernel/testing/tiny';
 import type { EntryKind } from '../kernel/trace';
 import { chain, openSession } from './testing/sessions';
-import { traceRows } from './rows';
+import { traceRows } from './trace/rows';
 import { describe, messageName } from './words';
 
 const silence = defineInvariant<{ said: number }>({

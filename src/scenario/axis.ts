@@ -3,7 +3,7 @@
  * `lb.loadFactor=1.1..2:0.1`.
  */
 import type { ParamValue } from '../kernel/params';
-import type { Checked } from './schema';
+import type { Checked } from '../patterns/reading/checked';
 import { parseValue } from './words';
 
 /** A knob and the values that it takes one after the other. */

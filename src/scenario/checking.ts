@@ -2,7 +2,7 @@
  * Shared parts of all checks of external data: pieces of schemas, and sentences that name the problem and its place.
  */
 import * as v from 'valibot';
-import { codeOf, type Path } from './json';
+import { codeOf, type Path } from '../patterns/reading/json';
 
 export const ID_LENGTH = 40;
 /** The deepest allowed nesting of external data. */

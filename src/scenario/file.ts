@@ -1,11 +1,12 @@
 /** Reads a file that a user opens: a scenario, a recording or a guide, saved by any program. Pure. */
+import type { Checked } from '../patterns/reading/checked';
 import { withPlace } from './checking';
 import { checkGuide, type OwnGuide } from './guide-file';
-import { readJson, type Path } from './json';
+import { readJson, type Path } from '../patterns/reading/json';
 import type { Moment } from './moment';
 import { isRecording, readRecording } from './recording';
-import { checkScenario, LIMITS, type Checked } from './schema';
-import { placeIn, readText } from './text';
+import { checkScenario, LIMITS } from './schema';
+import { placeIn, readText } from '../patterns/reading/text';
 import type { Scenario } from './types';
 
 const BYTES_PER_MB = 1_000_000;

@@ -1,5 +1,6 @@
 /** A guide that somebody has made, as it travels in a file or a link. All its fields are checked. */
 import * as v from 'valibot';
+import type { Checked } from '../patterns/reading/checked';
 import {
   between,
   describeIssue,
@@ -14,7 +15,7 @@ import {
 import { stopUs, type Guide, type Stop } from './guide';
 import { migrate } from './migrate';
 import { knobs, MOMENT_LIMITS, revisionText, type Moment } from './moment';
-import { checkScenario, type Checked } from './schema';
+import { checkScenario } from './schema';
 import { parseInput } from './words';
 
 export const GUIDE_VERSION = 1;

@@ -1,5 +1,6 @@
 /** What a visitor has answered in a guide, as the end of a link. It holds no verdict: the run gives that. */
 import * as v from 'valibot';
+import type { Checked } from '../patterns/reading/checked';
 import type { KnobValues } from './build';
 import { describeIssue, listOf, outlawProblem, textOf, wholeBetween } from './checking';
 import type { Guide } from './guide';
@@ -7,7 +8,6 @@ import { GUIDE_LIMITS, type OwnGuide } from './guide-file';
 import { knobs } from './moment';
 import { pack, unpack } from './pack';
 import { digitsOf, guideRevision } from './revision';
-import type { Checked } from './schema';
 
 /** Results of version 1 are the answers alone, and do not name their version. */
 export const RESULT_VERSION = 2;

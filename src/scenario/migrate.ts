@@ -1,5 +1,5 @@
 /** Converts external data of old versions to the current version, one version at a time. */
-import type { Checked } from './schema';
+import type { Checked } from '../patterns/reading/checked';
 
 /** For each old version, the function that converts its content to the next version. */
 export type Migrations = Readonly<Record<number, (old: Readonly<Record<string, unknown>>) => unknown>>;

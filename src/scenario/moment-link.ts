@@ -3,9 +3,9 @@
  * converts it back to the form of files, which is checked there. Unknown fields are ignored. So a link of a newer
  * page still opens when it only has additional data.
  */
+import type { Checked } from '../patterns/reading/checked';
 import { outlawProblem } from './checking';
 import { checkMoment, MOMENT_LIMITS, writeMoment, type Moment, type WrittenMoment } from './moment';
-import type { Checked } from './schema';
 
 const FIRST_TITLE = 'main';
 

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { ACTIONS, actionSpec, argProblem, type Input } from '../kernel/input';
 import type { ParamValue } from '../kernel/params';
+import type { Checked } from '../patterns/reading/checked';
 import {
   between,
   describeIssue,
@@ -19,7 +20,7 @@ import {
   type Whereabouts,
 } from './checking';
 import { migrate, type Migrations } from './migrate';
-import { checkScenario, LIMITS, type Checked } from './schema';
+import { checkScenario, LIMITS } from './schema';
 import type { Scenario } from './types';
 
 export const MOMENT_VERSION = 1;

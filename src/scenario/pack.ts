@@ -2,7 +2,7 @@
  * Packs texts for an address. They are compressed with deflate, and encoded in base64 with URL-safe
  * characters.
  */
-import type { Checked } from './schema';
+import type { Checked } from '../patterns/reading/checked';
 
 // These exist in browsers and in Node. The simulation layers load the types of neither.
 interface Stream {

@@ -1,7 +1,7 @@
 /** Recording files: a run with all its branches, and its current moment. This file has no side effects. */
+import type { Checked } from '../patterns/reading/checked';
 import { NOWHERE } from './checking';
 import { checkMoment, writeMoment, type Moment } from './moment';
-import type { Checked } from './schema';
 
 /** The field that distinguishes a recording from a scenario, which never has it. */
 const MARK = 'faultline';

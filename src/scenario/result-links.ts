@@ -4,7 +4,7 @@
  */
 import { oneLine } from './guide-result';
 import { fromBase64 } from './pack';
-import { readText } from './text';
+import { readText } from '../patterns/reading/text';
 
 /** A packed part of a link. */
 export interface Packed {

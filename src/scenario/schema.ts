@@ -1,6 +1,7 @@
 /** Checks external scenarios field by field, and names the path of each problem. */
 import * as v from 'valibot';
 import { DISTRIBUTIONS } from '../kernel/distributions';
+import type { Checked } from '../patterns/reading/checked';
 import {
   between,
   describeIssue,
@@ -67,9 +68,6 @@ const scenario = v.strictObject({
     v.maxLength(LIMITS.links, `must hold at most ${LIMITS.links} links`),
   ),
 });
-
-/** The result of a check: the value, or one sentence with the problem and its place. */
-export type Checked<T> = { ok: true; value: T } | { ok: false; problem: string };
 
 /** Steps from older versions to this one. There is no older version yet. */
 const MIGRATIONS: Migrations = {};

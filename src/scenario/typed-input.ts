@@ -3,9 +3,9 @@ import { parseParamTarget, type Input } from '../kernel/input';
 import { typedProblem } from '../kernel/input-check';
 import type { Model } from '../kernel/model';
 import { heldValue, paramProblem, real, type ParamSpec, type ParamValue } from '../kernel/params';
+import type { Checked } from '../patterns/reading/checked';
 import type { ValueOf } from './axis';
 import { LATENCY_KNOB, LOSS_KNOB } from './build';
-import type { Checked } from './schema';
 import { typedValue } from './typed';
 import { parseInput, parseValue } from './words';
 

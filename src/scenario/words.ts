@@ -5,7 +5,7 @@
 import { actionSpec, ACTIONS, argProblem, type ActionSpec, type Input } from '../kernel/input';
 import type { ParamValue } from '../kernel/params';
 import { formatDuration, parseDurationUs } from '../kernel/time';
-import type { Checked } from './schema';
+import type { Checked } from '../patterns/reading/checked';
 
 const actionNames = Object.keys(ACTIONS).join(', ');
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FollowMessage } from '../protocol/messages';
-import { checkSweep, Sweeper } from '../run/sweep';
+import { checkSweep, Sweeper } from '../run/sweeping/sweep';
 import { chain } from '../run/testing/sessions';
 import { chainSpec, Rig } from './testing/rig';
 

@@ -13,8 +13,8 @@ import type {
   RunId,
   ToWorker,
 } from '../protocol/messages';
-import { machinesOf } from '../run/faces';
-import { EditProblem } from '../run/log';
+import { machinesOf } from '../run/cards/faces';
+import { EditProblem } from '../run/history/log';
 import { ScenarioProblem } from '../scenario/build';
 import type { Claims } from '../scenario/types';
 import { formatInput } from '../scenario/words';

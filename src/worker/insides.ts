@@ -1,5 +1,5 @@
 /** The insides of opened cards, with the code that their kinds need for them. */
-import { lentIn, showInsides, type InsidesAsk, type ShownInsides } from '../run/insides';
+import { lentIn, showInsides, type InsidesAsk, type ShownInsides } from '../run/cards/insides';
 import type { Session } from '../run/session';
 import { loadInsides } from '../scenario/parts';
 import { loading } from './parts';

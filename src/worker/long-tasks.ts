@@ -3,14 +3,14 @@
  * as soon as another request for the run comes. A change of the input log is completed first, and later requests wait.
  */
 import type { Divergence, LogChanged, Moved, RanTo, RequestType, RunId } from '../protocol/messages';
-import { checkpointAtTime } from '../run/checkpoints';
-import { firstDifferenceUs } from '../run/difference';
-import { compareRuns, type Course } from '../run/divergence';
-import { editLog, type LogEdit } from '../run/edits';
-import { EditProblem, type InputLog } from '../run/log';
-import { setOut, type Progress, type Until } from '../run/until';
+import { checkpointAtTime } from '../run/history/checkpoints';
+import { firstDifferenceUs } from '../run/history/difference';
+import { compareRuns, type Course } from '../run/steering/divergence';
+import { editLog, type LogEdit } from '../run/steering/edits';
+import { EditProblem, type InputLog } from '../run/history/log';
+import { setOut, type Progress, type Until } from '../run/steering/until';
 import { SHOWN_EVERY_MS, SLICE_MS, type ShownRun } from './shown-run';
-import { adopt } from '../run/inherit';
+import { adopt } from '../run/steering/inherit';
 
 export interface LongTaskOptions {
   clockMs: () => number;

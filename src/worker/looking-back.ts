@@ -1,11 +1,11 @@
 /** Requests that look into the past of a run and change nothing. */
 import type { Answer, RequestMessage } from '../protocol/messages';
 import type { Session } from '../run/session';
-import { showJourneys } from '../run/journeys';
+import { showJourneys } from '../run/trace/journeys';
 import { replayOf } from '../run/replay/index';
-import { traceRows } from '../run/rows';
-import { shivizLog } from '../run/shiviz';
-import { explainWhy } from '../run/why';
+import { traceRows } from '../run/trace/rows';
+import { shivizLog } from '../run/trace/shiviz';
+import { explainWhy } from '../run/trace/why';
 import { messageDetails } from './message-details';
 import { packSpaceTime } from './space-time';
 

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { US_PER_S } from '../kernel/time';
 import { loadLab } from '../labs/index';
 import type { Answer, FromWorker, RequestType, Requests } from '../protocol/messages';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { livingBytes } from '../run/testing/memory';
 import { Host } from './host';
 import './testing/parts';

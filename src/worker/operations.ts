@@ -2,7 +2,7 @@
  * Requests about the operations of clients. A violation that was found cannot disappear, so it is not searched again.
  */
 import type { HistoryQuery, ShownHistory } from '../protocol/messages';
-import { showHistory, type Flaw } from '../run/operations';
+import { showHistory, type Flaw } from '../run/trace/operations';
 import type { Session } from '../run/session';
 
 const flaws = new WeakMap<Session, Flaw>();

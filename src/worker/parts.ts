@@ -40,7 +40,7 @@ class Part<T> {
 }
 
 export const PARTS = {
-  inspecting: new Part(() => import('../run/inspecting')),
+  inspecting: new Part(() => import('../run/cards/inspecting')),
   insides: new Part(() => import('./insides')),
   lookingBack: new Part(() => import('./looking-back')),
   operations: new Part(() => import('./operations')),
@@ -48,11 +48,11 @@ export const PARTS = {
   sweeps: new Part(() => import('./sweeps')),
   tasks: new Part(() => import('./tasks')),
   longTasks: new Part(() => import('./long-tasks')),
-  view: new Part(() => import('../run/view')),
-  facts: new Part(() => import('../run/facts')),
+  view: new Part(() => import('../run/measuring/view')),
+  facts: new Part(() => import('../run/judging/facts')),
   judging: new Part(() => import('./judging')),
   lacks: new Part(() => import('../scenario/lacks')),
-  typedAct: new Part(() => import('../run/typed-act')),
+  typedAct: new Part(() => import('../run/steering/typed-act')),
   stills: new Part(() => import('./stills')),
   steps: new Part(() => import('./steps')),
   beats: new Part(() => import('./beats')),

@@ -1,10 +1,10 @@
 /** A run on the page: ticks control its speed, and frames show it. */
 import { standings } from '../kernel/invariant';
 import { RunStopped } from '../kernel/stopped';
-import { BUDGET_BYTES } from '../run/checkpoints';
-import type { ShownFace } from '../run/faces';
-import { showFace } from '../run/faces';
-import { clipsOf, type Branch } from '../run/log';
+import { BUDGET_BYTES } from '../run/history/checkpoints';
+import type { ShownFace } from '../run/cards/faces';
+import { showFace } from '../run/cards/faces';
+import { clipsOf, type Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
 import { AdaptivePace } from './adaptive';

@@ -19,9 +19,9 @@ import {
   type SpaceTimeData,
   type SpaceTimeQuery,
 } from '../protocol/space-time';
-import { entryInRing, replayTime } from '../run/past';
+import { entryInRing, replayTime } from '../run/history/past';
 import type { Session } from '../run/session';
-import { rowOf } from '../run/rows';
+import { rowOf } from '../run/trace/rows';
 import { aboutMessage } from '../run/words';
 import { lookOf } from './frame';
 

@@ -1,6 +1,6 @@
 /** Requests that step through the protocol of a run, or ask for the words of a step. */
 import type { Answer, RequestMessage, ToldStep } from '../protocol/messages';
-import { currentBranch } from '../run/log';
+import { currentBranch } from '../run/history/log';
 import { stepBack, stepOn, stepThrough } from '../run/stepping/index';
 import { meddle } from '../run/stepping/meddling';
 import type { ShownRun } from './shown-run';

@@ -1,8 +1,8 @@
 /** Runs of sweeps in a worker. Each run is made in short slices, so that the user can cancel it at any time. */
 import type { Answer, RequestMessage, RunId } from '../protocol/messages';
-import { chartData } from '../run/charts';
-import { figureOf, figuresOf } from '../run/figures';
-import { checkSweep, Sweeper, type UnderWay } from '../run/sweep';
+import { chartData } from '../run/measuring/charts';
+import { figureOf, figuresOf } from '../run/sweeping/figures';
+import { checkSweep, Sweeper, type UnderWay } from '../run/sweeping/sweep';
 
 type SweepType = 'openSweep' | 'sweepRun';
 export type SweepMessage = Extract<RequestMessage, { type: SweepType }>;

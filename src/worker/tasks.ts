@@ -1,7 +1,8 @@
 /** Tasks of views in a worker. Each step takes a short slice, so that the user can cancel a task at any time. */
 import type { Plain } from '../kernel/plain';
 import type { RequestMessage, RunId, SentFile } from '../protocol/messages';
-import { TASKS, type StepMeans } from '../run/tasks';
+import type { StepMeans } from '../kernel/tasks';
+import { TASKS } from '../nodes/tasks';
 import type { HostOptions } from './host';
 
 export type TaskMessage = RequestMessage & { type: 'task' };

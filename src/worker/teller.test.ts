@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Told } from '../protocol/messages';
-import { createLog } from '../run/log';
+import { createLog } from '../run/history/log';
 import { chainSpec, rigWithRun, type Rig } from './testing/rig';
 
 const crash = { action: 'crash', target: 'back', args: [] };

@@ -1,5 +1,5 @@
 /** Pauses the run where its beat is told, so that the picture stays. *Play* goes on, and so does any other act. */
-import { currentBranch } from '../../run/log';
+import { currentBranch } from '../../run/history/log';
 import { controller } from '../run/controller';
 import { useLab, type LabState } from '../run/store';
 import { beatOn } from './store';

@@ -1,6 +1,6 @@
 /** Plays a beat: the worker makes it ready, the playhead runs back to the press, and the run goes on from there. */
 import type { StagedBeat } from '../../protocol/messages';
-import { changeBranch, createLog, currentBranch } from '../../run/log';
+import { changeBranch, createLog, currentBranch } from '../../run/history/log';
 import { beatsOf } from '../../scenario/beats';
 import type { Lab } from '../../scenario/types';
 import { prefersStillness } from '../canvas/stillness';

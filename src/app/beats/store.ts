@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { labEntries } from '../../labs/index';
 import type { RunSpec, StagedBeat, Told } from '../../protocol/messages';
-import { currentBranch } from '../../run/log';
+import { currentBranch } from '../../run/history/log';
 import type { Beats } from '../../scenario/beats';
 import type { Invitation, Lab } from '../../scenario/types';
 import { runOf } from '../run/same-run';

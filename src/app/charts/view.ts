@@ -1,7 +1,7 @@
 /** The time range and cursor of the charts, shared by all of them. */
 import { create } from 'zustand';
 import type { Opened } from '../../protocol/messages';
-import { currentBranch } from '../../run/log';
+import { currentBranch } from '../../run/history/log';
 import { usePrefs } from '../prefs';
 import { controller } from '../run/controller';
 import { NONE, useLab } from '../run/store';

@@ -1,11 +1,12 @@
 /** Opens a scenario, a recording or a guide in place of the run on screen. If this fails, the run stays. */
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
-import { createLog } from '../../run/log';
+import type { Checked } from '../../patterns/reading/checked';
+import { createLog } from '../../run/history/log';
 import { placedInFile, readFile, sizeProblem } from '../../scenario/file';
 import { labWith } from '../../scenario/fitted';
-import { LIMITS, type Checked } from '../../scenario/schema';
-import { readText } from '../../scenario/text';
+import { LIMITS } from '../../scenario/schema';
+import { readText } from '../../patterns/reading/text';
 import type { Scenario } from '../../scenario/types';
 import { addFiles } from '../guide/class/store';
 import { withGuides } from '../guide/with-guides';

@@ -2,9 +2,9 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { formatReading } from '../charts/ticks';
 import { chain } from '../../run/testing/sessions';
 import { Session } from '../../run/session';
-import { figureOf, figuresOf } from '../../run/figures';
-import { Sweeper } from '../../run/sweep';
-import { summarise } from '../../run/view';
+import { figureOf, figuresOf } from '../../run/sweeping/figures';
+import { Sweeper } from '../../run/sweeping/sweep';
+import { summarise } from '../../run/measuring/view';
 import type { ChartSpec, Lab } from '../../scenario/types';
 import { HostWorker } from '../run/testing/host-worker';
 

@@ -1,7 +1,7 @@
 /** The figures of the run on screen and of the pinned one, side by side. */
 import type { Opened, RunSummary } from '../../protocol/messages';
-import { figureOf, figuresOf, type Figure } from '../../run/figures';
-import type { Spread } from '../../run/statistics';
+import { figureOf, figuresOf, type Figure } from '../../run/sweeping/figures';
+import type { Spread } from '../../run/sweeping/statistics';
 import type { ChartSpec } from '../../scenario/types';
 import { shownUnit } from '../charts/shot';
 import { formatReading } from '../charts/ticks';

@@ -1,6 +1,6 @@
 /** The knobs whose values differ between the run on screen and the pinned one. */
 import type { ParamValue } from '../../protocol/messages';
-import { currentBranch } from '../../run/log';
+import { currentBranch } from '../../run/history/log';
 import { formatNumber } from '../format';
 import { knobSpec } from '../panels/knob-spec';
 import { isTurn } from '../run/baseline';

@@ -1,8 +1,8 @@
 /** Repeats the current run and the pinned run with many seeds, and computes the spread of their figures and lines. */
 import { create } from 'zustand';
 import type { ChartData, ChartStretch, Opened, SweptRun } from '../../protocol/messages';
-import { currentBranch } from '../../run/log';
-import { spreadOf, type Spread } from '../../run/statistics';
+import { currentBranch } from '../../run/history/log';
+import { spreadOf, type Spread } from '../../run/sweeping/statistics';
 import type { ChartSpec } from '../../scenario/types';
 import { askForSteps, likelySteps } from '../charts/ranges';
 import type { SpreadBand } from '../charts/shot';

@@ -1,6 +1,6 @@
 /** The plan for background runs: the current run or the pinned run, with other seeds. */
 import type { RunSpec, SweepPlan } from '../../protocol/messages';
-import { currentBranch } from '../../run/log';
+import { currentBranch } from '../../run/history/log';
 import type { Axis } from '../../scenario/axis';
 
 /** A sweep that repeats a run with all its inputs. */

@@ -4,10 +4,10 @@
  */
 import { create } from 'zustand';
 import type { NumberSpec, ParamSpec, ParamValue, RunSpec, SweepPlan } from '../../protocol/messages';
-import { createLog } from '../../run/log';
-import { figuresOf, type Figure } from '../../run/figures';
-import { spreadOf, type Spread } from '../../run/statistics';
-import { pointCount, runAt, runCount, seedCount, variedAt } from '../../run/sweep-plan';
+import { createLog } from '../../run/history/log';
+import { figuresOf, type Figure } from '../../run/sweeping/figures';
+import { spreadOf, type Spread } from '../../run/sweeping/statistics';
+import { pointCount, runAt, runCount, seedCount, variedAt } from '../../run/sweeping/sweep-plan';
 import { parseAxis, type Axis } from '../../scenario/axis';
 import { typedValue } from '../../scenario/typed';
 import { knobSpec } from '../panels/knob-spec';

@@ -1,6 +1,6 @@
 /** The stretch of a run that a film shows, and the times of its pictures. Pure. */
 import { US_PER_S } from '../../kernel/time';
-import type { Checked } from '../../scenario/schema';
+import type { Checked } from '../../patterns/reading/checked';
 
 export const FILM = { width: 960, height: 540 };
 export const FRAME_MS = 50;

@@ -1,7 +1,7 @@
 /** Links to own guides: `#/raft/g/1.<packed>.e`. */
+import type { Checked } from '../../patterns/reading/checked';
 import { checkGuide, GUIDE_VERSION, writeGuide, type OwnGuide } from '../../scenario/guide-file';
 import { pack } from '../../scenario/pack';
-import type { Checked } from '../../scenario/schema';
 import { END, unpackCode } from '../share/link';
 
 /** The path of a guide; null when it has a scenario of its own, which only files carry. */

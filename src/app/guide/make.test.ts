@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../../labs/load-balancing/lab';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { experimentSetup } from '../../scenario/experiment';
 import { readFile } from '../../scenario/file';
 import { stopSetup } from '../../scenario/guide';

@@ -1,7 +1,7 @@
 /** Makes the stops of a guide from the bookmarks and inputs of a run, without changing the run. Pure. */
 import { US_PER_S } from '../../kernel/time';
 import type { AskedQuestion, Bookmark, Clip, InputLog } from '../../protocol/messages';
-import { currentBranch, sharedUntilUs } from '../../run/log';
+import { currentBranch, sharedUntilUs } from '../../run/history/log';
 import type { Fact, Goal, Stop } from '../../scenario/guide';
 import type { Moment } from '../../scenario/moment';
 import { formatInput, inputWords } from '../../scenario/words';

@@ -2,13 +2,13 @@
 import { FIRST_REVISIONS } from '../../labs/first-revisions';
 import { loadGuide } from '../../labs/guides';
 import { labEntries } from '../../labs/index';
-import { labMadeWith, OTHER_VERSION } from '../../run/made-with';
+import type { Checked } from '../../patterns/reading/checked';
+import { labMadeWith, OTHER_VERSION } from '../../run/history/made-with';
 import type { Guide } from '../../scenario/guide';
 import type { OwnGuide } from '../../scenario/guide-file';
 import type { Judged } from '../../scenario/guide-goal';
 import { markOf, readResult, readWork, type Result, type Work } from '../../scenario/guide-result';
 import { ENGINE_REVISION } from '../../scenario/revision';
-import type { Checked } from '../../scenario/schema';
 import type { Lab } from '../../scenario/types';
 import { loadOrSay } from '../loading/on-demand';
 import { controller } from '../run/controller';

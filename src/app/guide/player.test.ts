@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { stopSetup, type Guide } from '../../scenario/guide';
 import { readWork, workCode } from '../../scenario/guide-result';

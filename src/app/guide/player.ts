@@ -1,6 +1,6 @@
 /** Leads the run on screen from stop to stop of a guide, and notices what the visitor does on the way. */
 import { US_PER_S } from '../../kernel/time';
-import { changeBranch, createLog, currentBranch, type Branch } from '../../run/log';
+import { changeBranch, createLog, currentBranch, type Branch } from '../../run/history/log';
 import { runStartOf, stopSetup, stopUs, taskInput, type Guide } from '../../scenario/guide';
 import type { GuideLab } from '../../scenario/guide-goal';
 import type { Lab } from '../../scenario/types';

@@ -10,7 +10,7 @@ import { copyWorld } from '../../kernel/world';
 import { loadBeats } from '../../labs/beats';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { play } from '../../run/beats/play';
-import { showFace } from '../../run/faces';
+import { showFace } from '../../run/cards/faces';
 import { Session } from '../../run/session';
 import { beatsOf } from '../../scenario/beats';
 import type { Lab } from '../../scenario/types';

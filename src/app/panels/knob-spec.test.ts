@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NumberSpec, Opened, ParamSpec } from '../../protocol/messages';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import type { Lab } from '../../scenario/types';
 import { controller } from '../run/controller';
 import { EMPTY_RUN, useLab, type LabState } from '../run/store';

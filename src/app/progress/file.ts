@@ -1,12 +1,12 @@
 /** All progress as a file: saving it, loading it beside what the browser has, and deleting it. */
 import * as v from 'valibot';
 import { labEntries } from '../../labs/index';
+import type { Checked } from '../../patterns/reading/checked';
 import { describeIssue, idText, listOf, outlawProblem } from '../../scenario/checking';
 import { sizeProblem } from '../../scenario/file';
-import { readJson } from '../../scenario/json';
+import { readJson } from '../../patterns/reading/json';
 import { migrate } from '../../scenario/migrate';
-import type { Checked } from '../../scenario/schema';
-import { placeIn, readText } from '../../scenario/text';
+import { placeIn, readText } from '../../patterns/reading/text';
 import { saveBlob } from '../export/save';
 import { notify } from '../run/store';
 import { fieldsOf, namesFrom, removeText } from '../storage';

@@ -3,7 +3,7 @@
  * current run is computed again.
  */
 import type { Clip, InputLog, RunSpec } from '../../protocol/messages';
-import { changeBranch, createLog, currentBranch } from '../../run/log';
+import { changeBranch, createLog, currentBranch } from '../../run/history/log';
 import { controller } from './controller';
 import { shouldCompareAgain } from './divergence';
 import { goingOn } from './same-run';

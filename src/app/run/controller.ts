@@ -1,6 +1,6 @@
 /** Controls the run on screen: it opens the run, lets time pass, and carries out the user's actions. */
 import type { Act, Answer, Frame, Requests, RequestType, RunId, RunSpec } from '../../protocol/messages';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import type { Lab } from '../../scenario/types';
 import { inputWords } from '../../scenario/words';
 import { isMissing, WorkerClient } from './client';

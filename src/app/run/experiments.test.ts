@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import type { Experiment } from '../../scenario/types';
 import { animate, lab, openPage, withoutBrowser } from './testing/page';
 

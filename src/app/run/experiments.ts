@@ -1,7 +1,7 @@
 /** Controls an experiment: its run, the run for comparison, and the verdict. */
 import type { InputLog, RunSpec } from '../../protocol/messages';
 import { releasedRevision } from '../../labs/index';
-import { createLog, currentBranch } from '../../run/log';
+import { createLog, currentBranch } from '../../run/history/log';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Experiment, Lab } from '../../scenario/types';
 import { useGuide } from '../guide/store';

@@ -1,6 +1,6 @@
 /** Makes all runs of a sweep with workers in the background. Only one such job runs at a time. */
 import type { ChartStretch, RunId, SweepPlan, SweptRun } from '../../protocol/messages';
-import { runCount } from '../../run/sweep-plan';
+import { runCount } from '../../run/sweeping/sweep-plan';
 import type { ChartSpec } from '../../scenario/types';
 import { RequestProblem, type WorkerClient } from './client';
 import { WorkerPool, poolSize, SLICE_MS } from './worker-pool';

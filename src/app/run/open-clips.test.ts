@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ShownFace } from '../../protocol/messages';
-import { clipsOf } from '../../run/log';
+import { clipsOf } from '../../run/history/log';
 import { parseInput } from '../../scenario/words';
 import { healRefusal, openClips, openFaults } from './open-clips';
 import { NOWHERE } from './store';

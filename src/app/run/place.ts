@@ -1,6 +1,6 @@
 /** The position of a run, and the parts of the page that stay when another run replaces it. */
 import type { Frame, InputLog, Position, RunSpec } from '../../protocol/messages';
-import { changeBranch, createLog } from '../../run/log';
+import { changeBranch, createLog } from '../../run/history/log';
 import type { Lab } from '../../scenario/types';
 import { goingOn } from './same-run';
 import { useLab, type LabState, type RunPlace } from './store';

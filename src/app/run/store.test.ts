@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { InputLog, Opened } from '../../protocol/messages';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { parseInput } from '../../scenario/words';
 import type { Lab } from '../../scenario/types';
 import { dismissNotice, EMPTY_RUN, knobsNow, knobValue, notify, useLab, type LabState } from './store';

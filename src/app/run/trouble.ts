@@ -1,8 +1,8 @@
 /** *Find a failure*: workers in the background search for an outcome, and the page goes to its time. */
 import { create } from 'zustand';
 import type { Hit, RunId, SearchPlan } from '../../protocol/messages';
-import { createLog } from '../../run/log';
-import { SeedBook, shardOf } from '../../run/seeds';
+import { createLog } from '../../run/history/log';
+import { SeedBook, shardOf } from '../../run/searching/seeds';
 import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../scenario/outcome';
 import { RequestProblem, type WorkerClient } from './client';
 import { WorkerPool, poolSize, SLICE_MS } from './worker-pool';

@@ -1,7 +1,7 @@
 /** Drafts are runs that this browser stores as texts. Stored texts are checked as strictly as links. Pure. */
 import { revisionName } from '../../labs/index';
+import type { Checked } from '../../patterns/reading/checked';
 import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../scenario/moment';
-import type { Checked } from '../../scenario/schema';
 import { formText, isNewer, readForm, type Fields, type Form } from '../storage';
 
 export interface Draft {

@@ -1,6 +1,6 @@
 /** Stores the runs of a lab as drafts while they continue. Each run has its own draft, from its first change on. */
 import type { Frame, RunSpec } from '../../protocol/messages';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../scenario/moment';
 import { beatOn, isCalm } from '../beats/store';
 import { isLed, useGuide } from '../guide/store';

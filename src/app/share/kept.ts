@@ -2,7 +2,7 @@
  * The stored runs of a lab: the page lists, offers, opens and deletes them. Runs that this page cannot read are saved
  * as files.
  */
-import type { Checked } from '../../scenario/schema';
+import type { Checked } from '../../patterns/reading/checked';
 import { saveBlob } from '../export/save';
 import { useGuide } from '../guide/store';
 import { controller } from '../run/controller';

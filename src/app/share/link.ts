@@ -1,8 +1,8 @@
 /** Links to a moment: `#/raft/m/1.<packed>.e`. */
+import type { Checked } from '../../patterns/reading/checked';
 import { MOMENT_VERSION, type Moment } from '../../scenario/moment';
 import { readShortMoment, shortMoment } from '../../scenario/moment-link';
 import { pack, unpack } from '../../scenario/pack';
-import type { Checked } from '../../scenario/schema';
 import { pathOf } from './address';
 
 /** Many programs cut longer links. */

@@ -1,7 +1,7 @@
 /** Opens a lab, and moments in it from an address, a file or a draft. If opening fails, the page stays unchanged. */
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
-import { isSameRun, OTHER_VERSION } from '../../run/made-with';
+import { isSameRun, OTHER_VERSION } from '../../run/history/made-with';
 import type { Beats } from '../../scenario/beats';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';

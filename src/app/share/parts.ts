@@ -1,6 +1,6 @@
 /** Opens a part of a whole system as its own lab, with the settings that it has in the system. */
 import { labEntries, loadLab } from '../../labs/index';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
 import type { LabPart } from '../../scenario/types';
 import { loadOrSay } from '../loading/on-demand';

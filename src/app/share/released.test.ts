@@ -8,7 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labEntries, loadLab } from '../../labs/index';
-import { isSameRun } from '../../run/made-with';
+import { isSameRun } from '../../run/history/made-with';
 import { readFile } from '../../scenario/file';
 import { labRevision } from '../../scenario/revision';
 import { codeOf, readLink } from './link';

@@ -3,7 +3,7 @@
  * lab.
  */
 import type { Position, RunSpec } from '../../protocol/messages';
-import { labMadeWith } from '../../run/made-with';
+import { labMadeWith } from '../../run/history/made-with';
 import type { Moment } from '../../scenario/moment';
 import type { Lab } from '../../scenario/types';
 

@@ -1,8 +1,8 @@
 /** Turns the current run into a moment. */
 import { releasedRevision } from '../../labs/index';
+import type { Checked } from '../../patterns/reading/checked';
 import { checkMoment, MOST_EVENTS, writeMoment, type Moment } from '../../scenario/moment';
 import { ENGINE_REVISION } from '../../scenario/revision';
-import type { Checked } from '../../scenario/schema';
 import { beatNumber } from '../beats/store';
 import { controller } from '../run/controller';
 import { useLab, type RunPlace } from '../run/store';

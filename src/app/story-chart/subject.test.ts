@@ -4,7 +4,7 @@ import { isLong } from '../../kernel/testing/effort';
 import { loadBeats } from '../../labs/beats';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { runsOf, stageBeat } from '../../run/beats/stage';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { storyOf } from '../../worker/glances';
 import { axisAround, axisFor } from './axis';

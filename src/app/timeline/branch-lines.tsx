@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Branch, InputLog } from '../../protocol/messages';
-import { clipsOf, sharedUntilUs } from '../../run/log';
+import { clipsOf, sharedUntilUs } from '../../run/history/log';
 import { classes } from '../../ui/classes';
 import { formatMoment } from '../format';
 import { controller } from '../run/controller';

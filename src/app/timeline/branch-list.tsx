@@ -1,7 +1,7 @@
 import { ChartSpline, Pencil, Trash2 } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Branch, InputLog } from '../../protocol/messages';
-import { sharedUntilUs } from '../../run/log';
+import { sharedUntilUs } from '../../run/history/log';
 import { Button, IconButton } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { formatMoment, formatSince } from '../format';

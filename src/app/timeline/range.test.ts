@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { clipsOf } from '../../run/log';
+import { clipsOf } from '../../run/history/log';
 import { parseInput } from '../../scenario/words';
 import type { Mark } from '../../protocol/messages';
 import { rangeOf, rowsOf, stepOf, thinMarks } from './range';

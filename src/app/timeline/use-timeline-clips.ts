@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Clip } from '../../protocol/messages';
-import { mutedClipsOf } from '../../run/log';
+import { mutedClipsOf } from '../../run/history/log';
 import { useLab } from '../run/store';
 
 /** The clips of the current branch, including muted ones, ordered by their start. */

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import type { ShadowState } from '../../nodes/caching/shadow-caches/index';
-import { drawKeyList } from '../../run/key-list';
-import { KeyRace } from '../../run/key-race';
+import { drawKeyList } from '../../nodes/caching/key-lists/key-list';
+import { KeyRace } from '../../nodes/caching/key-lists/key-race';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import type { KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { problemsOf, runFor } from '../testing/runs';

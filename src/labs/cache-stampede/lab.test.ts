@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
-import { judgeExperiment } from '../../run/experiment';
-import { viewOf } from '../../run/view';
+import { judgeExperiment } from '../../run/judging/experiment';
+import { viewOf } from '../../run/measuring/view';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';

@@ -7,7 +7,7 @@ import { CHAT_DEVICES, CHAT_HISTORY } from '../../nodes/chat/kinds';
 import type { Session } from '../../run/session';
 import { tell } from '../../run/telling/index';
 import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

@@ -14,10 +14,10 @@ import {
   viewBreaker,
   type Breaker,
 } from '../../patterns/circuit-breaker/index';
-import { inspectNode } from '../../run/inspecting';
+import { inspectNode } from '../../run/cards/inspecting';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/view';
-import { traceRows } from '../../run/rows';
+import { viewOf } from '../../run/measuring/view';
+import { traceRows } from '../../run/trace/rows';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';

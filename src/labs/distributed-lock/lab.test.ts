@@ -6,7 +6,7 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { FencedStorageState } from '../../nodes/leases/fenced-storage/index';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';

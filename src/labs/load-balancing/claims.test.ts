@@ -1,7 +1,7 @@
 /** Tests that a claim without a comparison can fail. The tests of every lab check this for the other claims. */
 import { describe, expect, it } from 'vitest';
-import { experimentRun } from '../../run/experiment';
-import { viewOf } from '../../run/view';
+import { experimentRun } from '../../run/judging/experiment';
+import { viewOf } from '../../run/measuring/view';
 import { claims } from './claims';
 import { lab } from './lab';
 

@@ -1,9 +1,9 @@
 /** Tests a balancer with so few healthy servers that it sends requests to all servers again. */
 import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../kernel/world';
-import { showFace } from '../../run/faces';
+import { showFace } from '../../run/cards/faces';
 import type { Session } from '../../run/session';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import { runFor } from '../testing/runs';
 import { lab } from './lab';
 

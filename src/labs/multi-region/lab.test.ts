@@ -13,7 +13,7 @@ import { termAt } from '../../patterns/replication/index';
 import type { Session } from '../../run/session';
 import { tell } from '../../run/telling/index';
 import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
 import { entriesOf, traced } from '../testing/traces';

@@ -10,7 +10,7 @@ import type { Board } from '../../nodes/serving/shown';
 import type { Session } from '../../run/session';
 import { tell } from '../../run/telling/index';
 import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { notesByType } from '../testing/notes';

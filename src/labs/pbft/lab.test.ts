@@ -8,7 +8,7 @@ import type { Board } from '../../nodes/serving/shown';
 import type { Session } from '../../run/session';
 import { tell } from '../../run/telling/index';
 import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import type { KnobValues } from '../../scenario/build';
 import type { Lab } from '../../scenario/types';
 import { clusterOf } from '../clusters';

@@ -5,7 +5,7 @@ import { followPlane } from '../../nodes/social/post-store/pictures';
 import type { PostContext, PostStoreState } from '../../nodes/social/post-store/state';
 import { tell } from '../../run/telling/index';
 import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';

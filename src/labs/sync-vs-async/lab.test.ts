@@ -1,8 +1,8 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
-import { showJourneys } from '../../run/journeys';
-import { viewOf } from '../../run/view';
+import { showJourneys } from '../../run/trace/journeys';
+import { viewOf } from '../../run/measuring/view';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';

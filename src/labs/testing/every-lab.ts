@@ -10,11 +10,11 @@ import { US_PER_S } from '../../kernel/time';
 import { Simulation } from '../../kernel/simulation';
 import { copyWorld } from '../../kernel/world';
 import { nodeKinds } from '../../nodes/index';
-import { chartData } from '../../run/charts';
-import { createLog } from '../../run/log';
-import { outcomeProblem } from '../../run/outcome';
-import { Searcher } from '../../run/search';
-import { viewOf } from '../../run/view';
+import { chartData } from '../../run/measuring/charts';
+import { createLog } from '../../run/history/log';
+import { outcomeProblem } from '../../run/searching/outcome';
+import { Searcher } from '../../run/searching/search';
+import { viewOf } from '../../run/measuring/view';
 import { buildModel, ScenarioProblem } from '../../scenario/build';
 import { outcomesOf } from '../../scenario/outcome';
 import { checkScenario } from '../../scenario/schema';
@@ -41,7 +41,7 @@ import {
 import { testRandomUse } from './random-use';
 import { linksOf, partsOf, slowMessagesOf, STORY_PARTS, wordCount } from './story';
 import { testWhy } from './why';
-import { adopt } from '../../run/inherit';
+import { adopt } from '../../run/steering/inherit';
 
 /** Runs take long on a busy machine. */
 const PATIENT = { timeout: 120_000 };

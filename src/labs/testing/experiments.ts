@@ -3,7 +3,7 @@
  * the lab under test are kept.
  */
 import { US_PER_S } from '../../kernel/time';
-import { experimentRun } from '../../run/experiment';
+import { experimentRun } from '../../run/judging/experiment';
 import type { Session } from '../../run/session';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Experiment, Lab } from '../../scenario/types';

@@ -1,8 +1,8 @@
 /** Small systems for tests, as somebody would write them into a file: nodes with references, and no links. */
 import { US_PER_S } from '../../kernel/time';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import type { KnobValues } from '../../scenario/build';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';
 import { inputsOf } from './runs';

@@ -9,7 +9,7 @@ import { US_PER_S } from '../../kernel/time';
 import { ENTRY, type Recorder } from '../../kernel/trace';
 import { findImpurities } from '../../kernel/plain';
 import { copyWorld, nodeOf } from '../../kernel/world';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { messageName } from '../../run/words';
 import type { KnobValues } from '../../scenario/build';

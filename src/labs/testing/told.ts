@@ -1,8 +1,8 @@
 /** Laws of the line under the picture: what it says must be what the counters and the cards show. */
 import { askedBetween } from '../../kernel/asked';
 import { US_PER_S } from '../../kernel/time';
-import { showFace, TALLY_US } from '../../run/faces';
-import { countOf } from '../../run/metrics-of';
+import { showFace, TALLY_US } from '../../run/cards/faces';
+import { countOf } from '../../run/measuring/metrics-of';
 import type { Session } from '../../run/session';
 import { textOf } from '../../run/telling/parts';
 import type { Told } from '../../run/telling/told';

@@ -1,8 +1,8 @@
 /** Tests that *Why?* finds a root for every event of a lab, under any fault. */
 import { expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
-import { explainWhy, type Why } from '../../run/why';
-import { traceRows, type TraceRow } from '../../run/rows';
+import { explainWhy, type Why } from '../../run/trace/why';
+import { traceRows, type TraceRow } from '../../run/trace/rows';
 import type { Session } from '../../run/session';
 import type { OpenedLab } from './open-lab';
 import { runFor, sessionOf } from './runs';

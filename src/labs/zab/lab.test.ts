@@ -12,7 +12,7 @@ import { zxidText } from '../../patterns/zab/index';
 import type { Session } from '../../run/session';
 import { tell } from '../../run/telling/index';
 import { textOf } from '../../run/telling/parts';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import { testLab } from '../testing/every-lab';
 import { notesByType } from '../testing/notes';
 import { experimentOf, runFor } from '../testing/runs';

@@ -2,9 +2,9 @@
 import type { ParamValues } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
 import { inputsOf, problemsOf } from '../../labs/testing/runs';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
-import { viewOf } from '../../run/view';
+import { viewOf } from '../../run/measuring/view';
 import { LATENCY_KNOB } from '../../scenario/build';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';
 

@@ -5,8 +5,8 @@ import { copyWorld, type SimNode } from '../../kernel/world';
 import type { Play } from '../../scenario/beats';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Lab } from '../../scenario/types';
-import { checkpointAtTime } from '../checkpoints';
-import { createLog, EditProblem } from '../log';
+import { checkpointAtTime } from '../history/checkpoints';
+import { createLog, EditProblem } from '../history/log';
 import { Session } from '../session';
 import { beginFigure, gaugeOf } from './figure';
 

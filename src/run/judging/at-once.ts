@@ -1,6 +1,6 @@
 import type { Guide } from '../../scenario/guide';
 import type { GuideLab } from '../../scenario/guide-goal';
-import type { Judge } from '../class-results';
+import type { Judge } from './class-results';
 import { GoalJudge } from './goal';
 import { finish, rightsOf } from './walk';
 

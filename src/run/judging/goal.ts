@@ -16,9 +16,9 @@ import {
 } from '../../scenario/guide-goal';
 import { inputWords } from '../../scenario/words';
 import { beginFigure } from '../beats/figure';
-import { machinesOf, showFace } from '../faces';
+import { machinesOf, showFace } from '../cards/faces';
 import type { Session } from '../session';
-import { viewOf } from '../view';
+import { viewOf } from '../measuring/view';
 import { advance, runTo, type Steps } from './walk';
 
 const PATIENCE_US = PATIENCE_SEC * US_PER_S;

@@ -6,10 +6,10 @@ import type { MachineView } from '../../kernel/contract';
 import type { Guide, GuideAnswer, Stop } from '../../scenario/guide';
 import { GUIDE_LIMITS } from '../../scenario/guide-file';
 import type { GuideLab } from '../../scenario/guide-goal';
-import { machinesOf } from '../faces';
-import { holds } from '../facts';
+import { machinesOf } from '../cards/faces';
+import { holds } from './facts';
 import type { Session } from '../session';
-import { viewOf } from '../view';
+import { viewOf } from '../measuring/view';
 import { walk, type Steps } from './walk';
 
 type Question = NonNullable<Stop['question']>;

@@ -2,8 +2,8 @@
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
 import type { KnobValues } from '../../scenario/build';
 import type { GuideLab, Rights } from '../../scenario/guide-goal';
-import { holds } from '../facts';
-import { createLog } from '../log';
+import { holds } from './facts';
+import { createLog } from '../history/log';
 import { Session } from '../session';
 
 /** Work that pauses every few thousand events. */

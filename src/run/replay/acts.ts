@@ -2,9 +2,9 @@
 import { parseLinkTarget, parseMessageTarget, parseParamTarget, type Input } from '../../kernel/input';
 import type { LostMessage } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
-import { clipsOf, type Clip } from '../log';
-import type { Traced } from '../past';
-import { touchesLink } from '../reasons';
+import { clipsOf, type Clip } from '../history/log';
+import type { Traced } from '../history/past';
+import { touchesLink } from '../trace/reasons';
 import { numberWord } from '../telling/quantities';
 
 const HEALS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];

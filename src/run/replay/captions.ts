@@ -1,8 +1,8 @@
 /** Tells one request: what it wanted, where it waited or turned, the cause, and how it ended. */
 import type { Model } from '../../kernel/model';
 import { withArticle } from '../../scenario/wording';
-import type { Hop } from '../hops';
-import type { Clip } from '../log';
+import type { Hop } from '../trace/hops';
+import type { Clip } from '../history/log';
 import { countWords } from '../telling/quantities';
 import { spell } from '../words';
 import { causeOf, type Cause } from './cause';

@@ -1,6 +1,6 @@
 /** The caption that names the cause, and ends at what the user did. */
 import { parseLinkTarget } from '../../kernel/input';
-import type { Clip } from '../log';
+import type { Clip } from '../history/log';
 import { countWords, numberWord } from '../telling/quantities';
 import { actWords, hits, overlaps } from './acts';
 import type { Case } from './captions';

@@ -1,7 +1,7 @@
 /** Judges the fate of requests, and chooses the one that is told. */
 import { US_PER_MS } from '../../kernel/time';
-import { victimOf } from '../harm-columns';
-import type { Clip } from '../log';
+import { victimOf } from '../measuring/harm-columns';
+import type { Clip } from '../history/log';
 import { messageOf, type Followed, type Scan } from './scan';
 import type { Fate, ReplayAsk } from './story';
 import { troubleOf } from './trouble';

@@ -1,7 +1,7 @@
 /** Who else is in a node when a request arrives there. */
 import type { Message } from '../../kernel/message';
 import type { Station } from '../../nodes/serving/station';
-import type { Traced } from '../past';
+import type { Traced } from '../history/past';
 import { worldAfter, type Arrival } from './scan';
 
 export interface Crowd {

@@ -1,7 +1,7 @@
 /** *Why?* as a story: chooses one request of the last seconds, and tells it in three or four captions. */
 import { US_PER_S } from '../../kernel/time';
-import type { Clip } from '../log';
-import type { Traced } from '../past';
+import type { Clip } from '../history/log';
+import type { Traced } from '../history/past';
 import { actsUntil, actWords } from './acts';
 import { captionsOf, missedCache } from './captions';
 import { Choice } from './choice';

@@ -6,8 +6,8 @@ import type { Simulation } from '../../kernel/simulation';
 import type { Harm } from '../../kernel/tells';
 import { createRecorder, entryAt, entryCount, type TraceEntry } from '../../kernel/trace';
 import type { SimNode, World } from '../../kernel/world';
-import { checkpointAtEvent, checkpointAtTime } from '../checkpoints';
-import { replayFrom, type Traced } from '../past';
+import { checkpointAtEvent, checkpointAtTime } from '../history/checkpoints';
+import { replayFrom, type Traced } from '../history/past';
 import { isStale, isWrong, type WrongName } from './wrongs';
 
 export interface Moment {

@@ -1,8 +1,8 @@
 /** Where no request shows the harm: the act of the user and what followed, in the order of time. It claims no cause. */
 import { parseLinkTarget, parseParamTarget } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
-import type { Clip } from '../log';
-import type { Mark } from '../marks';
+import type { Clip } from '../history/log';
+import type { Mark } from '../history/marks';
 import { countWords } from '../telling/quantities';
 import { spell } from '../words';
 import { actWords } from './acts';

@@ -1,5 +1,5 @@
 /** What *Why?* plays again, as data: a few captions, and the way of one request. Types only. */
-import type { WhyAsk } from '../why';
+import type { WhyAsk } from '../trace/why';
 
 export interface ReplayAsk {
   /** What was clicked; null for the latest harm. */

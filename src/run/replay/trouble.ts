@@ -2,9 +2,9 @@
 import { isGood, type Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
-import { hopsOf, type Hop } from '../hops';
-import type { Clip } from '../log';
-import { touchesLink } from '../reasons';
+import { hopsOf, type Hop } from '../trace/hops';
+import type { Clip } from '../history/log';
+import { touchesLink } from '../trace/reasons';
 import { actOfLoss, hits, overlaps } from './acts';
 import type { Arrival, Followed, Scan } from './scan';
 import { isStale } from './wrongs';

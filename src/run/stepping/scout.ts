@@ -5,9 +5,9 @@ import type { Simulation } from '../../kernel/simulation';
 import type { Step } from '../../kernel/steps';
 import { RunStopped } from '../../kernel/stopped';
 import { createRecorder, entryAt, type TraceEntry } from '../../kernel/trace';
-import { checkpointAtEvent } from '../checkpoints';
-import { machinesOf } from '../faces';
-import { replayFrom, type Traced } from '../past';
+import { checkpointAtEvent } from '../history/checkpoints';
+import { machinesOf } from '../cards/faces';
+import { replayFrom, type Traced } from '../history/past';
 
 /** One event, and what was told in it. */
 export interface Heard {

@@ -1,8 +1,8 @@
 /** Finds the events at which the step buttons stop. No search moves the run on screen. */
 import type { Step } from '../../kernel/steps';
 import { US_PER_S } from '../../kernel/time';
-import { checkpointAtEvent } from '../checkpoints';
-import type { Traced } from '../past';
+import { checkpointAtEvent } from '../history/checkpoints';
+import type { Traced } from '../history/past';
 import { Scout, type Heard } from './scout';
 
 /** An event with those of its steps that are told, and the case that is followed after it. */

@@ -3,8 +3,8 @@ import { US_PER_S } from '../../kernel/time';
 import { loadLab } from '../../labs/index';
 import { runFor } from '../../labs/testing/runs';
 import type { Lab } from '../../scenario/types';
-import { showFace } from '../faces';
-import { setOut } from '../until';
+import { showFace } from '../cards/faces';
+import { setOut } from '../steering/until';
 import { tell } from './index';
 import { textOf } from './parts';
 

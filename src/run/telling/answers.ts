@@ -2,8 +2,8 @@
 import type { Tells } from '../../kernel/tells';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
-import { machinesOf } from '../faces';
-import type { Mark } from '../marks';
+import { machinesOf } from '../cards/faces';
+import type { Mark } from '../history/marks';
 import type { Look } from './look';
 import { fill, node, say } from './parts';
 import type { ToldPart } from './told';

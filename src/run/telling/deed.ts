@@ -1,7 +1,7 @@
 /** The newest deed of the user: what the line is about. */
 import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
-import { clipsOf, type Clip } from '../log';
+import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
 
 export interface Deed {

@@ -7,7 +7,7 @@ import type { Metrics } from '../../kernel/metrics';
 import { countBetween, gaugeMean, histogramBetween } from '../../kernel/readings';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { SimNode, World } from '../../kernel/world';
-import type { Mark } from '../marks';
+import type { Mark } from '../history/marks';
 import type { Session } from '../session';
 import type { Deed } from './deed';
 

@@ -1,7 +1,7 @@
 /** The rules of the line about requests that wait or have failed. */
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
-import { TALLY_US } from '../faces';
+import { TALLY_US } from '../cards/faces';
 import { endedBy, keptPromise, newLeader } from './answers';
 import { alsoWords, deedNoun } from './deed-words';
 import { explanation } from './explanation';

@@ -2,8 +2,8 @@
 import { Simulation } from '../../kernel/simulation';
 import { RunStopped } from '../../kernel/stopped';
 import { copyWorld, type World } from '../../kernel/world';
-import { checkpointAtTime } from '../checkpoints';
-import type { Branch } from '../log';
+import { checkpointAtTime } from '../history/checkpoints';
+import type { Branch } from '../history/log';
 import type { Session } from '../session';
 import type { Deed } from './deed';
 

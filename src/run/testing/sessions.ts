@@ -4,7 +4,7 @@ import { lab } from '../../labs/load-balancing/lab';
 import type { Input } from '../../kernel/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';
 import type { Scenario } from '../../scenario/types';
-import { createLog, type InputLog } from '../log';
+import { createLog, type InputLog } from '../history/log';
 import { Session, type Act, type RunSpec, type SessionOptions } from '../session';
 
 /** The load balancing lab with the preset of the higher rate, so that a few seconds contain some thousand events. */

@@ -2,7 +2,7 @@
  * A host for tests. Its clock advances by a fixed time at every read, and it reads messages when the test says so.
  */
 import type { Answer, Frame, FromWorker, RequestType, Requests } from '../../protocol/messages';
-import { createLog } from '../../run/log';
+import { createLog } from '../../run/history/log';
 import type { RunSpec } from '../../run/session';
 import { chain } from '../../run/testing/sessions';
 import type { Claims } from '../../scenario/types';

@@ -7,7 +7,7 @@ import {
   TOO_LARGE,
   unjudged,
   type Source,
-} from '../../../run/class-results';
+} from '../../../run/judging/class-results';
 import { tableOf, type ClassTable } from '../../../scenario/class-table';
 import { WorkerPool } from '../../run/worker-pool';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { InsidesAsk } from '../../../protocol/messages';
-import { showFace } from '../../../run/faces';
+import { showFace } from '../../../run/cards/faces';
 import type { Session } from '../../../run/session';
 import type { Lab, OpenedCard } from '../../../scenario/types';
 import { packLinks, packMessages } from '../../../worker/frame';

@@ -2,7 +2,7 @@ import { counted } from '../../../scenario/wording';
 import { classes } from '../../../ui/classes';
 import { formatReading } from '../../charts/ticks';
 import { changeOf, evidenceOf, type Change, type Row } from '../../compare/differences';
-import type { Spread } from '../../../run/statistics';
+import type { Spread } from '../../../run/sweeping/statistics';
 import type { ManySeeds } from '../../compare/many-seeds';
 import { NONE } from '../../run/store';
 import styles from './comparison.module.css';

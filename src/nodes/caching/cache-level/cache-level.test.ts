@@ -4,9 +4,9 @@ import type { ParamValue } from '../../../kernel/params';
 import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
 import { inputsOf } from '../../../labs/testing/runs';
-import { createLog } from '../../../run/log';
+import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
-import { viewOf } from '../../../run/view';
+import { viewOf } from '../../../run/measuring/view';
 import type { Scenario } from '../../../scenario/types';
 import type { CacheLevelState } from './index';
 

@@ -10,7 +10,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { createRecorder } from '../../../kernel/trace';
 import { nodeOf, type SimNode } from '../../../kernel/world';
 import { createPlacement, holdersOf } from '../../../patterns/consistent-hashing/index';
-import { glanceAt, showFace } from '../../../run/faces';
+import { glanceAt, showFace } from '../../../run/cards/faces';
 import { buildModel } from '../../../scenario/build';
 import type { Scenario } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/words';

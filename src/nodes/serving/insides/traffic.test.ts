@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { loadBeats } from '../../../labs/beats';
 import { openLab } from '../../../labs/testing/open-lab';
 import { play } from '../../../run/beats/play';
-import { showFace } from '../../../run/faces';
-import { showInsides, type Instrument } from '../../../run/insides';
-import { countOf } from '../../../run/metrics-of';
+import { showFace } from '../../../run/cards/faces';
+import { showInsides, type Instrument } from '../../../run/cards/insides';
+import { countOf } from '../../../run/measuring/metrics-of';
 import { beatsOf } from '../../../scenario/beats';
 import { loadInsides } from '../../insides';
 

@@ -1,0 +1,253 @@
+/** The display of a node on the canvas and in the inspector, with readings filled in from the metrics. */
+import { askedBetween } from '../../kernel/asked';
+import type { AnyNodeKind, Face, MachineView, Reading, Shown, Tone } from '../../kernel/contract';
+import { quantile } from '../../kernel/histogram';
+import type { ParamValues } from '../../kernel/params';
+import type { Plain } from '../../kernel/plain';
+import { policyKind } from '../../kernel/policies';
+import { AT, PARKED_US, slotOf, STRIDE } from '../../kernel/queue';
+import { isKilled } from '../../kernel/kill';
+import { localTimeUs } from '../../kernel/lifecycle';
+import type { Simulation } from '../../kernel/simulation';
+import type { SimNode } from '../../kernel/world';
+import { countOf, histogramOf, meanOf, placeOf, rateOf } from '../measuring/metrics-of';
+
+/** The period over which the readings of a face are computed. It is long enough for steady numbers. */
+const READING_US = 2_500_000;
+
+/** Clients show what became of the requests that they have asked in this stretch. */
+export const TALLY_US = 10_000_000;
+/** A request without an answer is overdue after this time. */
+const OVERDUE_US = 2_500_000;
+
+/** A face with every reading replaced by its number; NaN means there is nothing to read. */
+export interface ShownFace {
+  id: string;
+  /** The condition of the node, which is drawn over the content of its kind. */
+  life: 'up' | 'down' | 'absent';
+  died: string;
+  /** Its process is killed, and its machine refuses calls. */
+  killed?: true;
+  sinceUs: number;
+  paused: boolean;
+  slow: number;
+  isolated: boolean;
+  headline: { value: number | string; unit: string; help: string };
+  chip: { text: string; tone: Tone } | null;
+  leads?: boolean;
+  meters: {
+    label: string;
+    text: number | string;
+    unit: string;
+    ratio: number | null;
+    tone: Tone;
+    places?: Tone[];
+  }[];
+  slots: { label: string; tones: Tone[]; hidden: number } | null;
+  note: string;
+  /** A source: what became of the requests that it has asked of late, and how many of all wait overdue. */
+  tally?: { answered: number; givenUp: number; overdue: number };
+  /** A source that reads, while a node that its reads get to gives answers that are out of date. */
+  getsOld?: true;
+}
+
+/** The face of a node at a moment. */
+export function showFace(sim: Simulation, node: SimNode, playheadUs: number): ShownFace {
+  const kind = sim.kindOf(node);
+  const life = !node.present ? 'absent' : node.up ? 'up' : 'down';
+  const face: Face = node.up
+    ? kind.face(node.state, node.params, node.policies, sim.world.nodes, localTimeUs(node, playheadUs))
+    : { headline: { value: '', unit: '', help: '' }, meters: [] };
+  const read = (value: number | string | Reading): number | string =>
+    typeof value === 'object' ? readMetric(sim, node.id, value, playheadUs) : value;
+  return {
+    id: node.id,
+    life,
+    died: node.died,
+    ...(isKilled(node) && { killed: true }),
+    sinceUs: node.sinceUs,
+    paused: node.pauses > 0,
+    slow: node.slow,
+    isolated: isIsolated(sim, node),
+    headline: { ...face.headline, value: read(face.headline.value) },
+    chip: face.chip ?? null,
+    ...(face.leads !== undefined && { leads: face.leads }),
+    meters: face.meters.map((meter) => ({
+      label: meter.label,
+      text: read(meter.text),
+      unit: meter.unit ?? '',
+      ratio: meter.ratio === undefined ? null : Number(read(meter.ratio)),
+      tone: meter.tone ?? 'calm',
+      ...(meter.places && { places: meter.places }),
+    })),
+    slots: face.slots ?? null,
+    note: face.note ?? '',
+    ...(kind.isSource && { tally: tallyOf(sim, node, playheadUs) }),
+    ...(kind.isSource && node.params.writeRatio !== 1 && isOldServed(sim, node) && { getsOld: true }),
+  };
+}
+
+function isOldServed(sim: Simulation, reader: SimNode): boolean {
+  const { nodes } = sim.world;
+  const old = nodes.filter((node) => node.up && sim.kindOf(node).tells?.servesOld?.(node.state) === true);
+  if (old.length === 0 || !reader.up) return false;
+  const reached = sim.context.observer.reachedByReads(reader);
+  return old.some((node) => reached.includes(node));
+}
+
+const FAILURES = ['failed', 'rejected', 'timedOut'];
+
+function tallyOf(sim: Simulation, node: SimNode, playheadUs: number): ShownFace['tally'] {
+  const fromUs = Math.max(0, playheadUs - TALLY_US);
+  const { answered, givenUp } = askedBetween(sim.world.metrics, fromUs, playheadUs + 1, node.index);
+  const due = askedBetween(sim.world.metrics, 0, Math.max(0, playheadUs - OVERDUE_US), node.index);
+  // A patient client gives up a request that it has asked before this stretch.
+  const ended = FAILURES.reduce(
+    (sum, how) =>
+      sum +
+      countOf(sim.model, sim.world.metrics, `${node.id}.requests.${how}`, fromUs, playheadUs, playheadUs),
+    0,
+  );
+  return {
+    answered,
+    givenUp: Math.max(givenUp, Math.floor(ended)),
+    overdue: due.asked - due.answered - due.givenUp,
+  };
+}
+
+function readMetric(sim: Simulation, id: string, reading: Reading, playheadUs: number): number {
+  return statOf(sim, id, reading, playheadUs) * (reading.times ?? 1);
+}
+
+function statOf(sim: Simulation, id: string, reading: Reading, playheadUs: number): number {
+  const { model, world } = sim;
+  const full = (metric: string): string =>
+    model.catalog.places.has(`${id}.${metric}`) ? `${id}.${metric}` : metric;
+  const name = full(reading.metric);
+  const fromUs = Math.max(0, playheadUs - READING_US);
+  const { metrics } = world;
+  switch (reading.stat) {
+    case 'rate':
+      return rateOf(model, metrics, name, fromUs, playheadUs, playheadUs);
+    case 'mean':
+      if (isUnknown(sim, name)) return NaN;
+      return meanOf(model, metrics, name, fromUs, playheadUs, playheadUs);
+    case 'p99':
+      return quantile(histogramOf(model, metrics, name, fromUs, playheadUs), 0.99);
+    case 'ratio': {
+      const base = countOf(model, metrics, full(reading.over ?? ''), fromUs, playheadUs, playheadUs);
+      return base > 0 ? countOf(model, metrics, name, fromUs, playheadUs, playheadUs) / base : NaN;
+    }
+    case 'last':
+      return metrics.gauges[placeOf(model, name).index];
+  }
+}
+
+function isUnknown({ model, world }: Simulation, name: string): boolean {
+  const { type, index } = placeOf(model, name);
+  return type === 'gauge' && Number.isNaN(world.metrics.gauges[index]);
+}
+
+/** Every link of the node is cut, both ways. */
+function isIsolated(sim: Simulation, node: SimNode): boolean {
+  const links = sim.world.links.filter((link) => link.from === node.index || link.to === node.index);
+  return links.length > 0 && links.every((link) => link.rules.some((rule) => rule.kind === 'cut'));
+}
+
+/** Everything the inspector shows of a node. */
+export interface OfferedAction {
+  name: string;
+  title: string;
+  help: string;
+}
+
+export interface NodeDetails {
+  id: string;
+  kind: string;
+  title: string;
+  face: ShownFace;
+  params: { name: string; value: number | string | boolean; original: number | string | boolean }[];
+  /** The state of the node as its kind describes it, and that of its policies. */
+  state: Plain;
+  /** The few values that matter most; none while it is down. */
+  main: [name: string, value: Plain][];
+  policies: { key: string; id: string; title: string; state: Plain }[];
+  machines: MachineView[];
+  counters: { name: string; value: number }[];
+  /** Actions of the kind, with the reason when an action is impossible now. */
+  actions: (OfferedAction & { refusal: string | null })[];
+  unaffectedBy: Readonly<Record<string, string>>;
+}
+
+/** The data about one node in a view of many nodes. */
+export interface Glance<V extends Shown = Shown> {
+  id: string;
+  up: boolean;
+  /** The mode of the node's first machine; null when it has none, or is down. */
+  mode: { id: string; title: string; sinceUs: number } | null;
+  /** The time at which the dial reaches its end, and its full duration; null when no timer runs. */
+  dial: { dueUs: number; spanUs: number } | null;
+  /** The requested picture. Null when the kind has no such picture, or the node has no data for it now. */
+  picture: V['picture'] | null;
+}
+
+/** The name of a picture, and the question of the view. */
+export type PictureAsk = Pick<Shown, 'name' | 'ask'>;
+
+/** Tells whether nodes of this kind provide a picture with this name. */
+export function givesPicture({ pictures = [] }: AnyNodeKind, name: string): boolean {
+  return pictures.some((picture) => picture.name === name);
+}
+
+export function glanceAt<V extends Shown = Shown>(
+  sim: Simulation,
+  node: SimNode,
+  of: Pick<V, 'name' | 'ask'> | null,
+): Glance<V> {
+  const machine = machinesOf(sim, node).at(0);
+  const mode = machine && {
+    id: machine.mode,
+    title: machine.chart.modes.find(({ id }) => id === machine.mode)?.title ?? machine.mode,
+    sinceUs: machine.sinceUs,
+  };
+  // The room of the system declares the type of each picture by its name, so the cast is safe.
+  const picture = of && (pictureOf(sim, node, of) as V['picture'] | null);
+  return { id: node.id, up: node.up, mode: mode ?? null, dial: dialOf(sim, node), picture };
+}
+
+function pictureOf(sim: Simulation, node: SimNode, { name, ask }: PictureAsk): Plain {
+  const picture = sim.kindOf(node).pictures?.find((one) => one.name === name);
+  return picture && node.state !== null ? picture.draw(node.state, node.params, ask, sim.world) : null;
+}
+
+/** The dial of a node, in simulated time. */
+export function dialOf(sim: Simulation, node: SimNode): Glance['dial'] {
+  const { queue } = sim.world;
+  const dial = node.up ? (sim.kindOf(node).dial?.(node.state) ?? null) : null;
+  const slot = dial === null ? -1 : slotOf(queue, dial.timer);
+  if (dial === null || slot < 0) return null;
+  const dueUs = queue.records[slot * STRIDE + AT];
+  return dueUs < PARKED_US ? { dueUs, spanUs: dial.spanUs / node.clockRate } : null;
+}
+
+/** The actions of a node's kind, besides those that every node has. */
+export function offeredActions(kind: AnyNodeKind, params: ParamValues): OfferedAction[] {
+  return Object.entries(kind.actions ?? {})
+    .filter(([, action]) => action.offered?.(params) ?? true)
+    .map(([name, { title, help }]) => ({ name, title, help }));
+}
+
+/** The machines of a node: its own, and those of its policies. */
+export function machinesOf(sim: Simulation, node: SimNode): MachineView[] {
+  if (!node.up) return [];
+  const own = sim.kindOf(node).machines?.(node.state, node.params) ?? [];
+  const ofPolicies = [...node.policies].flatMap(([key, policies]) =>
+    policies.flatMap((policy): MachineView[] => {
+      const view = policyKind(sim, policy.id).machine?.(policy.state, policy.params);
+      if (!view) return [];
+      const id = `${key}/${policy.id}`;
+      return [{ ...view, id, last: policy.lastChange, sinceUs: policy.modeSinceUs }];
+    }),
+  );
+  return [...own, ...ofPolicies];
+}

@@ -1,0 +1,84 @@
+/** Everything the inspector shows of a node. It is loaded when a node is first looked into. */
+import { unaffectedBy } from '../../kernel/contract';
+import { localTimeUs } from '../../kernel/lifecycle';
+import type { Plain } from '../../kernel/plain';
+import { policyKind } from '../../kernel/policies';
+import type { Simulation } from '../../kernel/simulation';
+import { valueAt } from '../../kernel/sparse';
+import type { SimNode } from '../../kernel/world';
+import { machinesOf, offeredActions, showFace, type NodeDetails } from './faces';
+import { placeOf } from '../measuring/metrics-of';
+
+/** The state of a running node, as *Inspect* shows it. */
+function insideOf(sim: Simulation, node: SimNode): Plain {
+  return sim.kindOf(node).inspect(node.state, node.params, localTimeUs(node, sim.world.nowUs));
+}
+
+const COUNTED = ['arrived', 'completed', 'degraded', 'failed', 'rejected', 'timedOut', 'dropped', 'lost'];
+
+/** Collects everything that the inspector shows of a node. */
+export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number): NodeDetails {
+  const kind = sim.kindOf(node);
+  const { params: original } = sim.model.nodes[node.index];
+  const { metrics } = sim.world;
+  const state = node.up ? insideOf(sim, node) : null;
+  const policies = policyDetails(sim, node);
+  return {
+    id: node.id,
+    kind: kind.kind,
+    title: kind.title,
+    face: showFace(sim, node, playheadUs),
+    params: Object.keys(kind.params).map((name) => ({
+      name,
+      value: node.params[name],
+      original: original[name],
+    })),
+    state,
+    main: node.up ? mainValues(sim, node, state, policies) : [],
+    policies,
+    machines: machinesOf(sim, node),
+    counters: COUNTED.map((name) => {
+      const { index } = placeOf(sim.model, `${node.id}.requests.${name}`);
+      const total = metrics.fast.reduce(
+        (sum, window) => sum + valueAt(window.counters, index),
+        metrics.counters[index],
+      );
+      return { name, value: total };
+    }).filter(({ value }) => value > 0),
+    actions: offeredActions(kind, node.params).map((action) => ({
+      ...action,
+      refusal: node.up
+        ? (kind.actions?.[action.name].refuse?.(node.state, node.params) ?? null)
+        : `${node.id} is down.`,
+    })),
+    unaffectedBy: unaffectedBy(kind, node.params),
+  };
+}
+
+const MAIN_FIELDS = 5;
+
+function mainValues(
+  sim: Simulation,
+  node: SimNode,
+  own: Plain,
+  policies: NodeDetails['policies'],
+): NodeDetails['main'] {
+  const policy = policies.find(({ id }) => policyKind(sim, id).mainFields);
+  const { mainFields } = policy ? policyKind(sim, policy.id) : sim.kindOf(node);
+  const state = policy ? policy.state : own;
+  const isRecord = typeof state === 'object' && state?.constructor === Object;
+  const fields = (isRecord ? state : {}) as Record<string, Plain>;
+  if (mainFields) return mainFields.filter((name) => name in fields).map((name) => [name, fields[name]]);
+  return Object.entries(fields)
+    .filter(([name, value]) => !name.startsWith('$') && (typeof value !== 'object' || value === null))
+    .slice(0, MAIN_FIELDS);
+}
+
+function policyDetails(sim: Simulation, node: SimNode): NodeDetails['policies'] {
+  return [...node.policies].flatMap(([key, policies]) =>
+    policies.map((policy) => {
+      const kind = policyKind(sim, policy.id);
+      return { key, id: policy.id, title: kind.title, state: kind.inspect(policy.state, policy.params) };
+    }),
+  );
+}

@@ -1,0 +1,217 @@
+/**
+ * Checkpoints of a branch: copies of the world from which any later moment is replayed. Their distance depends on the
+ * time that a replay takes. When they exceed the memory budget, some are removed.
+ */
+import type { Metrics } from '../../kernel/metrics';
+import { firstWindowAfter } from '../../kernel/readings';
+import { copyWorld, type World } from '../../kernel/world';
+
+export interface Checkpoint {
+  readonly events: number;
+  /**
+   * The time that the run had reached, at or after the time of the last event. Events that were due by then at a
+   * paused node have already been set aside. So no earlier time can be replayed from here.
+   */
+  readonly nowUs: number;
+  readonly world: World;
+  /** The memory of the checkpoint itself, without the closed windows of its metrics. */
+  readonly bytes: number;
+  /** The memory of a closed window, of counters and gauges and of histograms. */
+  readonly windowBytes: readonly [fast: number, slow: number];
+}
+
+/** Longest replay between two checkpoints, in milliseconds of computing. */
+const REPLAY_MS = 5;
+/** A copy of a large world takes long. The run continues for this many times as long before the next copy. */
+const RUN_PER_COPY = 9;
+
+/** The computing time before the next checkpoint, in milliseconds, when the last copy took `copyMs`. */
+export function spacingMs(copyMs: number): number {
+  return Math.max(REPLAY_MS, RUN_PER_COPY * copyMs);
+}
+
+/** The distance between a new checkpoint and the one before it is at least this part of the mean distance. */
+const CLOSEST = 1 / 8;
+
+/**
+ * Tells whether a checkpoint at this event is far enough from the one before it. In a long run the remaining
+ * checkpoints are far apart, and most new ones that are close together would be removed at once.
+ */
+export function hasRoomAt(list: readonly Checkpoint[], events: number): boolean {
+  const reach = Math.max(events, list[list.length - 1].events);
+  return events - checkpointAtEvent(list, events).events >= (reach / list.length) * CLOSEST;
+}
+
+/** Enough memory for jumps that take less than 50 ms, even in a run of several hours. */
+export const BUDGET_BYTES = 192 * 1024 * 1024;
+const WINDOWS_WEIGHED = 50;
+const ITEMS_WEIGHED = 1_000;
+/** Checkpoints on each side of the playhead that are not removed, as long as there is room for them. */
+const KEPT_AROUND = 8;
+
+/** Takes a checkpoint. @param reachedUs the time up to which all events have been handled */
+export function takeCheckpoint(world: World, reachedUs = world.nowUs): Checkpoint {
+  const copy = copyWorld(world);
+  return {
+    events: copy.events,
+    nowUs: reachedUs,
+    world: copy,
+    bytes: worldBytes(copy),
+    windowBytes: windowBytes(copy.metrics),
+  };
+}
+
+/**
+ * The memory that a checkpoint adds to the one before it. Both share the windows that were closed before the earlier
+ * one.
+ */
+export function addedBytes(
+  { bytes, windowBytes: [fast, slow], world }: Checkpoint,
+  before: Checkpoint,
+): number {
+  const since = (windows: readonly { toUs: number }[]): number =>
+    windows.length - firstWindowAfter(windows, before.nowUs);
+  return bytes + fast * since(world.metrics.fast) + slow * since(world.metrics.slow);
+}
+
+/** The memory of all checkpoints of a list, which are in order. */
+export function bytesOf(list: readonly Checkpoint[]): number {
+  return list.reduce((sum, checkpoint, i) => sum + addedBytes(checkpoint, list[Math.max(0, i - 1)]), 0);
+}
+
+/** An estimate of the memory of one world, without the data that checkpoints share. */
+function worldBytes(world: World): number {
+  const { queue, metrics, random } = world;
+  const arrays =
+    queue.records.byteLength +
+    queue.buckets.byteLength +
+    queue.frontAtUs.byteLength * 2 +
+    random.words.byteLength;
+  const histograms = [...metrics.histograms, ...metrics.histogramTotals].reduce(
+    (sum, { counts }) => sum + counts.byteLength + 300,
+    0,
+  );
+  const windows = (metrics.fast.length + metrics.slow.length) * 8 + metrics.counters.byteLength * 4;
+  const asked = metrics.asked.reduce((sum, counts) => sum + (counts?.byteLength ?? 0), 0);
+  return (
+    arrays + histograms + windows + asked + 8 * wordsOf([world.nodes, world.links, world.invariants]) + 2_000
+  );
+}
+
+/** The average of the last windows, since earlier ones have a similar size. */
+function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
+  const mean = <W>(windows: readonly W[], numbers: (window: W) => number): number =>
+    windows.reduce((sum, window) => sum + 8 * numbers(window), 0) / Math.max(1, windows.length);
+  return [
+    200 +
+      mean(
+        fast.slice(-WINDOWS_WEIGHED),
+        (one) => one.counters.length + one.gauges.length + one.unknownUs.length,
+      ),
+    150 + mean(slow.slice(-WINDOWS_WEIGHED), ({ histograms }) => histograms.length),
+  ];
+}
+
+/**
+ * The number of eight-byte words that plain data takes in V8. Numbers that are large or have a fraction take extra
+ * words.
+ */
+function wordsOf(value: unknown): number {
+  if (typeof value === 'number') return (value | 0) === value ? 1 : 3;
+  if (typeof value !== 'object' || value === null) return 1;
+  if (ArrayBuffer.isView(value)) return 26 + value.byteLength / 8;
+  if (Array.isArray(value)) return 7 + wordsOfAll(value, value.length);
+  if (value instanceof Set) return 16 + 4 * value.size;
+  if (value instanceof Map) {
+    const { size } = value;
+    return 16 + 4 * size + wordsOfAll(value.keys(), size) + wordsOfAll(value.values(), size);
+  }
+  return wordsOfObject(value as Record<string, unknown>);
+}
+
+/** Data shared between checkpoints is not counted again. */
+function wordsOfObject(value: Record<string, unknown>): number {
+  if (value.$shared === true) return 1;
+  let words = 5;
+  if (value.$log !== true) for (const field in value) words += wordsOf(value[field]);
+  return words;
+}
+
+/** Of a long list only some items are measured, evenly spread, since the others are similar. */
+function wordsOfAll(items: Iterable<unknown>, size: number): number {
+  const every = Math.ceil(size / ITEMS_WEIGHED);
+  let words = 0;
+  let place = 0;
+  for (const item of items) if (place++ % every === 0) words += wordsOf(item);
+  return size === 0 ? 0 : words * (size / Math.ceil(size / every));
+}
+
+/**
+ * The last checkpoint from which the moment just after this event can be reached. The first checkpoint is at the
+ * start, so there always is one.
+ */
+export function checkpointAtEvent(list: readonly Checkpoint[], events: number): Checkpoint {
+  const at = countUpTo(list, (checkpoint) => checkpoint.events <= events) - 1;
+  const beyond = at > 0 && list[at].events === events && list[at].nowUs > list[at].world.nowUs;
+  return list[Math.max(0, beyond ? at - 1 : at)];
+}
+
+/** The last checkpoint whose events all happened at or before a time. */
+export function checkpointAtTime(list: readonly Checkpoint[], us: number): Checkpoint {
+  return list[Math.max(0, countUpTo(list, (checkpoint) => checkpoint.nowUs <= us) - 1)];
+}
+
+function countUpTo(list: readonly Checkpoint[], fits: (checkpoint: Checkpoint) => boolean): number {
+  let low = 0;
+  let high = list.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (fits(list[middle])) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/**
+ * The list with a checkpoint added at its place. The same list is returned when there already is one at that event.
+ */
+export function withCheckpoint(list: readonly Checkpoint[], added: Checkpoint): readonly Checkpoint[] {
+  const at = countUpTo(list, (checkpoint) => checkpoint.events <= added.events);
+  if (at > 0 && list[at - 1].events === added.events) return list;
+  return [...list.slice(0, at), added, ...list.slice(at)];
+}
+
+/**
+ * Removes checkpoints until the list fits the memory budget. Each time the checkpoint with the closest neighbours
+ * goes, except the first, the last and those around the playhead.
+ * @param around number of checkpoints that stay on each side of the playhead
+ */
+export function thin(
+  list: readonly Checkpoint[],
+  playheadEvents: number,
+  budget: number,
+  around = KEPT_AROUND,
+): readonly Checkpoint[] {
+  let bytes = bytesOf(list);
+  if (bytes <= budget) return list;
+  const kept = [...list];
+  while (bytes > budget && kept.length > 2 * around + 2) {
+    const here = countUpTo(kept, (checkpoint) => checkpoint.events <= playheadEvents);
+    let victim = -1;
+    let smallest = Infinity;
+    for (let i = 1; i < kept.length - 1; i++) {
+      if (Math.abs(i - here) <= around) continue;
+      const gap = kept[i + 1].events - kept[i - 1].events;
+      if (gap < smallest) {
+        smallest = gap;
+        victim = i;
+      }
+    }
+    if (victim < 0) break;
+    const [before, gone, after] = kept.slice(victim - 1);
+    bytes += addedBytes(after, before) - addedBytes(after, gone) - addedBytes(gone, before);
+    kept.splice(victim, 1);
+  }
+  // When worlds hold much data, even the protected checkpoints can exceed the budget. Then fewer are protected.
+  return bytes > budget && around > 0 ? thin(kept, playheadEvents, budget, around >> 1) : kept;
+}

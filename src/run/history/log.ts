@@ -1,0 +1,220 @@
+/**
+ * The input log of a run: a tree of branches. A branch holds all inputs of its history, including those that it
+ * shares with its parent up to the fork. This file does not depend on the simulation.
+ */
+import { actionSpec, type Input } from '../../kernel/input';
+import { inputWords } from '../../scenario/words';
+import type { LifeTurn, Mark } from './marks';
+
+export interface Branch {
+  id: string;
+  parentId: string | null;
+  /** The time at which the branch left its parent. */
+  forkAtUs: number;
+  title: string;
+  inputs: readonly Input[];
+  /** The time that the branch has reached. */
+  headUs: number;
+}
+
+/** A moment of a branch that the user has marked. */
+export interface Bookmark {
+  id: string;
+  branch: string;
+  us: number;
+  /** Number of events handled by then. It distinguishes moments with the same time. */
+  events: number;
+  note: string;
+}
+
+export interface InputLog {
+  branches: readonly Branch[];
+  current: string;
+  /** No bookmarks when this is left out. */
+  bookmarks?: readonly Bookmark[];
+}
+
+/** The log cannot be changed in this way. The message says why. */
+export class EditProblem extends Error {
+  override readonly name = 'EditProblem';
+}
+
+/** A log with one branch. */
+export function createLog(inputs: readonly Input[] = []): InputLog {
+  const trunk: Branch = { id: 'b0', parentId: null, forkAtUs: 0, title: 'main', inputs, headUs: 0 };
+  return { branches: [trunk], current: trunk.id };
+}
+
+/** The branch on screen. */
+export function currentBranch(log: InputLog): Branch {
+  const branch = log.branches.find((one) => one.id === log.current);
+  if (!branch) throw new Error(`The log has no branch called ${log.current}.`);
+  return branch;
+}
+
+/** Returns the log with changes to the current branch. */
+export function changeBranch(log: InputLog, change: Partial<Branch>): InputLog {
+  const branches = log.branches.map((branch) =>
+    branch.id === log.current ? { ...branch, ...change } : branch,
+  );
+  return { ...log, branches };
+}
+
+/**
+ * Returns the log with a new input. An input before the head of its branch would change a known future. So it opens a
+ * new branch at `playheadUs`, and the old future stays.
+ */
+export function addInput(
+  log: InputLog,
+  input: Input,
+  playheadUs: number,
+): { log: InputLog; forked: boolean } {
+  const branch = currentBranch(log);
+  if (playheadUs >= branch.headUs) {
+    return { log: changeBranch(log, { inputs: [...branch.inputs, input] }), forked: false };
+  }
+  const fork: Branch = {
+    id: freshBranchId(log),
+    parentId: branch.id,
+    forkAtUs: playheadUs,
+    title: freshTitle(log, `after ${inputWords(input)}`),
+    inputs: [...branch.inputs.filter((known) => known.atUs <= playheadUs), input],
+    headUs: playheadUs,
+  };
+  return { log: { ...log, branches: [...log.branches, fork], current: fork.id }, forked: true };
+}
+
+function freshBranchId(log: InputLog): string {
+  const numbers = log.branches.map(({ id }) => Number(/^b(\d+)$/.exec(id)?.[1] ?? 0));
+  return `b${Math.max(...numbers) + 1}`;
+}
+
+/** A title that no other branch has. A number is added when the title exists. */
+function freshTitle(log: InputLog, title: string): string {
+  const taken = new Set(log.branches.map((branch) => branch.title));
+  let number = 1;
+  while (taken.has(number === 1 ? title : `${title} (${number})`)) number++;
+  return number === 1 ? title : `${title} (${number})`;
+}
+
+/** The time up to which two branches are the same. */
+export function sharedUntilUs(log: InputLog, a: string, b: string): number {
+  const limits = limitsOf(log, a);
+  for (const [id, limitUs] of limitsOf(log, b)) {
+    const other = limits.get(id);
+    if (other !== undefined) return Math.min(limitUs, other);
+  }
+  return 0;
+}
+
+/** A branch and its ancestors, each with the time up to which the branch equals it. */
+function limitsOf(log: InputLog, id: string): Map<string, number> {
+  const limits = new Map<string, number>();
+  let limitUs = Infinity;
+  let branch = log.branches.find((one) => one.id === id);
+  while (branch && !limits.has(branch.id)) {
+    limits.set(branch.id, limitUs);
+    limitUs = Math.min(limitUs, branch.forkAtUs);
+    const { parentId } = branch;
+    branch = log.branches.find((one) => one.id === parentId);
+  }
+  return limits;
+}
+
+/** An id that no input of the log uses. */
+export function freshInputId(log: InputLog): string {
+  const used = new Set(log.branches.flatMap((branch) => branch.inputs.map((input) => input.id)));
+  let number = used.size + 1;
+  while (used.has(`i${number}`)) number++;
+  return `i${number}`;
+}
+
+/** An input as the timeline draws it, with its actual end. */
+export interface Clip {
+  input: Input;
+  /** The change in a few words. */
+  words: string;
+  /** The input can last; otherwise it has no duration. */
+  lasts: boolean;
+  /** Null while the clip is open; its own start time for an instant. */
+  endsAtUs: number | null;
+  /** Another input has closed the clip before its own end. */
+  closedEarly: boolean;
+}
+
+/**
+ * The clips of a branch. `restart`, `resume`, `restore` and `heal` close the open clips of their target. A `set`
+ * without an end closes earlier values of its knob.
+ * @param marks of the run: a node that starts has no open crash any more, and a node that resumes no open pause,
+ * whatever caused it
+ */
+export function clipsOf(inputs: readonly Input[], marks: readonly Mark[] = []): Clip[] {
+  const clips: Clip[] = [];
+  const sorted = inputs.filter((input) => !input.muted).sort((a, b) => a.atUs - b.atUs);
+  for (const input of sorted) {
+    for (const clip of clips) {
+      const open = clip.endsAtUs === null || clip.endsAtUs > input.atUs;
+      if (open && closes(input, clip.input)) {
+        clip.endsAtUs = input.atUs;
+        clip.closedEarly = true;
+      }
+    }
+    clips.push(clipOf(input));
+  }
+  for (const mark of marks) if (mark.life !== undefined) endWith(mark, mark.life, clips);
+  return clips;
+}
+
+const ENDED_BY: Readonly<Partial<Record<LifeTurn, readonly string[]>>> = {
+  begins: ['crash', 'kill'],
+  resumes: ['pause'],
+};
+
+function endWith({ node, atUs }: Mark, life: LifeTurn, clips: readonly Clip[]): void {
+  const actions = ENDED_BY[life];
+  if (actions === undefined) return;
+  for (const clip of clips) {
+    if (!actions.includes(clip.input.action) || clip.input.target !== node || clip.input.atUs >= atUs)
+      continue;
+    if (clip.endsAtUs !== null && clip.endsAtUs <= atUs) continue;
+    clip.endsAtUs = atUs;
+    clip.closedEarly = true;
+  }
+}
+
+/** The muted clips of a branch. They have no effect and are only drawn. */
+export function mutedClipsOf(inputs: readonly Input[]): Clip[] {
+  return inputs.filter((input) => input.muted).map(clipOf);
+}
+
+function clipOf(input: Input): Clip {
+  const lasts = actionSpec(input.action)?.lasts === true;
+  const endsAtUs = lasts ? input.untilUs : input.atUs;
+  return { input, words: inputWords(input), lasts, endsAtUs, closedEarly: false };
+}
+
+/** Tells whether an input closes a clip. */
+function closes(closer: Input, clip: Input): boolean {
+  if (closer.action === 'set')
+    return clip.action === 'set' && closer.untilUs === null && closer.target === clip.target;
+  const closedBy = actionSpec(clip.action)?.closedBy ?? [];
+  if (!closedBy.includes(closer.action)) return false;
+  if (closer.action === 'heal')
+    return closer.target === '' || closer.target === '*' || closer.target === clip.target;
+  if (closer.action !== 'restore') return closer.target === clip.target;
+  return sharesLink(closer.target, clip.target);
+}
+
+/** Tells whether two link targets have a one-way link in common. */
+function sharesLink(a: string, b: string): boolean {
+  const ways = (target: string): string[] => {
+    const [from, to] = target.split(/<?->/);
+    return target.includes('<->') ? [`${from}>${to}`, `${to}>${from}`] : [`${from}>${to}`];
+  };
+  return ways(a).some((way) => ways(b).includes(way));
+}
+
+/** The inputs of all branches. Those that branches share come several times. */
+export function allInputs({ branches }: InputLog): Input[] {
+  return branches.flatMap(({ inputs }) => inputs);
+}

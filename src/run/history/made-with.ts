@@ -1,0 +1,38 @@
+/**
+ * Replays a saved moment: finds the lab with the scenario of that time, and checks that the run has reached the same
+ * state.
+ */
+import { loadReleased } from '../../labs/index';
+import { labWith } from '../../scenario/fitted';
+import type { Moment } from '../../scenario/moment';
+import { labRevision } from '../../scenario/revision';
+import type { Lab } from '../../scenario/types';
+
+/**
+ * The lab with the scenario that was used for a moment; null when that scenario no longer exists.
+ * @throws Error when it cannot be loaded now
+ */
+export async function labMadeWith(
+  { lab: id, scenario, revision }: Pick<Moment, 'lab' | 'scenario' | 'revision'>,
+  lab: Lab,
+): Promise<Lab | null> {
+  if (scenario) return labWith(lab, scenario);
+  if (revision === labRevision(lab)) return lab;
+  const released = await loadReleased(id, lab, revision);
+  return released && { ...labWith(lab, released.scenario), invariants: released.invariants };
+}
+
+/** The first engine revision whose trace hash does not depend on the sentences of the log. */
+const HASH_OF_EVENTS = 3;
+
+/** Tells whether a run has reached the state in which the moment was saved. */
+export function isSameRun(
+  { engine, hash, us, events }: Moment,
+  there: { us: number; events: number; hash: string },
+): boolean {
+  if (hash === null || engine < HASH_OF_EVENTS) return there.us === us && there.events === events;
+  return there.hash === hash;
+}
+
+/** The warning for a moment whose run differs today. */
+export const OTHER_VERSION = 'Made by another version; this run may differ.';

@@ -1,0 +1,132 @@
+/** The marks of the timeline: mode changes, crashes and restarts of nodes, broken promises. Each branch has its own. */
+import type { ModeChange } from '../../kernel/contract';
+import type { LifeChange, LifeEntry } from '../../kernel/lifecycle';
+import { ENTRY, type Note, type Recorder } from '../../kernel/trace';
+import type { Model } from '../../kernel/model';
+import { moveWords } from '../words';
+
+/** The meaning of a mark for code that asks whether a node runs. */
+export type LifeTurn = 'begins' | 'ends' | 'pauses' | 'resumes';
+
+const TURNS: Readonly<Record<LifeChange, LifeTurn>> = {
+  starts: 'begins',
+  restarts: 'begins',
+  crashes: 'ends',
+  dies: 'ends',
+  leaves: 'ends',
+  pauses: 'pauses',
+  resumes: 'resumes',
+};
+
+export interface Mark {
+  atUs: number;
+  event: number;
+  /** `epoch`: the node entered another term, ballot or epoch and kept its mode. */
+  kind: 'mode' | 'epoch' | 'life' | 'broken' | 'note';
+  node: string;
+  text: string;
+  /** Of a note: the node that it is about, when another node wrote it. */
+  about?: string;
+  /** For `life`: the node starts, stops, pauses or resumes. */
+  life?: LifeTurn;
+  /** For `mode`: the change, and the machine that changed, which is empty for the mode of the node itself. */
+  moved?: { machine: string; change: ModeChange };
+  /** For `mode` and `epoch`: the term, ballot or epoch of the node from here on. */
+  epoch?: number;
+}
+
+/** Marks of one branch, in the order of events. */
+export interface MarkList {
+  marks: Mark[];
+  /** Number of the last event that was read. */
+  upTo: number;
+}
+
+/**
+ * The most marks that are kept. When there are more, every second mark of the older half is removed, except broken
+ * promises.
+ */
+const MARKS_KEPT = 2_000;
+
+/** No marks yet. */
+export function createMarks(): MarkList {
+  return { marks: [], upTo: 0 };
+}
+
+/** Marks of a branch that shares its history with another one up to an event. */
+export function forkMarks(list: MarkList, event: number): MarkList {
+  return { marks: list.marks.filter((mark) => mark.event <= event), upTo: Math.min(list.upTo, event) };
+}
+
+/** Marks of a branch that shares its history with another one until just before a time. */
+export function marksBefore(list: MarkList, us: number): MarkList {
+  const marks = list.marks.filter((mark) => mark.atUs < us);
+  return { marks, upTo: Math.min(list.upTo, us === Infinity ? list.upTo : (marks.at(-1)?.event ?? 0)) };
+}
+
+/** Reduces the marks to at most `most`, spread over the whole run. Every broken promise stays. */
+export function fewerMarks(list: MarkList, most: number): MarkList {
+  const { marks, upTo } = list;
+  if (marks.length <= most) return list;
+  const every = Math.ceil(marks.length / most);
+  return { marks: marks.filter(({ kind }, i) => i % every === 0 || kind === 'broken'), upTo };
+}
+
+/**
+ * Adds the marks of new trace entries to the list.
+ * @param scanned number of the first entry that has not been read
+ * @returns the same number for the next call
+ */
+export function collectMarks(list: MarkList, recorder: Recorder, model: Model, scanned: number): number {
+  for (let i = Math.max(scanned, recorder.first); i < recorder.written; i++) {
+    const at = i % recorder.size;
+    const code = recorder.kinds[at];
+    if (code !== ENTRY.mode && code !== ENTRY.node && code !== ENTRY.invariant && code !== ENTRY.log)
+      continue;
+    if (recorder.events[at] <= list.upTo) continue;
+    const node = recorder.nodes[at] >= 0 ? model.nodes[recorder.nodes[at]].id : '';
+    const mark = markOf(code, recorder.subjects[at], node, list.marks);
+    if (!mark) continue;
+    if (mark.kind === 'epoch')
+      mark.text = `${model.nodes[recorder.nodes[at]].kind.cluster?.epoch ?? 'term'} ${mark.text}`;
+    list.marks.push({ atUs: recorder.times[at], event: recorder.events[at], node, ...mark });
+  }
+  if (recorder.written > recorder.first) {
+    list.upTo = Math.max(list.upTo, recorder.events[(recorder.written - 1) % recorder.size]);
+  }
+  if (list.marks.length > MARKS_KEPT) list.marks = thinMarks(list.marks);
+  return recorder.written;
+}
+
+type Said = Omit<Mark, 'atUs' | 'event' | 'node'>;
+
+function markOf(code: number, subject: unknown, node: string, before: readonly Mark[]): Said | null {
+  if (code === ENTRY.mode) {
+    const { machine, change } = subject as { machine: string; change: ModeChange };
+    const { epoch } = change;
+    if (change.from === change.to) return epoch === undefined ? null : epochMark(epoch, node, before);
+    const name = machine.split('/')[0];
+    const text = `${name === '' ? '' : `${name}: `}${moveWords(change)}`;
+    const mark: Said = { kind: 'mode', text, moved: { machine, change } };
+    return epoch === undefined ? mark : { ...mark, epoch };
+  }
+  if (code === ENTRY.node) {
+    const { change, what } = subject as LifeEntry;
+    return { kind: 'life', text: what, life: TURNS[change] };
+  }
+  if (code === ENTRY.log) {
+    const { text, about, detail } = subject as Note;
+    return detail ? null : { kind: 'note', text, about };
+  }
+  return { kind: 'broken', text: (subject as { title: string }).title };
+}
+
+function epochMark(epoch: number, node: string, before: readonly Mark[]): Said | null {
+  const known = before.findLast((mark) => mark.node === node && mark.epoch !== undefined);
+  return known?.epoch === epoch ? null : { kind: 'epoch', text: String(epoch), epoch };
+}
+
+function thinMarks(marks: readonly Mark[]): Mark[] {
+  const half = MARKS_KEPT / 2;
+  return marks.filter((mark, index) => index >= half || index % 2 === 0 || mark.kind === 'broken');
+}

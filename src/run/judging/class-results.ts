@@ -1,0 +1,307 @@
+/**
+ * Gathers the results of a class from texts and files, by guide. Whatever looks like a result is read or named.
+ * It makes no runs: the host brings the judge.
+ */
+import { FIRST_REVISIONS } from '../../labs/first-revisions';
+import { loadGuide } from '../../labs/guides';
+import { labEntries, loadLab } from '../../labs/index';
+import type { Checked } from '../../patterns/reading/checked';
+import type { KnobValues } from '../../scenario/build';
+import type { ClassResults, Handed, Marked } from '../../scenario/class-table';
+import { readFile } from '../../scenario/file';
+import type { Guide } from '../../scenario/guide';
+import { checkGuide, type OwnGuide } from '../../scenario/guide-file';
+import type { GuideLab, Judged, Rights } from '../../scenario/guide-goal';
+import { markOf, oneLine, readResult, readWork, type Result } from '../../scenario/guide-result';
+import { unpack } from '../../scenario/pack';
+import { findLinks, type FoundLink, type Packed } from '../../scenario/result-links';
+import { ENGINE_REVISION } from '../../scenario/revision';
+import { readText } from '../../patterns/reading/text';
+import { counted } from '../../scenario/wording';
+import { labMadeWith, OTHER_VERSION } from '../history/made-with';
+
+export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
+
+/** A pasted text, a file, or why a file has no bytes. */
+export type Source = { name: string } & ({ text: string } | { bytes: Uint8Array } | { problem: string });
+
+/** The results of one guide, not yet judged. */
+export interface Pile {
+  lab: GuideLab;
+  guide: Guide;
+  handed: Handed[];
+  /** The name in each further copy of a result. */
+  copies: string[];
+}
+
+export interface Gathered {
+  piles: Pile[];
+  /** What was not read: where it stands, and why. */
+  unread: string[];
+  notes: string[];
+}
+
+interface Known {
+  labId: string;
+  guide: Guide | OwnGuide;
+  mark: string;
+  /** The path of its link; null for a guide from a file. */
+  path: string | null;
+}
+
+interface Sighted extends FoundLink {
+  source: Source;
+  place: string;
+  known: Checked<Known> | null;
+}
+
+const refused = (problem: string): Checked<never> => ({ ok: false, problem });
+
+export async function gather(sources: readonly Source[]): Promise<Gathered> {
+  const all: Gathered = { piles: [], unread: [], notes: [] };
+  const files: Known[] = [];
+  const links = sources.flatMap((source) => linksIn(source, files, all.unread));
+  if (links.length > CLASS_LIMITS.links) {
+    const [first, ...rest] = links.splice(CLASS_LIMITS.links);
+    all.unread.push(
+      `${first.place}: this link and ${counted(rest.length, 'more', 'more')} are too many. Read them apart.`,
+    );
+  }
+  const guides = new Map<string, Checked<Known> | null>();
+  for (const link of links) {
+    const key = JSON.stringify([link.guide, typeof link.guide === 'string' && link.lab]);
+    if (!guides.has(key)) guides.set(key, await guideOf(link));
+    link.known = guides.get(key) ?? null;
+  }
+  const known = [...[...guides.values()].flatMap((one) => (one?.ok ? [one.value] : [])), ...files];
+  const piles = new Piles(all, known);
+  const problems: [Sighted, string | null][] = [];
+  for (const link of links) problems.push([link, await piles.add(link)]);
+  const names = all.piles.flatMap(({ handed }) => handed.map(({ name }) => name)).filter(Boolean);
+  for (const [link, problem] of problems)
+    if (problem !== null) all.unread.push(unreadWords(link, problem, names));
+  const quoted = links.filter((link) => isBareGuide(link) && link.isQuoted).length;
+  if (quoted > 0) all.notes.push(`The link to the guide itself is quoted ${counted(quoted, 'time')}.`);
+  all.piles.sort((a, b) => b.handed.length - a.handed.length);
+  return all;
+}
+
+const ASK_AGAIN = 'Ask for it again.';
+
+/** Who has sent a damaged link may have sent a whole one too. @param names those in the results that were read */
+function unreadWords({ place, near }: Sighted, problem: string, names: readonly string[]): string {
+  const wordsOf = (text: string): string =>
+    ` ${text
+      .toLowerCase()
+      .split(/[^\p{L}\p{N}]+/u)
+      .join(' ')
+      .trim()} `;
+  const name = near === '' ? undefined : names.find((one) => wordsOf(near).includes(wordsOf(one)));
+  const advice = name === undefined ? ASK_AGAIN : `Another result of ${name} was read.`;
+  return `${place}: ${oneLine(problem).replace(ASK_AGAIN, () => advice)}`;
+}
+
+function placeOf({ name }: Source, { line, near }: Pick<FoundLink, 'line' | 'near'>): string {
+  return `${oneLine(name)}, line ${line}${near === '' ? '' : `, at “${near}”`}`;
+}
+
+function textOf(source: Source): Checked<string> {
+  if ('problem' in source) return refused(source.problem);
+  if (('text' in source ? source.text : source.bytes).length > CLASS_LIMITS.bytes) return refused(TOO_LARGE);
+  if ('text' in source) return { ok: true, value: source.text };
+  const read = readText(source.bytes);
+  return read.ok ? { ok: true, value: read.value.text } : read;
+}
+
+export const TOO_LARGE = `it has more than ${CLASS_LIMITS.bytes / 1e6} MB`;
+
+function linksIn(source: Source, files: Known[], unread: string[]): Sighted[] {
+  const name = oneLine(source.name);
+  const text = textOf(source);
+  if (!text.ok) {
+    unread.push(`${name}: ${text.problem}.`);
+    return [];
+  }
+  if ('bytes' in source && /^\s*\{/.test(text.value) && /"faultline"\s*:\s*"guide"/.test(text.value)) {
+    const read = readFile(name, source.bytes);
+    if (!read.ok) unread.push(read.problem);
+    else if ('guide' in read.value) files.push(ownKnown(read.value.guide, null));
+    return [];
+  }
+  const found = findLinks(text.value);
+  // Other sites have such addresses too.
+  const links = found.links.filter(
+    ({ lab, guide, result }) => (guide ?? result) !== null || labEntries.some(({ id }) => lab.startsWith(id)),
+  );
+  for (const one of found.worded)
+    unread.push(`${placeOf(source, one)}: a result in words, without its link. Ask for the link.`);
+  if (links.length + found.worded.length === 0 && text.value.trim() !== '')
+    unread.push(`${name}: there is no link to a result in it.`);
+  return links.map((link) => ({ ...link, source, place: placeOf(source, link), known: null }));
+}
+
+function ownKnown(guide: OwnGuide, path: string | null): Known {
+  return { labId: guide.lab, guide, mark: markOf(guide), path };
+}
+
+async function guideOf({ lab, guide }: FoundLink): Promise<Checked<Known> | null> {
+  if (guide === null) return null;
+  if (typeof guide !== 'string') return ownGuideOf(guide);
+  const loaded = await loadGuide(lab, guide);
+  if (!loaded) return refused(`there is no ${guide} of a lab called ${lab}.`);
+  return {
+    ok: true,
+    value: { labId: lab, guide: loaded, mark: markOf(loaded), path: `/${lab}/guide/${guide}` },
+  };
+}
+
+async function ownGuideOf({ version, packed }: Packed): Promise<Checked<Known>> {
+  const text = await unpack(packed);
+  try {
+    const own = text.ok ? checkGuide(JSON.parse(text.value)) : null;
+    if (own?.ok === false) return refused(`its guide cannot be read. ${own.problem}`);
+    if (own) return { ok: true, value: ownKnown(own.value, `/${own.value.lab}/g/${version}.${packed}.e`) };
+  } catch {
+    // It is no JSON.
+  }
+  return refused(`the link is cut off or damaged. ${ASK_AGAIN}`);
+}
+
+function isBareGuide({ known, result, answers }: Sighted): boolean {
+  return known?.ok === true && result === null && answers === null;
+}
+
+const OLDER = 'the answers are for an older version of this lab’s guide, so they were not judged.';
+const UNFIT = 'the answers are cut off, or do not fit their guide.';
+
+/** Puts each result to the others of its guide. */
+class Piles {
+  private readonly all: Gathered;
+  private readonly known: readonly Known[];
+  private readonly byGuide = new Map<string, Pile>();
+  /** The last link with each result. */
+  private readonly seen = new Map<string, Sighted>();
+
+  constructor(all: Gathered, known: readonly Known[]) {
+    this.all = all;
+    this.known = known;
+  }
+
+  /** Takes the result of a link. @returns why it has none */
+  async add(link: Sighted): Promise<string | null> {
+    const { known, result, answers } = link;
+    if (result) return this.addNamed(link, result);
+    if (!known) return 'a link to a lab, without a result. Ask for the link under “Your result”.';
+    if (!known.ok) return known.problem;
+    if (answers === null)
+      return link.isQuoted
+        ? null
+        : 'the link to the guide itself, without answers. If a student has sent it, ask for the link under “Your result”.';
+    const { labId, guide, mark } = known.value;
+    const [, code, revision] = /^([\dyn]*)(?:\.(.*))?/.exec(answers) as (string | undefined)[];
+    if ('id' in guide && (revision ?? FIRST_REVISIONS[`${labId}/${guide.id}`]) !== mark) return OLDER;
+    // The text behind the link may begin like more answers.
+    const own = (code ?? '').slice(0, 2 * guide.stops.length);
+    const path = 'id' in guide ? `${own}.${mark}` : own;
+    return this.put(link, known.value, { name: '', atSec: null, answers: own, tries: {} }, path);
+  }
+
+  private async addNamed(link: Sighted, { version, packed }: Packed): Promise<string | null> {
+    const read = await readResult(version, packed);
+    if (!read.ok) return `the result was not read: ${read.problem} ${ASK_AGAIN}`;
+    const { known } = link;
+    const fits = ({ mark }: Known): boolean => mark === read.value.mark;
+    // A link whose first part is damaged finds its guide among those of the others.
+    const guide = known?.ok && fits(known.value) ? known.value : this.known.find(fits);
+    if (guide) return this.put(link, guide, read.value, `${version}.${packed}.e`);
+    const who = `the result of “${read.value.name}”`;
+    if (known?.ok && 'id' in known.value.guide) return `${who}: ${OLDER}`;
+    return `${who} has no whole guide in its link. Add the file of its guide, or the link to it.`;
+  }
+
+  private async put(
+    link: Sighted,
+    known: Known,
+    { name, atSec, answers, tries }: Omit<Result, 'mark' | 'atSec'> & { atSec: number | null },
+    code: string,
+  ): Promise<string | null> {
+    const work = readWork(known.guide, answers, tries);
+    if (!work) return UNFIT;
+    const pile = await this.pileOf(known);
+    if (!pile) return `there is no lab called ${known.labId}.`;
+    const key = `${known.labId} ${known.mark} ${code}`;
+    const before = this.seen.get(key);
+    this.seen.set(key, link);
+    // Without a name, two students with the same answers send the same link.
+    const isBeside = before?.source === link.source && link.line <= before.lastLine;
+    if (before && (atSec !== null || link.isQuoted || before.isQuoted || isBeside)) pile.copies.push(name);
+    else
+      pile.handed.push({
+        name,
+        atSec,
+        work,
+        place: link.place,
+        path: known.path && `${known.path}/r/${code}`,
+      });
+    return null;
+  }
+
+  private async pileOf({ labId, guide, mark }: Known): Promise<Pile | null> {
+    const key = `${labId} ${mark}`;
+    const today = await loadLab(labId);
+    if (!today || this.byGuide.has(key)) return this.byGuide.get(key) ?? null;
+    const made = 'id' in guide ? today : await labMadeWith(guide, today);
+    if (!made || ('engine' in guide && guide.engine !== ENGINE_REVISION))
+      this.all.notes.push(`“${oneLine(guide.title)}”: ${OTHER_VERSION}`);
+    const { scenario, invariants, knobs } = made ?? today;
+    const { title, stops } = guide;
+    const pile = {
+      lab: { scenario, invariants, knobs },
+      guide: { id: key, title, stops },
+      handed: [],
+      copies: [],
+    };
+    this.byGuide.set(key, pile);
+    this.all.piles.push(pile);
+    return pile;
+  }
+}
+
+/** Makes the runs of one guide. */
+export interface Judge {
+  rights: () => Promise<Rights>;
+  tryGoal: (index: number, knobs: KnobValues) => Promise<Judged>;
+}
+
+/**
+ * Judges the results of a guide from their inputs.
+ * @param onWay called with the share that is done
+ * @throws Error when the guide cannot be run
+ */
+export async function judgePile(
+  { guide, handed, copies }: Pile,
+  judge: Judge,
+  onWay: (share: number) => void = () => undefined,
+): Promise<ClassResults> {
+  const rights = await judge.rights();
+  const marked = handed.map((one): Marked & { judged: Record<number, Judged> } => ({ ...one, judged: {} }));
+  const goals = guide.stops.flatMap(({ goal }, index) => (goal ? [index] : []));
+  for (const [k, index] of goals.entries()) {
+    const known = new Map<string, Judged>();
+    for (const [i, { work, judged }] of marked.entries()) {
+      if (!(index in work.tries)) continue;
+      const key = JSON.stringify(work.tries[index]);
+      judged[index] = known.get(key) ?? (await judge.tryGoal(index, work.tries[index]));
+      known.set(key, judged[index]);
+      onWay((k + (i + 1) / marked.length) / goals.length);
+    }
+  }
+  return { guide, rights, marked, copies };
+}
+
+/** Names the results of a guide that could not be run. */
+export function unjudged({ guide, handed }: Pile, error: unknown): string {
+  const names = handed.map(({ name, place }) => name || place).join('; ');
+  const why = error instanceof Error ? error.message : String(error);
+  return oneLine(`“${guide.title}” cannot be run, so these results were not judged: ${names}. ${why}`);
+}

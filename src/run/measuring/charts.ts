@@ -1,0 +1,216 @@
+/** The lines of a chart, read from the metrics of a run. */
+import {
+  addClosed,
+  addHistogram,
+  createHistogram,
+  meanOf,
+  quantile,
+  type Histogram,
+} from '../../kernel/histogram';
+import type { FastWindow, MetricPlace, Metrics } from '../../kernel/metrics';
+import type { Model } from '../../kernel/model';
+import { firstWindowAfter, meanOver, windowsBetween } from '../../kernel/readings';
+import { sparse, valueAt, type Sparse } from '../../kernel/sparse';
+import { US_PER_S } from '../../kernel/time';
+import { isLevel, type ChartSeries, type ChartSpec, type Level } from '../../scenario/types';
+import { DERIVED, placeOf } from './metrics-of';
+
+/** Length of the trailing window for percentiles, means of samples and ratios. */
+function trailingUs({ overSec = 5 }: ChartSeries): number {
+  return overSec * US_PER_S;
+}
+
+/** One line: points of time (in seconds) and value; NaN where the value, or a part of its sum, is unknown. */
+export interface ChartLine {
+  label: string;
+  colour: string;
+  points: Float64Array;
+  /** Samples behind the last point, for lines read from a histogram; −1 for other lines. */
+  samples: number;
+}
+
+export interface ChartData {
+  id: string;
+  lines: ChartLine[];
+}
+
+/** The data of a chart between two times. Counts are added up over steps of `stepUs`, with one point per step. */
+export function chartData(
+  model: Model,
+  metrics: Metrics,
+  spec: ChartSpec,
+  fromUs: number,
+  toUs: number,
+  stepUs: number,
+): ChartData {
+  const lines = spec.series.flatMap((series) => {
+    const names = metricNames(model, series);
+    return names.map(({ label, metrics: parts, id }) => {
+      const colour = series.colour ?? '';
+      if (placeOfFirst(model, parts)?.type === 'histogram')
+        return sampleLine(model, metrics, label, colour, parts[0], series, fromUs, toUs);
+      return windowLine(model, metrics, { label, colour, parts, id, series }, fromUs, toUs, stepUs);
+    });
+  });
+  return { id: spec.id, lines };
+}
+
+/** The place of the first of these metrics; undefined for a derived metric, which has no place. */
+function placeOfFirst(model: Model, parts: readonly string[]): MetricPlace | undefined {
+  return model.catalog.places.get(parts[0]);
+}
+
+interface Line {
+  label: string;
+  colour: string;
+  parts: readonly string[];
+  id: string;
+  series: ChartSeries;
+}
+
+/** One line per member for a series of a group, otherwise one line. */
+function metricNames(model: Model, series: ChartSeries): { label: string; metrics: string[]; id: string }[] {
+  const parts = typeof series.metric === 'string' ? [series.metric] : [...series.metric];
+  if (series.of === undefined) return [{ label: series.label, metrics: parts, id: '' }];
+  const members = model.groups.get(series.of) ?? [];
+  return members.map((index) => {
+    const { id } = model.nodes[index];
+    return {
+      label: series.label === '' ? id : `${id} ${series.label}`,
+      metrics: parts.map((part) => `${id}.${part}`),
+      id,
+    };
+  });
+}
+
+/** Indices of the counters to add and to subtract. */
+function countersOf(model: Model, names: readonly string[]): { plus: number[]; minus: number[] } {
+  const plus: number[] = [];
+  const minus: number[] = [];
+  for (const name of names) {
+    if (Object.hasOwn(DERIVED, name)) {
+      plus.push(...DERIVED[name].plus.map((part) => placeOf(model, part).index));
+      minus.push(...DERIVED[name].minus.map((part) => placeOf(model, part).index));
+    } else plus.push(placeOf(model, name).index);
+  }
+  return { plus, minus };
+}
+
+function windowLine(
+  model: Model,
+  metrics: Metrics,
+  line: Line,
+  fromUs: number,
+  toUs: number,
+  stepUs: number,
+): ChartLine {
+  // A ratio of few requests per second would jump up and down. So each of its points covers a longer time.
+  const backUs = line.series.stat === 'ratio' ? trailingUs(line.series) : 0;
+  const windows = windowsBetween(metrics, fromUs - backUs, toUs, toUs);
+  const value = valueOf(model, line);
+  const shown = firstWindowAfter(windows, fromUs);
+  const points: number[] = [];
+  // Steps begin at fixed times of the run. So a line does not change its old points as it grows, and two runs are
+  // comparable.
+  let from = shown;
+  for (let i = shown; i < windows.length; i++) {
+    const window = windows[i];
+    const ends = Math.floor(window.toUs / stepUs) > Math.floor(window.fromUs / stepUs);
+    if (!ends && i < windows.length - 1) continue;
+    const back = backUs > 0 ? firstWindowAfter(windows, window.toUs - backUs) : from;
+    // The newest value is the one that the nodes show now, not the one of the last closed window.
+    const isNow = isLevel(line.series.stat) && i === windows.length - 1 && window.toUs >= metrics.fromUs;
+    const point = isNow
+      ? [{ ...window, ends: sparse(metrics.gauges) }]
+      : windows.slice(Math.min(from, back), i + 1);
+    points.push(window.toUs / US_PER_S, value(point));
+    from = i + 1;
+  }
+  return { label: line.label, colour: line.colour, points: Float64Array.from(points), samples: -1 };
+}
+
+/** Returns the function that computes the value of a point from its windows. */
+function valueOf(model: Model, line: Line): (windows: readonly FastWindow[]) => number {
+  const { series, parts } = line;
+  const { stat } = series;
+  if (stat === 'mean' || isLevel(stat)) {
+    const indices = parts.map((part) => placeOf(model, part).index);
+    const sum = (gauges: Sparse): number =>
+      indices.reduce((total, index) => total + valueAt(gauges, index), 0);
+    if (isLevel(stat))
+      return (windows) =>
+        levelOf(
+          stat,
+          windows.map(({ ends }) => sum(ends)),
+        );
+    return (windows) => indices.reduce((total, index) => total + meanOver(windows, index), 0);
+  }
+  const own = countersOf(model, parts);
+  const count = (windows: readonly FastWindow[], of: typeof own): number =>
+    windows.reduce((sum, { counters }) => {
+      const added = of.plus.reduce((total, index) => total + valueAt(counters, index), 0);
+      return sum + added - of.minus.reduce((total, index) => total + valueAt(counters, index), 0);
+    }, 0);
+  if (series.stat === 'count') return (windows) => count(windows, own);
+  if (series.stat === 'rate') return (windows) => (count(windows, own) * US_PER_S) / spanOf(windows);
+  const base =
+    series.stat === 'share'
+      ? countersOf(model, shareBase(model, series))
+      : countersOf(model, [line.id === '' ? (series.over ?? '') : `${line.id}.${series.over ?? ''}`]);
+  return (windows) => {
+    const all = count(windows, base);
+    return all > 0 ? count(windows, own) / all : NaN;
+  };
+}
+
+/** Chooses one value to represent all values of a gauge: the last, highest or lowest. */
+function levelOf(stat: Level, values: readonly number[]): number {
+  if (stat === 'last') return values[values.length - 1];
+  return stat === 'highest' ? Math.max(...values) : Math.min(...values);
+}
+
+function spanOf(windows: readonly FastWindow[]): number {
+  return windows[windows.length - 1].toUs - windows[0].fromUs;
+}
+
+/** The metric of the series, for all members of its group. */
+function shareBase(model: Model, series: ChartSeries): string[] {
+  const members = model.groups.get(series.of ?? '') ?? [];
+  const parts = typeof series.metric === 'string' ? [series.metric] : series.metric;
+  return members.flatMap((index) => parts.map((part) => `${model.nodes[index].id}.${part}`));
+}
+
+const QUANTILES: Partial<Record<ChartSeries['stat'], number>> = { p50: 0.5, p95: 0.95, p99: 0.99 };
+
+/**
+ * A percentile, or the mean, over a trailing window. There is one point per second of simulated time and one for now.
+ */
+function sampleLine(
+  model: Model,
+  m: Metrics,
+  label: string,
+  colour: string,
+  metric: string,
+  series: ChartSeries,
+  fromUs: number,
+  toUs: number,
+): ChartLine {
+  const { index } = placeOf(model, metric);
+  const q = QUANTILES[series.stat];
+  const backUs = trailingUs(series);
+  const points: number[] = [];
+  let samples = 0;
+  const at = (us: number, upTo: number, open: Histogram | null): void => {
+    const all = createHistogram();
+    for (let i = firstWindowAfter(m.slow, us - backUs); i < upTo; i++)
+      addClosed(all, m.slow[i].histograms, index);
+    if (open) addHistogram(all, open);
+    points.push(us / US_PER_S, q === undefined ? meanOf(all) : quantile(all, q));
+    samples = all.count;
+  };
+  for (let i = firstWindowAfter(m.slow, fromUs); i < m.slow.length && m.slow[i].toUs <= toUs; i++) {
+    at(m.slow[i].toUs, i + 1, null);
+  }
+  if (toUs > m.slowFromUs) at(toUs, m.slow.length, m.histograms[index]);
+  return { label, colour, points: Float64Array.from(points), samples };
+}

@@ -1,0 +1,78 @@
+/**
+ * Searches runs of many seeds with random faults for an outcome. This is *Find a failure* on the page and the command
+ * line.
+ */
+import type { Input } from '../../kernel/input';
+import type { Model } from '../../kernel/model';
+import { Simulation, type SimulationOptions } from '../../kernel/simulation';
+import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
+import { promisesOf, type Outcome } from '../../scenario/outcome';
+import type { Scenario } from '../../scenario/types';
+import { detectorOf, firstUs, outcomeProblem } from './outcome';
+import { drawSchedule, faultMenu, healedAtUs, type FaultMenu, type ScheduleRules } from './schedule';
+import { restOf, type Searched, type Seeds } from './seeds';
+
+/** The outcome to look for, and the runs to search. It is data, so that it can be sent to a worker. */
+export interface SearchPlan extends ScheduleRules {
+  scenario: Scenario;
+  knobs: KnobValues;
+  outcome: Outcome;
+}
+
+/** A run in which the outcome occurs. */
+export interface Hit {
+  seed: number;
+  /** The time at which the outcome first occurs. */
+  atUs: number;
+  inputs: readonly Input[];
+}
+
+/** Runs the seeds of one plan. Data that all runs share is made once. */
+export class Searcher {
+  readonly plan: SearchPlan;
+  private readonly model: Model;
+  private readonly menu: FaultMenu;
+  private readonly without: SimulationOptions['without'];
+
+  /** @throws ScenarioProblem when the scenario, a knob or the outcome is invalid */
+  constructor(plan: SearchPlan) {
+    const { scenario, knobs, outcome } = plan;
+    // An outcome that must outlast the faults can only occur in runs whose faults end.
+    const healed = plan.healed || ('metric' in outcome.when && outcome.when.onceHealed === true);
+    this.plan = { ...plan, healed };
+    const promises = promisesOf(outcome);
+    this.model = buildModel(scenario, knobs, scenario.seed, promises);
+    const problem = outcomeProblem(outcome, this.model, promises);
+    if (problem !== null) throw new ScenarioProblem(problem);
+    this.menu = faultMenu(this.model, healed);
+    this.without = promises.length > 0 ? ['windows', 'hash'] : ['windows', 'hash', 'invariants'];
+  }
+
+  /** The time at which the outcome first occurs in the run of a seed with these inputs, or −1. */
+  firstUs(seed: number, inputs: readonly Input[]): number {
+    const { plan, model } = this;
+    const sim = new Simulation(model, { seed, without: this.without });
+    sim.setInputs(inputs);
+    const detector = detectorOf(model, plan.outcome, healedAtUs(inputs));
+    return firstUs(sim, detector, plan.untilUs);
+  }
+
+  /** Runs one seed with its random faults. */
+  tryOut(seed: number): Hit | null {
+    const inputs = drawSchedule(this.menu, this.plan, seed);
+    const atUs = this.firstUs(seed, inputs);
+    return atUs < 0 ? null : { seed, atUs, inputs };
+  }
+
+  /** Tries seeds in order, up to the first hit. @param goOn called after each run; false ends the search */
+  search(seeds: Seeds, goOn: () => boolean = () => true): Searched<Hit> {
+    let tried = 0;
+    while (tried < seeds.count) {
+      const hit = this.tryOut(restOf(seeds, tried).from);
+      tried++;
+      if (hit) return { tried, hit };
+      if (!goOn()) break;
+    }
+    return { tried, hit: null };
+  }
+}

@@ -1,0 +1,59 @@
+/** Replaces the log of a session by a changed one. What is known of its unchanged parts stays valid. */
+import { firstDifferenceUs, sameInput } from '../history/difference';
+import type { InputLog } from '../history/log';
+import { marksBefore } from '../history/marks';
+import type { Session } from '../session';
+import type { Known } from '../history/set-aside';
+
+/**
+ * When the change affects events that have already happened, the run goes back to the time before it.
+ * @returns the previous time of the playhead, so that the caller can run on to it
+ * @throws Error when the log has no current branch
+ */
+export function adopt(session: Session, log: InputLog): number {
+  const next = withHeads(session.log, log);
+  return session.replaceLog({
+    log: next,
+    changed: changedInputs(session.log, next),
+    known: (known) => inherit(session.log, next, known),
+  });
+}
+
+/**
+ * For each branch of a changed log, the known data of the same branch, or of the branch that agrees with it for the
+ * longest time.
+ */
+function inherit(before: InputLog, after: InputLog, known: ReadonlyMap<string, Known>): Map<string, Known> {
+  const found = new Map<string, Known>();
+  for (const { id, inputs } of after.branches) {
+    const own = before.branches.filter((branch) => branch.id === id);
+    const [best] = (own.length > 0 ? own : before.branches)
+      .map((branch) => ({ id: branch.id, us: firstDifferenceUs(branch.inputs, inputs) }))
+      .sort((a, b) => (a.us === b.us ? 0 : b.us - a.us));
+    const { list, marks } = known.get(best.id) as Known;
+    found.set(id, {
+      list: list.filter(({ events, nowUs }) => events === 0 || nowUs < best.us),
+      marks: marksBefore(marks, best.us),
+    });
+  }
+  return found;
+}
+
+/** Ids of the inputs of a log that the other log lacks or has in another form. */
+function changedInputs(before: InputLog, after: InputLog): string[] {
+  const rest = after.branches.flatMap(({ inputs }) => inputs);
+  return before.branches
+    .flatMap(({ inputs }) => inputs)
+    .filter((input) => !rest.some((one) => sameInput(one, input)))
+    .map(({ id }) => id);
+}
+
+/** A changed log in which each branch has run at least as far as before. */
+function withHeads(before: InputLog, after: InputLog): InputLog {
+  const heads = new Map(before.branches.map(({ id, headUs }) => [id, headUs]));
+  const branches = after.branches.map((branch) => ({
+    ...branch,
+    headUs: Math.max(branch.headUs, heads.get(branch.id) ?? 0),
+  }));
+  return { ...after, branches };
+}

@@ -1,0 +1,82 @@
+/** An input that happens now, in the words of the command line. A role may stand in place of a node. */
+import type { SimNode } from '../../kernel/world';
+import { readInput, readValue } from '../../scenario/typed-input';
+import { showFace } from '../cards/faces';
+import type { Act, Session } from '../session';
+
+/** `isVacant`: nobody has the role now, which may change soon. */
+export type TypedAct = { ok: true; value: Act } | { ok: false; problem: string; isVacant?: true };
+
+const LONGEST = 400;
+const NOW = '0s';
+const ROLE = /(?<![\w-])(?:the\s+|an?\s+)?\$?(leader|primary|follower)(?!\w|-\w)/gi;
+
+/** Reads `crash s5`, `crash the leader`, `0s..5s cut leader<->s1` or `lb.strategy=powerOfTwo`. */
+export function typedAct(session: Session, typed: string): TypedAct {
+  if (typed.length > LONGEST) return { ok: false, problem: `An input has at most ${LONGEST} characters.` };
+  const given = typed.trim();
+  const words = withNodes(session, given.replace(/^([\w$-]+\.\w+)\s*=\s*/, 'set $1 '));
+  if (typeof words !== 'string')
+    return {
+      ok: false,
+      problem: `There is no ${words.vacant} now, so "${given}" was not done.`,
+      isVacant: true,
+    };
+  const { model } = session;
+  const text = /^[\d.]/.test(words) ? words : `${NOW} ${words}`;
+  const read = readInput(model, text, 'typed', (target, word) => readValue(model, target, word));
+  if (!read.ok)
+    return { ok: false, problem: read.problem.replace(/"[^"]*"/, (quote) => requoted(quote, text, given)) };
+  const { atUs, untilUs, action, target, args } = read.value;
+  if (atUs === 0)
+    return { ok: true, value: { action, target, args, ...(untilUs !== null && { lastsUs: untilUs }) } };
+  return {
+    ok: false,
+    problem: `The input "${given}" happens now: leave out its time, or begin with 0s..5s to say how long it lasts.`,
+  };
+}
+
+/** A sentence quotes what was given, and not what was made of it. */
+function requoted(quote: string, text: string, given: string): string {
+  return text.startsWith(quote.slice(1, -1)) ? `"${given}"` : quote;
+}
+
+/** Puts nodes in place of roles. A node that has the name of a role is meant itself. */
+function withNodes(session: Session, words: string): string | { vacant: string } {
+  const { model } = session;
+  const vacant: string[] = [];
+  const replaced = words.replace(ROLE, (all: string, role: string, at: number) => {
+    const isName = model.groups.has(role) && !all.includes('$');
+    if (isName || isArgument(words.slice(0, at))) return all;
+    const node = role.toLowerCase() === 'follower' ? followerOf(session) : leaderOf(session);
+    if (!node) vacant.push(role);
+    return node?.id ?? all;
+  });
+  return vacant.length > 0 ? { vacant: vacant[0] } : replaced;
+}
+
+/** The value of a knob and the text of an action are no targets. */
+function isArgument(before: string): boolean {
+  return /(?:^|\s)(?:set|do)\s+\S+\s|\w\.$/i.test(before);
+}
+
+/** Of two nodes that believe that they lead, the one that began later. */
+function leaderOf({ sim, playheadUs, marks }: Session): SimNode | undefined {
+  const changed = ({ id }: SimNode): number =>
+    marks.findLastIndex(
+      ({ kind, node, event }) => kind === 'mode' && node === id && event <= sim.world.events,
+    );
+  return sim.world.nodes
+    .filter((node) => node.up && showFace(sim, node, playheadUs).leads === true)
+    .sort((a, b) => changed(b) - changed(a))
+    .at(0);
+}
+
+/** The first running node of the leader's kind that does not lead. */
+function followerOf(session: Session): SimNode | undefined {
+  const { sim, playheadUs } = session;
+  const kind = leaderOf(session)?.kind;
+  return sim.world.nodes.find(
+    (node) => node.up && node.kind === kind && showFace(sim, node, playheadUs).leads !== true,
+  );
+}

@@ -1,0 +1,200 @@
+/**
+ * The calls made for one request, as a tree. Each has the times of its sending, arrival and answer, and the work done
+ * for it.
+ */
+import { CANCEL, isGood, type Message, type Status } from '../../kernel/message';
+import { ENTRY, type Recorder } from '../../kernel/trace';
+import { markCritical } from './critical-path';
+
+/** Times are in microseconds of the run. */
+export interface Stretch {
+  fromUs: number;
+  toUs: number;
+}
+
+/**
+ * The end of an attempt. `unneeded`: other attempts were faster, and the callee was not told. `lost`: the request or
+ * its answer was lost, and no node knows it yet.
+ */
+export type HopEnd = Status | 'unneeded' | 'lost' | 'open';
+
+/** One attempt of one call. */
+export interface Hop {
+  /** Index of the hop for which this call was made; −1 for a call of the client. */
+  parent: number;
+  depth: number;
+  from: string;
+  to: string;
+  type: string;
+  /** Number of the call at its caller. All attempts of a call have the same number. */
+  call: number;
+  /** 1 for the first attempt; retries and second copies continue the count. */
+  attempt: number;
+  sentUs: number;
+  /** Null for an event that has not happened. */
+  arrivedUs: number | null;
+  answeredUs: number | null;
+  endedUs: number | null;
+  /** The time at which the caller gives the attempt up; 0 for never. */
+  deadlineUs: number;
+  end: HopEnd;
+  /** The callee's own record of its work on the request: `waiting`, `serving`. */
+  spans: (Stretch & { name: string })[];
+  /** The periods during which the whole request waited only for this hop. */
+  critical: Stretch[];
+  /** The request message of this attempt on the network. */
+  message: { link: number; number: number };
+}
+
+type When = 'arrivedUs' | 'answeredUs' | 'endedUs';
+
+class Reader {
+  readonly hops: Hop[] = [];
+  private readonly byKey = new Map<string, Hop>();
+
+  send(message: Message, atUs: number): void {
+    const { role, type, from, status } = message;
+    if (role === 'request') this.ask(message, atUs);
+    else if (role === 'reply')
+      this.set(message, message.to, { answeredUs: atUs, end: status ?? 'completed' });
+    else if (type === CANCEL) {
+      const { deadlineUs = 0 } = this.byKey.get(keyOf(from, message)) ?? {};
+      const givenUp = deadlineUs > 0 && atUs >= deadlineUs;
+      this.set(message, from, { endedUs: atUs, end: givenUp ? 'timedOut' : 'cancelled' });
+    }
+  }
+
+  deliver(message: Message, atUs: number): void {
+    const { role } = message;
+    if (role === 'request') this.set(message, message.from, { arrivedUs: atUs });
+    else if (role === 'reply') this.set(message, message.to, { endedUs: atUs });
+  }
+
+  lose(message: Message): void {
+    const caller = message.role === 'request' ? message.from : message.to;
+    if (message.role !== 'note') this.set(message, caller, { end: 'lost' });
+  }
+
+  span({ name, fromUs, message }: { name: string; fromUs: number; message: Message }, toUs: number): void {
+    this.byKey.get(keyOf(message.from, message))?.spans.push({ name, fromUs, toUs });
+  }
+
+  private ask(message: Message, atUs: number): void {
+    const { from, to, type, attempt, call, deadlineUs, link, number } = message;
+    const parent = this.parentOf(message, atUs);
+    const hop: Hop = {
+      parent,
+      depth: parent < 0 ? 0 : this.hops[parent].depth + 1,
+      from,
+      to,
+      type,
+      call,
+      attempt,
+      sentUs: atUs,
+      arrivedUs: null,
+      answeredUs: null,
+      endedUs: null,
+      deadlineUs,
+      end: 'open',
+      spans: [],
+      critical: [],
+      message: { link, number },
+    };
+    this.hops.push(hop);
+    this.byKey.set(keyOf(from, message), hop);
+  }
+
+  /** Known values stay. When a message arrives twice, the first arrival counts. The first recorded end is final. */
+  private set(message: Message, caller: string, news: Partial<Pick<Hop, When | 'end'>>): void {
+    const hop = this.byKey.get(keyOf(caller, message));
+    if (hop === undefined) return;
+    if (news.end !== undefined && hop.endedUs === null) hop.end = news.end;
+    hop.arrivedUs ??= news.arrivedUs ?? null;
+    hop.answeredUs ??= news.answeredUs ?? null;
+    hop.endedUs ??= news.endedUs ?? null;
+  }
+
+  /**
+   * The hop for which a call was made. This is the hop of an earlier attempt, or a request that the caller has
+   * received and not answered.
+   */
+  private parentOf({ from, call }: Message, atUs: number): number {
+    const same = this.hops.find((one) => one.from === from && one.call === call);
+    if (same !== undefined) return same.parent;
+    let found = -1;
+    let fewest = Infinity;
+    for (const [index, { to, arrivedUs, answeredUs }] of this.hops.entries()) {
+      if (to !== from || arrivedUs === null || arrivedUs > atUs || answeredUs !== null) continue;
+      const children = this.hops.filter(({ parent }) => parent === index).length;
+      if (children < fewest) [found, fewest] = [index, children];
+    }
+    return found;
+  }
+}
+
+function keyOf(caller: string, { call, attempt }: Message): string {
+  return `${caller} ${call} ${attempt}`;
+}
+
+/** Sets the end of calls without an answer. They reached their limit, or another copy was faster. */
+function conclude(hops: readonly Hop[], nowUs: number): void {
+  for (const hop of hops) {
+    if (hop.endedUs !== null) continue;
+    const quicker = hops.find(
+      (one) =>
+        one !== hop && one.from === hop.from && one.call === hop.call && one.endedUs !== null && isDone(one),
+    );
+    const parent = hop.parent < 0 ? undefined : hops[hop.parent];
+    const unneededUs = Math.min(quicker?.endedUs ?? Infinity, parent?.answeredUs ?? Infinity);
+    const givenUpUs = hop.deadlineUs > 0 && hop.deadlineUs <= nowUs ? hop.deadlineUs : Infinity;
+    const endedUs = Math.min(unneededUs, givenUpUs);
+    if (endedUs === Infinity) continue;
+    hop.endedUs = endedUs;
+    hop.end = unneededUs <= givenUpUs ? 'unneeded' : 'timedOut';
+  }
+}
+
+function isDone({ end }: Hop): boolean {
+  return end !== 'open' && end !== 'lost' && end !== 'unneeded' && isGood(end);
+}
+
+/** The tree as a list: each hop stands before the hops made for it, and the attempts of a call are together. */
+function inOrder(hops: readonly Hop[]): Hop[] {
+  const ordered: Hop[] = [];
+  const firstOf = ({ from, call }: Hop): number =>
+    hops.findIndex((one) => one.from === from && one.call === call);
+  const add = (of: number, parent: number): void => {
+    const children = hops.filter((hop) => hop.parent === of);
+    // Sorting keeps the order of equal elements, so the attempts of a call stay together.
+    for (const hop of children.sort((a, b) => firstOf(a) - firstOf(b)))
+      add(hops.indexOf(hop), ordered.push({ ...hop, parent }) - 1);
+  };
+  add(-1, -1);
+  return ordered;
+}
+
+/** Every attempt made for a request, as far as the trace reaches back. */
+export function hopsOf(recorder: Recorder, request: number, nowUs: number): Hop[] {
+  const reader = new Reader();
+  const { kinds, subjects, times, size } = recorder;
+  for (let i = recorder.first; i < recorder.written; i++) {
+    const at = i % size;
+    const code = kinds[at];
+    if (code === ENTRY.span) {
+      const span = subjects[at] as { name: string; fromUs: number; request: number; message: Message };
+      if (span.request === request) reader.span(span, times[at]);
+    } else if (code === ENTRY.send || code === ENTRY.deliver) {
+      const message = subjects[at] as Message;
+      if (message.request !== request) continue;
+      if (code === ENTRY.send) reader.send(message, times[at]);
+      else reader.deliver(message, times[at]);
+    } else if (code === ENTRY.drop) {
+      const { message } = subjects[at] as { message: Message };
+      if (message.request === request) reader.lose(message);
+    }
+  }
+  conclude(reader.hops, nowUs);
+  const hops = inOrder(reader.hops);
+  markCritical(hops);
+  return hops;
+}

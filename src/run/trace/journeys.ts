@@ -1,0 +1,161 @@
+/**
+ * Journeys of requests, read from the trace. The list has the requests that ended recently, with their durations. The
+ * journey of one request has every message and piece of work done for it, and marks those that determined its
+ * duration.
+ */
+import type { Message, Status } from '../../kernel/message';
+import { isGood } from '../../kernel/message';
+import type { Recorder } from '../../kernel/trace';
+import { ENTRY } from '../../kernel/trace';
+import { hopsOf, type Hop } from './hops';
+import type { Traced } from '../history/past';
+import type { Session } from '../session';
+
+/** The request whose journey is asked for. */
+export type JourneyAsk = (
+  | { which: 'newest' | 'slowest' }
+  | { which: 'request'; request: number }
+  /** The request that a message belongs to, in flight or not. */
+  | { which: 'message'; link: number; number: number }
+) & {
+  /** Only the requests of this source are listed and compared. */
+  client?: string;
+};
+
+/** A request that has ended, as its client saw it. */
+export interface EndedRequest {
+  request: number;
+  startedUs: number;
+  endedUs: number;
+  good: boolean;
+}
+
+export interface Journey {
+  request: number;
+  startedUs: number;
+  /** Null while the request is open. */
+  endedUs: number | null;
+  good: boolean;
+  /** Every call made for the request. Each call stands below the one for which it was made. */
+  hops: Hop[];
+}
+
+export interface ShownJourneys {
+  atUs: number;
+  /** The last requests that ended, oldest first, as far as the trace reaches back. */
+  recent: EndedRequest[];
+  /** Null when the trace contains no such request. */
+  journey: Journey | null;
+}
+
+/** The number of latest requests that are compared. */
+const RECENT = 100;
+
+/** The data collected about a request while the trace is read. */
+interface Seen extends EndedRequest {
+  source: string;
+  /** The time at which the last attempt is given up; 0 for never. */
+  deadlineUs: number;
+}
+
+/** The requests in the trace up to the playhead. */
+export function showJourneys({ recorder, playheadUs, model }: Session, ask: JourneyAsk): ShownJourneys {
+  const atUs = playheadUs;
+  if (recorder === null) return { atUs, recent: [], journey: null };
+  const seen = requestsIn(recorder, clientsOf(model), playheadUs);
+  const recent = [...seen.values()]
+    .filter(({ endedUs, source }) => endedUs >= 0 && (ask.client ?? source) === source)
+    .sort((a, b) => a.endedUs - b.endedUs)
+    .slice(-RECENT)
+    .map(({ request, startedUs, endedUs, good }) => ({ request, startedUs, endedUs, good }));
+  const wanted = seen.get(chosen(recorder, recent, ask));
+  return { atUs, recent, journey: wanted === undefined ? null : journeyOf(recorder, wanted, playheadUs) };
+}
+
+/** The requests of clients that were asked between two times and ended without a good answer, oldest first. */
+export function lostRequests({ recorder, sim, model }: Traced, fromUs: number, toUs: number): number[] {
+  if (recorder === null) return [];
+  const lost = [...requestsIn(recorder, clientsOf(model), sim.world.nowUs).values()].filter(
+    ({ startedUs, endedUs, good }) => !good && endedUs >= 0 && startedUs >= fromUs && startedUs < toUs,
+  );
+  return lost.map(({ request }) => request);
+}
+
+function clientsOf({ nodes }: Traced['model']): ReadonlySet<string> {
+  return new Set(nodes.flatMap(({ id, kind }) => (kind.isSource ? [id] : [])));
+}
+
+function chosen(recorder: Recorder, recent: readonly EndedRequest[], ask: JourneyAsk): number {
+  switch (ask.which) {
+    case 'newest':
+      return recent.at(-1)?.request ?? 0;
+    case 'slowest':
+      return recent.reduce((most, one) => (tookUs(one) > tookUs(most) ? one : most), recent[0] ?? NOBODY)
+        .request;
+    case 'request':
+      return ask.request;
+    case 'message':
+      return requestOf(recorder, ask.link, ask.number);
+  }
+}
+
+const NOBODY: EndedRequest = { request: 0, startedUs: 0, endedUs: 0, good: false };
+
+function tookUs({ startedUs, endedUs }: EndedRequest): number {
+  return endedUs - startedUs;
+}
+
+/** The request a message belongs to, or 0. */
+function requestOf(recorder: Recorder, link: number, number: number): number {
+  for (let i = recorder.written - 1; i >= recorder.first; i--) {
+    const at = i % recorder.size;
+    if (recorder.kinds[at] !== ENTRY.send) continue;
+    const message = recorder.subjects[at] as Message;
+    if (message.link === link && message.number === number) return message.request;
+  }
+  return 0;
+}
+
+/** All requests of clients whose beginning is still in the trace, by number. */
+function requestsIn(recorder: Recorder, clients: ReadonlySet<string>, nowUs: number): Map<number, Seen> {
+  const seen = new Map<number, Seen>();
+  const { kinds, subjects, times, size } = recorder;
+  for (let i = recorder.first; i < recorder.written; i++) {
+    const at = i % size;
+    const kind = kinds[at];
+    if (kind !== ENTRY.send && kind !== ENTRY.deliver) continue;
+    const message = subjects[at] as Message;
+    const { request, role } = message;
+    if (request === 0) continue;
+    if (kind === ENTRY.send && role === 'request') {
+      if (!clients.has(message.from)) continue;
+      const known = seen.get(request);
+      if (known !== undefined) known.deadlineUs = message.deadlineUs;
+      else if (message.attempt === 1) seen.set(request, begun(message, times[at]));
+    } else if (kind === ENTRY.deliver && role === 'reply') {
+      const known = seen.get(request);
+      if (known?.source === message.to && !known.good) end(known, times[at], message.status ?? 'completed');
+    }
+  }
+  for (const one of seen.values()) {
+    const givenUp = one.deadlineUs > 0 && one.deadlineUs <= nowUs;
+    if (!one.good && givenUp && one.endedUs < one.deadlineUs) one.endedUs = one.deadlineUs;
+  }
+  return seen;
+}
+
+function begun({ request, from, deadlineUs }: Message, atUs: number): Seen {
+  return { request, source: from, startedUs: atUs, endedUs: -1, good: false, deadlineUs };
+}
+
+function end(one: Seen, atUs: number, status: Status): void {
+  one.endedUs = atUs;
+  one.good = isGood(status);
+  one.deadlineUs = 0;
+}
+
+function journeyOf(recorder: Recorder, one: Seen, nowUs: number): Journey {
+  const { request, startedUs, endedUs, good } = one;
+  const ended = endedUs >= 0 ? endedUs : null;
+  return { request, startedUs, endedUs: ended, good, hops: hopsOf(recorder, request, nowUs) };
+}

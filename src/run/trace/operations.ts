@@ -1,0 +1,263 @@
+/**
+ * The operations of all clients side by side: their callers, times and results. A check tells whether one order of
+ * the operations explains all results.
+ */
+import { diskOf, type KindName } from '../../kernel/kinds';
+import { logItem } from '../../kernel/plain';
+import { ROAMING_CLIENT } from '../../nodes/consistency/kinds';
+import { STORE_CLIENT } from '../../nodes/quorum/kinds';
+import { RAFT_CLIENT } from '../../nodes/raft/kinds';
+import type {
+  ClientHistory,
+  ClientOutcome,
+  OpenOperation,
+  OperationRecord,
+} from '../../nodes/serving/client-history';
+import { operationsOf, type Recorded } from '../../nodes/serving/promises/support/histories';
+import {
+  checkHistory,
+  keyValueModel,
+  smallestPart,
+  type Verdict,
+} from '../../patterns/linearizability/index';
+import type { Session } from '../session';
+
+/** One operation as the view draws it. */
+export interface ShownOperation {
+  /** The session, and the node that it belongs to. */
+  client: string;
+  node: string;
+  kind: 'read' | 'write' | 'cas' | 'delete';
+  key: number;
+  /** The value written, or all that a read found, which may be none; null while it is unknown, and for a delete. */
+  values: readonly number[] | null;
+  outcome: ClientOutcome | 'open';
+  invokedUs: number;
+  /** The time at which the client stopped waiting; null while it waits. */
+  endedUs: number | null;
+  request: number;
+  /**
+   * The time at which the operation takes effect in the order found. `place` is its position in the order of its key,
+   * from 1. Null when it has none.
+   */
+  effectUs: number | null;
+  place: number | null;
+  /** The operation belongs to the smallest part that no order explains. */
+  failing: boolean;
+  /** The operation that contradicts all others. */
+  misfit: boolean;
+}
+
+export interface ShownHistory {
+  /**
+   * The operations of the requested interval, and those that break the rule at any time, in the order of their calls.
+   */
+  operations: ShownOperation[];
+  /** All sessions with recent operations, each with its node. */
+  sessions: { id: string; node: string }[];
+  keys: number[];
+  /** The time at which the history is checked. */
+  atUs: number;
+  verdict: 'linearizable' | 'notLinearizable' | 'unknown';
+  /** The meaning of the verdict, in words. */
+  says: string;
+}
+
+/** The requested interval, and the key; null for all keys. */
+export interface HistoryQuery {
+  fromUs: number;
+  toUs: number;
+  key: number | null;
+}
+
+/** A part of a history that no order explains. Later operations cannot change that. */
+export interface Flaw {
+  readonly part: readonly Recorded[];
+  readonly misfit: Recorded;
+  readonly order: readonly Recorded[];
+  readonly says: string;
+}
+
+/** The limits of a check: the operations of a key, and the configurations that the search may visit. */
+const MOST_OPERATIONS = 1_000;
+const MOST_CONFIGURATIONS = 20_000;
+/** The most operations that are sent to the view. More could not be distinguished on screen. */
+const MOST_SHOWN = 600;
+
+/** The kinds of clients that keep a history. */
+const CLIENTS: readonly KindName<{ durable: ClientHistory }>[] = [STORE_CLIENT, RAFT_CLIENT, ROAMING_CLIENT];
+
+interface Owned {
+  node: string;
+  history: ClientHistory;
+}
+
+/** @param flaw the flaw that was found before, if any; then no new search is needed */
+export function showHistory(
+  { sim, playheadUs }: Session,
+  query: HistoryQuery,
+  flaw: Flaw | null,
+): { shown: ShownHistory; flaw: Flaw | null } {
+  const owned = sim.world.nodes.flatMap((node): Owned[] => {
+    const histories = CLIENTS.flatMap((kind) => diskOf(node, kind) ?? []);
+    return histories.map((history) => ({ node: node.id, history }));
+  });
+  const recorded = owned.flatMap(({ history }) => operationsOf(history));
+  const found = flaw !== null && isStill(flaw, recorded) ? flaw : null;
+  const judged = found ? judgedBy(found) : judge(recorded);
+  const all = owned.flatMap((one) => listOf(one, judged));
+  const wanted = all.filter((one) => isWanted(one, query));
+  const shown: ShownHistory = {
+    operations: wanted.sort((a, b) => a.invokedUs - b.invokedUs).slice(-MOST_SHOWN),
+    sessions: sessionsOf(owned, wanted),
+    keys: [...new Set(all.map(({ key }) => key))].sort((a, b) => a - b),
+    atUs: playheadUs,
+    verdict: judged.verdict,
+    says: judged.says,
+  };
+  return { shown, flaw: judged.flaw };
+}
+
+function isWanted(one: ShownOperation, { fromUs, toUs, key }: HistoryQuery): boolean {
+  if (key !== null && one.key !== key) return false;
+  return one.failing || (one.invokedUs <= toUs && (one.endedUs ?? Infinity) >= fromUs);
+}
+
+/** The sessions of present nodes, and those with operations in the interval. */
+function sessionsOf(owned: readonly Owned[], shown: readonly ShownOperation[]): ShownHistory['sessions'] {
+  return owned.flatMap(({ node, history }) => {
+    const mine = shown.filter((one) => one.node === node).map(({ client }) => client);
+    const open = history.open.flatMap((one) => (one === null ? [] : [one.session]));
+    const ids = [...new Set([...mine, ...open])].sort((a, b) => numberOf(a) - numberOf(b));
+    return ids.map((id) => ({ id, node }));
+  });
+}
+
+function numberOf(session: string): number {
+  return Number(session.slice(session.lastIndexOf('/') + 1));
+}
+
+interface Judged {
+  verdict: ShownHistory['verdict'];
+  says: string;
+  flaw: Flaw | null;
+  /** For each record, the time at which it takes effect and its position in the order of its key. */
+  effects: Map<OperationRecord | OpenOperation, { us: number; place: number }>;
+  failing: ReadonlySet<OperationRecord | OpenOperation>;
+  misfit: OperationRecord | OpenOperation | null;
+}
+
+function judge(recorded: readonly Recorded[]): Judged {
+  const operations = recorded.map(({ checked }) => checked);
+  const byKey = new Map<string, number>();
+  for (const { command } of operations) byKey.set(command.key, (byKey.get(command.key) ?? 0) + 1);
+  const none = { flaw: null, effects: new Map(), failing: new Set<never>(), misfit: null };
+  if ([...byKey.values()].some((count) => count > MOST_OPERATIONS)) {
+    const says = `A key has more than ${MOST_OPERATIONS} operations: they are not checked any more.`;
+    return { ...none, verdict: 'unknown', says };
+  }
+  const verdict = checkHistory(keyValueModel(), operations, MOST_CONFIGURATIONS);
+  if (verdict.verdict === 'notLinearizable') return judgedBy(flawOf(recorded, verdict));
+  if (verdict.verdict === 'unknown') return { ...none, verdict: 'unknown', says: verdict.sentence };
+  const says = `One order explains all ${operations.length} operations.`;
+  const effects = effectsOf(verdict.order.map((index) => recorded[index]));
+  return { ...none, verdict: 'linearizable', says, effects };
+}
+
+function flawOf(recorded: readonly Recorded[], verdict: Verdict & { verdict: 'notLinearizable' }): Flaw {
+  const { misfit, order, shard, sentence } = verdict;
+  const operations = recorded.map(({ checked }) => checked);
+  const ofKey = [...operations.keys()].filter((index) => operations[index].command.key === shard);
+  const breaksUs = operations[misfit].returnedAt ?? Infinity;
+  const before = ofKey.filter((index) => operations[index].calledAt <= breaksUs);
+  const part = smallestPart(keyValueModel(), operations, before, MOST_CONFIGURATIONS);
+  return {
+    part: part.map((index) => recorded[index]),
+    misfit: recorded[misfit],
+    order: order.map((index) => recorded[index]),
+    says: sentence,
+  };
+}
+
+/**
+ * Tells whether all operations of a flaw are still in the history. The user may have gone back in time or changed the
+ * past.
+ */
+function isStill({ part, misfit }: Flaw, recorded: readonly Recorded[]): boolean {
+  const there = new Set(recorded.map(({ record }) => record));
+  return [...part, misfit].every(({ record }) => there.has(record));
+}
+
+function judgedBy(flaw: Flaw): Judged {
+  return {
+    verdict: 'notLinearizable',
+    says: flaw.says,
+    flaw,
+    effects: effectsOf(flaw.order),
+    failing: new Set(flaw.part.map(({ record }) => record)),
+    misfit: flaw.misfit.record,
+  };
+}
+
+/** Each operation takes effect as early as its own call and the operations before it allow. */
+function effectsOf(order: readonly Recorded[]): Judged['effects'] {
+  const effects: Judged['effects'] = new Map();
+  const places = new Map<string, number>();
+  let us = -Infinity;
+  for (const { record, checked } of order) {
+    us = Math.max(us, checked.calledAt);
+    const place = (places.get(checked.command.key) ?? 0) + 1;
+    places.set(checked.command.key, place);
+    effects.set(record, { us, place });
+  }
+  return effects;
+}
+
+function listOf({ node, history }: Owned, judged: Judged): ShownOperation[] {
+  const shown: ShownOperation[] = [];
+  for (let i = 0; i < history.history.length; i++) {
+    const record = logItem(history.history, i);
+    if (record) shown.push(asShown(node, record.client, record, record.outcome, record.endedUs, judged));
+  }
+  for (const open of history.open)
+    if (open) shown.push(asShown(node, open.session, open, 'open', null, judged));
+  return shown;
+}
+
+function asShown(
+  node: string,
+  client: string,
+  record: OperationRecord | OpenOperation,
+  outcome: ShownOperation['outcome'],
+  endedUs: number | null,
+  { effects, failing, misfit }: Judged,
+): ShownOperation {
+  const { operation, invokedUs, request } = record;
+  const effect = effects.get(record);
+  return {
+    client,
+    node,
+    kind: operation.kind,
+    key: operation.key,
+    values: valuesOf(record),
+    outcome,
+    invokedUs,
+    endedUs,
+    request,
+    effectUs: effect?.us ?? null,
+    place: effect?.place ?? null,
+    failing: failing.has(record),
+    misfit: misfit === record,
+  };
+}
+
+function valuesOf(record: OperationRecord | OpenOperation): readonly number[] | null {
+  const { operation } = record;
+  if (operation.kind === 'delete') return null;
+  if (operation.kind !== 'read') return [operation.value];
+  const result = 'result' in record ? record.result : null;
+  if (result === null) return null;
+  const { value } = result;
+  if (value === null) return [];
+  return typeof value === 'number' ? [value] : value;
+}

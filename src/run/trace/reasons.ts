@@ -1,0 +1,220 @@
+/**
+ * Reasons, in addition to causes: why a message was lost, why no answer came, why a call was refused. The cause of an
+ * event is the event that scheduled it. Its reason explains why it ended in this way.
+ */
+import type { CallTimer } from '../../kernel/events';
+import { parseLinkTarget, parseSides, takesDown } from '../../kernel/input';
+import type { LostMessage, Message, Named } from '../../kernel/message';
+import type { Model } from '../../kernel/model';
+import type { TraceEntry } from '../../kernel/trace';
+import { clipsOf } from '../history/log';
+import { entryInRing, replayTime, type PastTrace } from '../history/past';
+
+/** Entries that explain the end of another entry: usually none or one. */
+export function reasonsOf(past: PastTrace, entry: TraceEntry): TraceEntry[] {
+  if (entry.kind === 'invariant') return reasonsOfBreak(past, entry);
+  if (entry.kind === 'drop') return reasonsOfLoss(past, entry);
+  if (entry.kind === 'deliver') {
+    const { connection, from } = entry.subject as Message;
+    return connection === undefined ? [] : list(endOfNode(past, from, entry));
+  }
+  if (entry.kind !== 'call') return [];
+  const { purpose } = entry.subject as CallTimer;
+  if (purpose === 'giveUp') return reasonsOfSilence(past, entry);
+  return purpose === 'refused' ? reasonsOfRefusal(past, entry) : [];
+}
+
+function list(entry: TraceEntry | null | undefined): TraceEntry[] {
+  return entry ? [entry] : [];
+}
+
+/** The other events that took part in breaking a promise. */
+function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
+  const { model, sim } = past.traced;
+  const { id } = entry.subject as { id: string };
+  const index = model.invariants.findIndex((invariant) => invariant.id === id);
+  const blamed = model.invariants[index]?.blames?.(sim.world.invariants[index].memo) ?? [];
+  // A promise about sending means the message that an event has sent: its receiver took part too.
+  const entryOf = (event: number): TraceEntry | undefined => {
+    const entries = past.entriesOf(event);
+    return (
+      entries?.find(({ kind }) => kind === 'send' && model.invariants[index].on.includes(kind)) ??
+      entries?.at(0)
+    );
+  };
+  return blamed
+    .flatMap((one) => list(typeof one === 'number' ? entryOf(one) : firstEntryAt(past, one.atUs)))
+    .filter(({ event }) => event < entry.event);
+}
+
+/** The most events that are replayed to reach a time. */
+const MOST_EVENTS = 100_000;
+
+function firstEntryAt({ traced }: PastTrace, atUs: number): TraceEntry | undefined {
+  let first: TraceEntry | undefined;
+  replayTime(traced, atUs, atUs, MOST_EVENTS, (recorder, at) => {
+    first ??= entryInRing(recorder, at);
+  });
+  return first;
+}
+
+/** The fault that lost a message: the stop of its receiver, or a fault on the link. */
+function reasonsOfLoss(past: PastTrace, entry: TraceEntry): TraceEntry[] {
+  const { message, why } = entry.subject as LostMessage;
+  if (why === 'down') return list(endOfNode(past, message.to, entry));
+  if (why === 'cut') return list(faultOnLink(past, message, entry.atUs, ['cut', 'isolate', 'partition']));
+  return why === 'loss' ? list(faultOnLink(past, message, entry.atUs, ['loss'])) : [];
+}
+
+/** The entry with which a node went down. */
+function endOfNode(past: PastTrace, id: string, { event, atUs }: TraceEntry): TraceEntry | null {
+  const { marks, model, branch } = past.traced;
+  const mark = marks.findLast((one) => one.kind === 'life' && one.node === id && one.event <= event);
+  if (mark?.life === 'ends') {
+    const node = model.nodeIndex.get(id);
+    const isIt = (one: TraceEntry): boolean => one.kind === 'node' && one.node === node;
+    return past.entriesOf(mark.event)?.find(isIt) ?? null;
+  }
+  // A long run does not keep every mark, but it keeps every input.
+  const crash = clipsOf(branch.inputs, marks).findLast(
+    ({ input, endsAtUs }) =>
+      takesDown(input.action) && input.target === id && isOpen(input.atUs, endsAtUs, atUs),
+  );
+  return crash ? past.entryOfInput(crash.input) : null;
+}
+
+function isOpen(fromUs: number, toUs: number | null, atUs: number): boolean {
+  return fromUs <= atUs && (toUs === null || toUs >= atUs);
+}
+
+/** The input that was in force on a link; the last one when there were several. */
+function faultOnLink(
+  past: PastTrace,
+  { from, to }: Pick<Message, 'from' | 'to'>,
+  atUs: number,
+  actions: readonly string[],
+): TraceEntry | null {
+  const clip = clipsOf(past.traced.branch.inputs, past.traced.marks).findLast(
+    ({ input, endsAtUs }) =>
+      actions.includes(input.action) &&
+      isOpen(input.atUs, endsAtUs, atUs) &&
+      touchesLink(input.action, input.target, from, to),
+  );
+  return clip ? past.entryOfInput(clip.input) : null;
+}
+
+export function touchesLink(action: string, target: string, from: string, to: string): boolean {
+  if (action === 'isolate') return target === from || target === to;
+  if (action === 'partition') {
+    const sides = parseSides(target);
+    const side = (id: string): number => sides?.findIndex((ids) => ids.includes(id)) ?? -1;
+    return side(from) >= 0 && side(to) >= 0 && side(from) !== side(to);
+  }
+  const link = parseLinkTarget(target);
+  if (link === null) return false;
+  return (link.from === from && link.to === to) || (link.both && link.from === to && link.to === from);
+}
+
+/** The last change of mode of the policy that refused a call. */
+function reasonsOfRefusal(past: PastTrace, entry: TraceEntry): TraceEntry[] {
+  const { key, policy } = entry.subject as CallTimer;
+  const { marks, model } = past.traced;
+  const { id } = model.nodes[entry.node];
+  const mark = marks.findLast(
+    (one) => one.node === id && one.moved?.machine === `${key}/${policy}` && one.event <= entry.event,
+  );
+  if (!mark) return [];
+  const isIt = (one: TraceEntry): boolean =>
+    one.kind === 'mode' && (one.subject as { machine: string }).machine === mark.moved?.machine;
+  return list(past.entriesOf(mark.event)?.findLast(isIt));
+}
+
+/** Explains a missing answer: the request or its answer was lost, or the last entry about it shows where it was. */
+function reasonsOfSilence(past: PastTrace, gaveUp: TraceEntry): TraceEntry[] {
+  const sent = requestGivenUp(past, gaveUp);
+  if (sent === null) return [];
+  const fate = fateOf(past, sent, gaveUp);
+  if (fate.drop !== null) return [fate.drop];
+  if (fate.last === null) return list(faultOnLink(past, sent, gaveUp.atUs, ['latency']));
+  const { node } = fate.last;
+  return [
+    fate.last,
+    ...list(node < 0 ? null : faultOnNode(past, past.traced.model, node, fate.last, gaveUp)),
+  ];
+}
+
+/** The request that got no answer. The attempt and its time limit begin in the same event. */
+function requestGivenUp(past: PastTrace, { cause, node, subject }: TraceEntry): Message | null {
+  const { slot, attempt } = subject as CallTimer;
+  const from = past.traced.model.nodes[node].id;
+  const sent = past.entriesOf(cause)?.findLast(({ kind, subject: about }) => {
+    if (kind !== 'send') return false;
+    const message = about as Message;
+    return (
+      message.from === from && message.callSlot === slot && message.attempt === attempt && isAsk(message)
+    );
+  });
+  return sent ? (sent.subject as Message) : null;
+}
+
+function isAsk({ role }: Message): boolean {
+  return role === 'request' || role === 'control';
+}
+
+/** The fate of a request until its sender gave it up: the last loss, and the last entry about it. */
+function fateOf(
+  past: PastTrace,
+  sent: Message,
+  gaveUp: TraceEntry,
+): { drop: TraceEntry | null; last: TraceEntry | null } {
+  const events = new Set<number>();
+  let drop: TraceEntry | null = null;
+  let last: TraceEntry | null = null;
+  past.visit(gaveUp.cause, gaveUp.event - 1, (entry) => {
+    const { kind, event, cause, subject } = entry;
+    const message = messageOf(entry);
+    const itself = message !== null && message.link === sent.link && message.number === sent.number;
+    const mine = message !== null && sent.request > 0 && message.request === sent.request;
+    if (kind === 'drop') {
+      if (itself || mine || events.has(cause) || events.has(event)) drop = entry;
+      return;
+    }
+    if (kind === 'input' || kind === 'send' || event === gaveUp.cause) return;
+    const starts = kind === 'deliver' || kind === 'timer' || kind === 'work' || kind === 'call';
+    if (!starts || !(itself || mine || events.has(cause))) return;
+    // A source that starts its next request does not work on this one.
+    if (kind === 'timer' && isRoot(past.traced.model, entry.node, subject)) return;
+    events.add(event);
+    last = entry;
+  });
+  return { drop, last };
+}
+
+function messageOf({ kind, subject }: TraceEntry): Message | null {
+  if (kind === 'drop') return (subject as { message: Message }).message;
+  return kind === 'deliver' || kind === 'send' ? (subject as Message) : null;
+}
+
+/** A fault of the node where the request was last seen. The fault was in force between that time and the timeout. */
+function faultOnNode(
+  past: PastTrace,
+  model: Model,
+  node: number,
+  heard: TraceEntry,
+  gaveUp: TraceEntry,
+): TraceEntry | null {
+  const { id } = model.nodes[node];
+  const clip = clipsOf(past.traced.branch.inputs, past.traced.marks).findLast(
+    ({ input, endsAtUs }) =>
+      ['slow', 'pause', 'crash', 'kill', 'isolate', 'drift'].includes(input.action) &&
+      input.target === id &&
+      input.atUs <= gaveUp.atUs &&
+      (endsAtUs === null || endsAtUs >= heard.atUs),
+  );
+  return clip ? past.entryOfInput(clip.input) : null;
+}
+
+/** Tells whether a timer starts something new whenever it fires, such as the next request of a source. */
+function isRoot(model: Model, node: number, subject: unknown): boolean {
+  return model.nodes[node].kind.roots?.includes((subject as Named).name) === true;
+}

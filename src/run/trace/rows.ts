@@ -1,0 +1,111 @@
+/** The trace as rows of a log. */
+import type { ModeChange, Tone } from '../../kernel/contract';
+import type { LossReason, LostMessage, Message } from '../../kernel/message';
+import type { Model } from '../../kernel/model';
+import {
+  entryAt,
+  entryCount,
+  firstEntryOf,
+  laterInEvent,
+  type EntryKind,
+  type Note,
+  type Recorder,
+  type TraceEntry,
+} from '../../kernel/trace';
+import { describe } from '../words';
+
+/** The requested rows of the log. Everything except `before` and `limit` is optional. */
+export interface TraceQuery {
+  /** Only entries of events before this one; null starts at the newest entry. */
+  before: number | null;
+  /** Only entries of events after this one. */
+  after?: number;
+  /** The approximate number of rows. Rows of one event are never separated. */
+  limit: number;
+  /** Only rows that contain this text, in upper or lower case. */
+  text?: string;
+  /** Only rows about this node. */
+  node?: string | null;
+  /** Only rows of these kinds; of all kinds when null. */
+  kinds?: readonly RowKind[] | null;
+}
+
+/**
+ * The kind of the entry, with two exceptions. `refusal`: all guards of a machine refused, so its mode did not change.
+ * `detail`: a note that repeats for each message or key.
+ */
+type RowKind = EntryKind | 'refusal' | 'detail';
+
+/** The content of a trace entry. */
+export interface EntryRow {
+  event: number;
+  cause: number;
+  atUs: number;
+  kind: RowKind;
+  node: string | null;
+  text: string;
+  tone: Tone;
+  /** The message of the entry, if any: its role, the status of a reply, and the reason of a loss. */
+  message: (Pick<Message, 'role' | 'status'> & { lost: LossReason | null }) | null;
+}
+
+/** One row of the log. */
+export interface TraceRow extends EntryRow {
+  /** Number of the entry; grows with time. */
+  entry: number;
+  /** Number of later entries of the same event. Together with the event it identifies the entry, also in a replay. */
+  later: number;
+}
+
+function messageOf({ kind, subject }: TraceEntry): EntryRow['message'] {
+  if (kind !== 'deliver' && kind !== 'send' && kind !== 'drop') return null;
+  if (kind !== 'drop') {
+    const { role, status } = subject as Message;
+    return { role, status, lost: null };
+  }
+  const { message, why } = subject as LostMessage;
+  return { role: message.role, status: message.status, lost: why };
+}
+
+function rowKind({ kind, subject }: TraceEntry): RowKind {
+  if (kind === 'log') return (subject as Note).detail ? 'detail' : 'log';
+  if (kind !== 'mode') return kind;
+  const { from, to } = (subject as { change: ModeChange }).change;
+  return from === to ? 'refusal' : 'mode';
+}
+
+/** An entry as a row; null for entries without a description. */
+export function rowOf(model: Model, entry: TraceEntry): EntryRow | null {
+  const said = describe(model, entry);
+  if (said === null) return null;
+  const { event, cause, atUs } = entry;
+  return { event, cause, atUs, kind: rowKind(entry), message: messageOf(entry), ...said };
+}
+
+/** The node that a note is about, when another node wrote it. */
+function aboutOf({ kind, subject }: TraceEntry): string | undefined {
+  return kind === 'log' ? (subject as Note).about : undefined;
+}
+
+/** Rows of the log, newest first. */
+export function traceRows(model: Model, recorder: Recorder, query: TraceQuery): TraceRow[] {
+  const { before, after = -1, limit, text = '', node = null, kinds = null } = query;
+  const rows: TraceRow[] = [];
+  const wanted = text.trim().toLowerCase();
+  const last = before === null ? entryCount(recorder) : firstEntryOf(recorder, before);
+  for (let i = last - 1; i >= 0; i--) {
+    const entry = entryAt(recorder, i);
+    const { event, cause, atUs } = entry;
+    if (event <= after || (rows.length >= limit && event !== rows[rows.length - 1].event)) break;
+    const kind = rowKind(entry);
+    if (kinds !== null && !kinds.includes(kind)) continue;
+    const said = describe(model, entry);
+    if (!said) continue;
+    if (node !== null && said.node !== node && aboutOf(entry) !== node) continue;
+    if (wanted !== '' && !said.text.toLowerCase().includes(wanted)) continue;
+    const number = recorder.first + i;
+    const later = laterInEvent(recorder, number % recorder.size);
+    rows.push({ entry: number, later, event, cause, atUs, kind, message: messageOf(entry), ...said });
+  }
+  return rows;
+}

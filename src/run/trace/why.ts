@@ -1,0 +1,290 @@
+/**
+ * Explains why something happened: the chain of causes from an event back to a root. A root has no cause in the run:
+ * an input, an arrival of the workload, or the start. In addition to its cause, a step may have a reason: the fault
+ * that lost a message, or the fate of a request that timed out.
+ */
+import type { CallTimer } from '../../kernel/events';
+import type { Message, Named } from '../../kernel/message';
+import { forEachInFlight } from '../../kernel/network';
+import { CAUSE, STRIDE } from '../../kernel/queue';
+import type { TraceEntry } from '../../kernel/trace';
+import { lostRequests } from './journeys';
+import { PastTrace, type Traced } from '../history/past';
+import { reasonsOf } from './reasons';
+import { rowOf, type EntryRow } from './rows';
+
+/**
+ * Identifies an entry of an event: by the number of later entries in the event, or as the sending or end of a
+ * message.
+ */
+export type EntryName = { later: number } | { link: number; number: number; sent: boolean };
+
+/** The subject of the question. */
+export type WhyAsk =
+  /** An event. `entry` selects the entry; otherwise the change of mode of `node` is meant. */
+  | { about: 'event'; event: number; entry?: EntryName; node?: string }
+  /** A message in flight. */
+  | { about: 'message'; link: number; number: number }
+  /** The end of a logical request, or its state so far. */
+  | { about: 'request'; request: number }
+  /** A request without a good answer among those that clients asked between two times. */
+  | { about: 'lost'; fromUs: number; toUs: number }
+  /** The last change of a node's mode or life. */
+  | { about: 'node'; node: string };
+
+/** The kinds of roots at which a chain ends. */
+export type Root = 'input' | 'arrival' | 'start';
+
+/** One step of a chain. */
+export interface WhyStep extends EntryRow {
+  /** The subject of the question, the cause of the previous step, or the reason for the end of the previous step. */
+  part: 'itself' | 'cause' | 'reason';
+  /** 0 for the chain itself. The chain of a reason has one more than the step that it explains. */
+  depth: number;
+  root: Root | null;
+  /** The message of the step, which the page highlights: its link, number and sending time. */
+  flight: { link: number; number: number; sentAtUs: number } | null;
+}
+
+export interface Why {
+  /** The steps from the subject of the question back to its roots. A reason follows the step that it explains. */
+  steps: WhyStep[];
+  /** The reason why the chain is incomplete, or null. */
+  cut: string | null;
+}
+
+/** The limit of steps in a chain. */
+const MOST_STEPS = 120;
+/** The greatest depth of reasons for reasons. */
+const MOST_DEPTH = 4;
+const TOO_OLD = 'What came before lies too far back to be replayed.';
+const TOO_LONG = 'What came before is left out: the chain is very long.';
+
+/** The chain of causes of the subject of a question; null when that subject does not exist. */
+export function explainWhy(traced: Traced, ask: WhyAsk): Why | null {
+  const past = new PastTrace(traced);
+  if (ask.about === 'lost') return explainLoss(past, ask);
+  const entry = findAsked(past, ask);
+  if (entry === null) return null;
+  return new Explanation(past).of(entry);
+}
+
+/** So many of the lost requests are looked at until one leads back to an input. */
+const MOST_LOST = 12;
+
+/** One of the lost requests, if possible one whose chain leads to something that the user did. */
+function explainLoss(past: PastTrace, { fromUs, toUs }: WhyAsk & { about: 'lost' }): Why | null {
+  let first: Why | null = null;
+  for (const request of lostRequests(past.traced, fromUs, toUs).slice(0, MOST_LOST)) {
+    const entry = findEndOfRequest(past, request);
+    const why = entry && new Explanation(past).of(entry);
+    if (why?.steps.some(({ root }) => root === 'input')) return why;
+    first ??= why;
+  }
+  return first;
+}
+
+/** A step while the chain is made. */
+interface Draft {
+  entry: TraceEntry;
+  part: WhyStep['part'];
+  root: Root | null;
+}
+
+class Explanation {
+  private readonly past: PastTrace;
+  private readonly steps: WhyStep[] = [];
+  private cut: string | null = null;
+  /** Events that the chain already contains. The chain of a reason ends when it reaches one of them. */
+  private readonly told = new Set<number>();
+
+  constructor(past: PastTrace) {
+    this.past = past;
+  }
+
+  of(entry: TraceEntry): Why {
+    this.tell(entry, 'itself', 0);
+    return { steps: this.steps, cut: this.cut };
+  }
+
+  /**
+   * Adds a chain. Its causes are followed to the root first, so that chains of reasons end at this chain and not the
+   * reverse.
+   */
+  private tell(entry: TraceEntry, part: WhyStep['part'], depth: number): void {
+    const { model } = this.past.traced;
+    for (const draft of this.follow(entry, part)) {
+      const row = rowOf(model, draft.entry);
+      if (row === null) continue;
+      if (this.steps.length >= MOST_STEPS) {
+        this.cut = TOO_LONG;
+        return;
+      }
+      this.steps.push({ ...row, part: draft.part, depth, root: draft.root, flight: flightOf(draft.entry) });
+      if (draft.root !== null || depth >= MOST_DEPTH) continue;
+      for (const reason of reasonsOf(this.past, draft.entry)) this.tell(reason, 'reason', depth + 1);
+    }
+  }
+
+  /** An entry and its chain of causes, up to a root or an event that is already included. */
+  private follow(first: TraceEntry, firstPart: WhyStep['part']): Draft[] {
+    const drafts: Draft[] = [];
+    let entry = first;
+    let part = firstPart;
+    while (drafts.length < MOST_STEPS) {
+      const head = this.headOf(entry);
+      if (head === null) break;
+      const known = this.told.has(entry.event);
+      if (known && part === 'cause') break;
+      drafts.push({ entry, part, root: null });
+      if (known) break;
+      this.told.add(entry.event);
+      if (head !== entry) drafts.push({ entry: head, part: 'cause', root: null });
+      const root = rootOf(this.past, head);
+      if (root !== null) {
+        drafts[drafts.length - 1].root = root;
+        break;
+      }
+      const before = this.headOfEvent(head.cause);
+      if (before === null) break;
+      entry = before;
+      part = 'cause';
+    }
+    return drafts;
+  }
+
+  /** The first entry of the event of another entry. It is the given entry when no other one started the event. */
+  private headOf(entry: TraceEntry): TraceEntry | null {
+    if (entry.event === 0) return entry;
+    const head = this.headOfEvent(entry.event);
+    return head !== null && sameEntry(head, entry) ? entry : head;
+  }
+
+  private headOfEvent(event: number): TraceEntry | null {
+    const head = this.past.entriesOf(event)?.[0] ?? null;
+    if (head === null) this.cut = TOO_OLD;
+    return head;
+  }
+}
+
+function sameEntry(a: TraceEntry, b: TraceEntry): boolean {
+  return a.kind === b.kind && a.event === b.event && a.node === b.node && a.subject === b.subject;
+}
+
+/** The kind of root when nothing in the run caused the event; otherwise null. */
+function rootOf({ traced }: PastTrace, head: TraceEntry): Root | null {
+  if (head.kind === 'input') return 'input';
+  if (head.kind === 'timer') {
+    const { roots = [] } = traced.model.nodes[head.node].kind;
+    if (roots.includes((head.subject as Named).name)) return 'arrival';
+  }
+  return head.event === 0 || head.cause === 0 ? 'start' : null;
+}
+
+function flightOf({ kind, subject }: TraceEntry): WhyStep['flight'] {
+  if (kind !== 'deliver' && kind !== 'send' && kind !== 'drop') return null;
+  const { link, number, sentAtUs } = messageIn(subject);
+  return { link, number, sentAtUs };
+}
+
+/** The message of a `deliver`, `send` or `drop`. */
+function messageIn(subject: unknown): Message {
+  const { message } = subject as { message?: Message };
+  return message ?? (subject as Message);
+}
+
+// Finds the trace entry that the question is about.
+
+function findAsked(past: PastTrace, ask: Exclude<WhyAsk, { about: 'lost' }>): TraceEntry | null {
+  switch (ask.about) {
+    case 'event':
+      return findInEvent(past, ask);
+    case 'message':
+      return findMessage(past, ask.link, ask.number);
+    case 'request':
+      return findEndOfRequest(past, ask.request);
+    case 'node':
+      return findLastChange(past, ask.node);
+  }
+}
+
+function findInEvent(past: PastTrace, ask: WhyAsk & { about: 'event' }): TraceEntry | null {
+  const { model } = past.traced;
+  const entries = past.entriesOf(ask.event) ?? [];
+  const named = ask.entry && findNamed(entries, ask.entry);
+  if (named) return named;
+  const broken = ask.node === undefined && entries.find(({ kind }) => kind === 'invariant');
+  if (broken) return broken;
+  const rows = entries.map((entry) => rowOf(model, entry));
+  const changes = entries.filter(
+    (_, i) => rows[i]?.kind === 'mode' && (ask.node === undefined || rows[i].node === ask.node),
+  );
+  const told = entries.find((_, i) => rows[i] !== null);
+  return (ask.node === undefined ? undefined : changes[0]) ?? told ?? null;
+}
+
+function findNamed(entries: readonly TraceEntry[], name: EntryName): TraceEntry | undefined {
+  if ('later' in name) return entries.at(-1 - name.later);
+  return entries.find(({ kind, subject }) => {
+    if (name.sent ? kind !== 'send' : kind !== 'deliver' && kind !== 'drop') return false;
+    const { link, number } = messageIn(subject);
+    return link === name.link && number === name.number;
+  });
+}
+
+function findMessage(past: PastTrace, link: number, number: number): TraceEntry | null {
+  const { sim } = past.traced;
+  let sentBy = -1;
+  forEachInFlight(sim, (message, _, slot) => {
+    if (message.link === link && message.number === number)
+      sentBy = sim.world.queue.records[slot * STRIDE + CAUSE];
+  });
+  const entries = sentBy < 0 ? null : past.entriesOf(sentBy);
+  const isIt = ({ kind, subject }: TraceEntry): boolean =>
+    kind === 'send' && (subject as Message).link === link && (subject as Message).number === number;
+  // When the user duplicated a message, its first sending is in an earlier event than the sending of the copy.
+  return entries?.find(isIt) ?? entries?.[0] ?? null;
+}
+
+/** The end of a request as its source saw it, or the last known entry about it. */
+function findEndOfRequest(past: PastTrace, request: number): TraceEntry | null {
+  const { recorder, sim, model } = past.traced;
+  if (recorder === null || request <= 0) return null;
+  const known: { first: Message | null; sentBy: number; last: TraceEntry | null; end: TraceEntry | null } = {
+    first: null,
+    sentBy: -1,
+    last: null,
+    end: null,
+  };
+  const look = (entry: TraceEntry): void => {
+    const { kind, subject, node, cause } = entry;
+    const { first } = known;
+    if (kind === 'call' && first !== null && cause === known.sentBy) {
+      const timer = subject as CallTimer;
+      const own = model.nodes[node].id === first.from && timer.slot === first.callSlot;
+      if (own && timer.purpose === 'giveUp') known.end = entry;
+    }
+    if (kind !== 'send' && kind !== 'deliver' && kind !== 'drop') return;
+    const message = messageIn(subject);
+    if (message.request !== request) return;
+    if (first === null && kind === 'send') Object.assign(known, { first: message, sentBy: entry.event });
+    known.last = entry;
+    if (kind === 'deliver' && message.role === 'reply' && message.to === first?.from) known.end = entry;
+  };
+  past.visit(Math.max(0, recorder.events[recorder.first % recorder.size] + 1), sim.world.events, look);
+  return known.end ?? known.last;
+}
+
+function findLastChange(past: PastTrace, node: string): TraceEntry | null {
+  const { marks, sim } = past.traced;
+  const mark = marks.findLast(
+    (one) =>
+      one.node === node && one.event <= sim.world.events && (one.kind === 'mode' || one.kind === 'life'),
+  );
+  if (!mark) return null;
+  const { model } = past.traced;
+  const kind = mark.kind === 'mode' ? 'mode' : 'node';
+  const isIt = (entry: TraceEntry): boolean =>
+    entry.kind === kind && model.nodes[entry.node].id === node && rowOf(model, entry)?.kind === kind;
+  return past.entriesOf(mark.event)?.findLast(isIt) ?? null;
+}
