@@ -10,6 +10,8 @@ import type { World } from './world';
 export interface DataWay<P = ParamValues> {
   /** Reads and writes end here. With `together`, the members of a group are copies or parts of one store. */
   store?: 'alone' | 'together';
+  /** Tells whether a source sends no reads. */
+  onlyWrites?: (params: P) => boolean;
   /** The nodes or groups whose answers it may pass on. Those of the first one that leads to a store count. */
   answersFrom?: (params: P, op: Operation, kindOf: (name: string) => string) => readonly string[];
 }

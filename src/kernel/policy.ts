@@ -93,6 +93,8 @@ export interface PolicyContext<P extends ParamSpecs = ParamSpecs> {
 export interface PolicyKind<P extends ParamSpecs = ParamSpecs, S = unknown> {
   id: PolicyName<S>;
   title: string;
+  /** The parameter of a node that switches it on, for a view of the policy. */
+  switchedBy?: string;
   params: P;
   init: (ctx: PolicyContext<P>) => S;
   before: (ctx: PolicyContext<P>, state: S, attempt: AttemptView) => Before;

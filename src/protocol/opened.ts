@@ -20,6 +20,10 @@ export interface OpenedNode {
   /** The actions of the node's kind, except those that are known to be impossible now. */
   actions: OfferedAction[];
   cluster?: ClusterWords;
+  /** The pictures that it gives to views. */
+  pictures?: { name: string; role?: string }[];
+  /** The policies that its calls may use, and the parameters that switch them on. */
+  policies?: { id: string; switchedBy?: string }[];
 }
 
 export interface Opened {

@@ -23,6 +23,8 @@ export function openedOf(model: Model, began: readonly string[]): Opened {
       mode: began[index],
       actions: offeredActions(kind, params),
       ...(kind.cluster && { cluster: kind.cluster }),
+      pictures: kind.pictures?.map(({ name, role }) => ({ name, role })),
+      policies: kind.policies?.map(({ id, switchedBy }) => ({ id, switchedBy })),
     })),
     hasProtocol: [...kinds].some(({ steps }) => steps?.isProtocol),
     links: model.links.map(({ from, to }) => ({ from, to })),

@@ -31,9 +31,11 @@ export type SideScore = {
 };
 
 /** The replicas of the first so many keys. */
-export type Copies = { name: 'copies'; ask: { keys: number }; picture: CopiesPicture };
+export type Copies = { name: 'copies'; ask: { mostKeys: number }; picture: CopiesPicture };
 
 export type CopiesPicture = {
+  /** The number of keys that the clients use. */
+  keys: number;
   /** By key, in the order of the ring. */
   replicas: readonly (readonly string[])[];
   /** The number of replicas that a read and a write wait for. */

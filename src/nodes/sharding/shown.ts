@@ -1,7 +1,11 @@
 /** The data that views may read of a planner and its shards. Types only. */
 import type { MoveMode } from '../../patterns/sharding/index';
 
-export type ShardMap = { name: 'shard-map'; ask: null; picture: ShardMapPicture | ShardPicture };
+export type ShardMap = {
+  name: 'shard-map';
+  ask: null;
+  picture: ShardMapPicture | ShardPicture | { role: 'router' };
+};
 
 /** The picture of a planner: the keys in their order, in equal pieces. */
 export type ShardMapPicture = {

@@ -83,7 +83,9 @@ export function showFace(sim: Simulation, node: SimNode, playheadUs: number): Sh
     slots: face.slots ?? null,
     note: face.note ?? '',
     ...(kind.isSource && { tally: tallyOf(sim, node, playheadUs) }),
-    ...(kind.isSource && node.params.writeRatio !== 1 && isOldServed(sim, node) && { getsOld: true }),
+    ...(kind.isSource &&
+      !kind.data?.onlyWrites?.(node.params) &&
+      isOldServed(sim, node) && { getsOld: true }),
   };
 }
 

@@ -2,11 +2,8 @@
  * The operations of all clients side by side: their callers, times and results. A check tells whether one order of
  * the operations explains all results.
  */
-import { diskOf, type KindName } from '../../kernel/kinds';
+import { diskOf, kindName } from '../../kernel/kinds';
 import { logItem } from '../../kernel/plain';
-import { ROAMING_CLIENT } from '../../nodes/consistency/kinds';
-import { STORE_CLIENT } from '../../nodes/quorum/kinds';
-import { RAFT_CLIENT } from '../../nodes/raft/kinds';
 import type {
   ClientHistory,
   ClientOutcome,
@@ -84,9 +81,6 @@ const MOST_CONFIGURATIONS = 20_000;
 /** The most operations that are sent to the view. More could not be distinguished on screen. */
 const MOST_SHOWN = 600;
 
-/** The kinds of clients that keep a history. */
-const CLIENTS: readonly KindName<{ durable: ClientHistory }>[] = [STORE_CLIENT, RAFT_CLIENT, ROAMING_CLIENT];
-
 interface Owned {
   node: string;
   history: ClientHistory;
@@ -99,8 +93,9 @@ export function showHistory(
   flaw: Flaw | null,
 ): { shown: ShownHistory; flaw: Flaw | null } {
   const owned = sim.world.nodes.flatMap((node): Owned[] => {
-    const histories = CLIENTS.flatMap((kind) => diskOf(node, kind) ?? []);
-    return histories.map((history) => ({ node: node.id, history }));
+    const history =
+      sim.kindOf(node).keepsHistory && diskOf(node, kindName<{ durable: ClientHistory }>(node.kind));
+    return history ? [{ node: node.id, history }] : [];
   });
   const recorded = owned.flatMap(({ history }) => operationsOf(history));
   const found = flaw !== null && isStill(flaw, recorded) ? flaw : null;

@@ -1,10 +1,10 @@
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import type { Anomalies, ShownAnomaly } from '../../../nodes/consistency/shown';
 import type { ShownOperation } from '../../../protocol/messages';
 import { controller } from '../../run/controller';
 import { NONE, useLab } from '../../run/store';
 import { useLook } from '../cluster/use-look';
-import { usePictures } from '../cluster/use-pictures';
+import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { Details } from '../operation-timeline/details';
 import { Lanes } from '../operation-timeline/lanes';
@@ -31,10 +31,7 @@ export function View() {
   const opened = useLab((state) => state.opened);
   const pace = useLab((state) => state.lab?.scenario.pace ?? 1);
   const us = useLab((state) => state.position.us);
-  const clients = useMemo(
-    () => opened?.nodes.flatMap(({ id, kind }) => (kind === 'roaming-client' ? [id] : [])) ?? NONE,
-    [opened],
-  );
+  const clients = useGivers<Anomalies>('anomalies');
   const [last, setShown] = useState<Shown | null>(null);
   const [chosen, setChosen] = useState<Chosen | null>(null);
   const [request, setRequest] = useState(0);

@@ -6,20 +6,24 @@ import { Aside } from '../frame';
 import styles from './breaker.module.css';
 import { sayNow, stateOf, STATES } from './words';
 
+const POLICY = 'circuit-breaker';
 const EVERY_MS = 100;
 
 /** The three states of the lab's first circuit breaker. The present one is lit. */
 export function View() {
   const node = useLab(
-    (state) => state.opened?.nodes.find(({ id }) => knobValue(state, `${id}.breaker`) === true)?.id,
+    (state) =>
+      state.opened?.nodes.find(({ id, policies }) => {
+        const param = policies?.find((policy) => policy.id === POLICY)?.switchedBy;
+        return param !== undefined && knobValue(state, `${id}.${param}`) === true;
+      })?.id,
   );
   const nowUs = useLab((state) => state.position.us);
   // The card and this view are refreshed at different moments. Both light the state that the card has.
   const chip = useLab((state) => state.faces[node ?? '']?.chip?.text);
   const onCard = STATES.find(({ title }) => title.toLowerCase() === chip)?.id;
   const details = useLook('inspect', node === undefined ? null : { node }, EVERY_MS);
-  const policy =
-    details?.id === node ? details?.policies.find(({ id }) => id === 'circuit-breaker') : undefined;
+  const policy = details?.id === node ? details?.policies.find(({ id }) => id === POLICY) : undefined;
   // The policy of this name describes itself in this type.
   const breaker = policy?.state as BreakerView | undefined;
   return (

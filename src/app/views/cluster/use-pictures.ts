@@ -1,4 +1,6 @@
+import { useMemo } from 'react';
 import type { Glance, Shown } from '../../../protocol/messages';
+import { NONE, useLab } from '../../run/store';
 import { useLook } from './use-look';
 
 /**
@@ -16,4 +18,21 @@ export function usePictures<V extends Shown>(
   const wanted = nodes?.length === 0 ? null : { nodes, of: { name, ask } };
   // The nodes return data of exactly the type `V` under this name.
   return useLook('glances', wanted, everyMs) as readonly Glance<V>[] | null;
+}
+
+/** Ids of the nodes that give a picture, or one part of it, whether they are present or not. */
+export function useGivers<V extends Shown>(
+  name: V['name'],
+  role?: Extract<V['picture'], { role: string }>['role'],
+): readonly string[] {
+  const nodes = useLab((state) => state.opened?.nodes);
+  return useMemo(
+    () =>
+      nodes
+        ?.filter(({ pictures }) =>
+          pictures?.some((one) => one.name === name && (role === undefined || one.role === role)),
+        )
+        .map(({ id }) => id) ?? NONE,
+    [nodes, name, role],
+  );
 }

@@ -1,6 +1,6 @@
 import type { Copies } from '../../../nodes/quorum/shown';
 import { openClips } from '../../run/open-clips';
-import { knobValue, NONE, useLab, type LabState } from '../../run/store';
+import { useLab } from '../../run/store';
 import { useOutOfReach } from '../cluster/use-out-of-reach';
 import { usePictures } from '../cluster/use-pictures';
 import { Aside, Empty, Loading } from '../frame';
@@ -9,17 +9,10 @@ import { rowsOf, sayRule, type CopiesRow } from './rows';
 
 const MOST_KEYS = 100;
 
-/** The number of keys that the clients use. */
-function keysInUse(state: LabState): number {
-  const clients = (state.opened?.nodes ?? NONE).filter(({ isSource }) => isSource);
-  return Math.max(1, ...clients.map(({ id }) => Number(knobValue(state, `${id}.keys`) ?? 1)));
-}
-
 /** The replicas of each key of a quorum store, and how many more of them may fail. */
 export function View() {
-  const keys = useLab(keysInUse);
   const isSplit = useLab((state) => openClips(state).some(({ input }) => input.action === 'partition'));
-  const glances = usePictures<Copies>('copies', { keys: Math.min(keys, MOST_KEYS) });
+  const glances = usePictures<Copies>('copies', { mostKeys: MOST_KEYS });
   const out = useOutOfReach(null);
   if (!glances) return <Loading />;
   const picture = glances.find((glance) => glance.picture)?.picture;
@@ -36,7 +29,7 @@ export function View() {
       <p>
         {sayRule(picture)}
         {isSplit && ' The table counts those on the larger side of the partition.'}
-        {keys > MOST_KEYS && ` These are the first ${MOST_KEYS} keys.`}
+        {picture.keys > MOST_KEYS && ` These are the first ${MOST_KEYS} keys.`}
       </p>
     </Aside>
   );

@@ -5,7 +5,7 @@ const replicas = [
   ['a', 'b', 'c'],
   ['b', 'c', 'd'],
 ];
-const PICTURE = { replicas, read: 2, write: 2, isSloppy: false };
+const PICTURE = { keys: 2, replicas, read: 2, write: 2, isSloppy: false };
 
 describe('the table of copies', () => {
   it.each([

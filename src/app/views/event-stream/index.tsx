@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'react';
 import type { EventStream, StreamPicture } from '../../../nodes/events/shown';
 import { NONE, useLab } from '../../run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
 import styles from './event-stream.module.css';
 import { FoldedState } from './folded-state';
@@ -16,7 +16,7 @@ const FIRST_ROWS = 48;
 /** The event stream of one aggregate in an event store, and its state at any version. */
 export function View() {
   const opened = useLab((state) => state.opened);
-  const store = opened?.nodes.find(({ kind }) => kind === 'event-store')?.id ?? '';
+  const [store = ''] = useGivers<EventStream>('event-stream', 'store');
   const [stream, setStream] = useState('');
   const [isDetailed, setDetailed] = useState(false);
   const [at, setAt] = useState<At>(null);

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { HashRing, RingPicture } from '../../../nodes/placement/shown';
 import { NONE, useLab } from '../../run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
 import { useShownViews } from '../use-shown-views';
 import { Overview } from './overview';
@@ -18,7 +18,7 @@ import { Shares } from './shares';
  */
 export function View() {
   const opened = useLab((state) => state.opened);
-  const router = opened?.nodes.find(({ kind }) => kind === 'hash-router')?.id ?? '';
+  const [router = ''] = useGivers<HashRing>('hash-ring');
   const glances = usePictures<HashRing>('hash-ring', null, router === '' ? NONE : [router]);
   const looks = useLooks();
   const { opening } = useShownViews();

@@ -4,17 +4,16 @@ import type { ParamValue } from '../../../protocol/messages';
 import { controller } from '../../run/controller';
 import { knobsNow, useLab } from '../../run/store';
 
-const SOURCE = 'traffic-source';
-
 /**
- * A stream of keys with the same distribution as the requests of the first traffic source; null when there is none.
+ * A stream of keys with the same distribution as the requests of the first source that has an order of keys;
+ * null when there is none.
  */
 export async function readersStream(count: number): Promise<DrawnStream | null> {
   const state = useLab.getState();
-  const specs = state.opened?.params[SOURCE];
   const scenario = await controller.look('scenario', { knobs: knobsNow(state) });
-  const source = scenario?.nodes.find(({ kind }) => kind === SOURCE);
-  if (!specs || !scenario || !source) return null;
+  const source = scenario?.nodes.find(({ kind }) => state.opened?.params[kind]?.keyOrder);
+  const specs = source && state.opened?.params[source.kind];
+  if (!specs || !scenario) return null;
   const valueOf = (name: string): ParamValue | undefined => {
     const spec = specs[name];
     return source.params?.[name] ?? (spec && 'default' in spec ? spec.default : undefined);

@@ -1,7 +1,7 @@
 import { useMemo, useState, type CSSProperties } from 'react';
 import type { Sagas as Shown } from '../../../nodes/saga/shown';
-import { NONE, useLab } from '../../run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useLab } from '../../run/store';
+import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed } from '../rows/use-followed';
@@ -9,15 +9,10 @@ import { Grid } from './grid';
 import { isStuck, sagasOf, shownRows, type Filter, type Sagas } from './rows';
 import styles from './sagas.module.css';
 
-const KINDS: ReadonlySet<string> = new Set(['saga-orchestrator', 'saga-participant']);
-
 /** One row per saga with its steps. A click on a step goes to its moment. */
 export function View() {
   const opened = useLab((state) => state.opened);
-  const nodes = useMemo(
-    () => opened?.nodes.flatMap(({ id, kind }) => (KINDS.has(kind) ? [id] : [])) ?? NONE,
-    [opened],
-  );
+  const nodes = useGivers<Shown>('sagas');
   const glances = usePictures<Shown>('sagas', null, nodes);
   const sagas = useMemo(
     () => (glances === null ? null : sagasOf(glances, useLab.getState().position.us)),
@@ -98,12 +93,12 @@ function Listed({ sagas: { plan, rows } }: { sagas: Sagas }) {
   );
 }
 
-/** The clients that send their orders to a node of this kind. */
-function useClientsOf(kind: string): string {
+/** The clients that send their orders to a node with this role. */
+function useClientsOf(role: Shown['picture']['role']): string {
+  const takers = useGivers<Shown>('sagas', role);
   return useLab(({ lab }) => {
-    const nodes = lab?.scenario.nodes ?? [];
-    const clients = nodes.filter(({ params }) =>
-      nodes.some((to) => to.id === params?.to && to.kind === kind),
+    const clients = (lab?.scenario.nodes ?? []).filter(({ params }) =>
+      takers.some((id) => id === params?.to),
     );
     return clients.map(({ id }) => id).join(', ') || 'clients';
   });
@@ -116,7 +111,7 @@ function Orders({
   isChoreographed,
 }: Sagas & { filter: Filter; isChoreographed: boolean }) {
   const [pinned, setPinned] = useState<ReadonlySet<number> | null>(null);
-  const title = `Orders from ${useClientsOf(isChoreographed ? 'saga-participant' : 'saga-orchestrator')}`;
+  const title = `Orders from ${useClientsOf(isChoreographed ? 'participant' : 'orchestrator')}`;
   const followed = useFollowed('order');
   const others = rows.filter(({ id }) => id !== followed.id);
   const listed = shownRows(others, filter, pinned);

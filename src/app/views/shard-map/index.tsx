@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { ShardMap } from '../../../nodes/sharding/shown';
 import { NONE, useLab } from '../../run/store';
 import { useOutOfReach } from '../cluster/use-out-of-reach';
-import { usePictures } from '../cluster/use-pictures';
+import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Aside, Empty, Loading } from '../frame';
 import { lookOf } from '../hash-ring/picture';
 import { useShownViews } from '../use-shown-views';
@@ -18,14 +18,11 @@ export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
   const { opening } = useShownViews();
   const nowUs = useLab((state) => state.position.us);
-  const planner = nodes?.find(({ kind }) => kind === 'shard-planner')?.id ?? '';
-  const shards = useMemo(
-    () => nodes?.filter(({ kind }) => kind === 'shard').map(({ id }) => id) ?? NONE,
-    [nodes],
-  );
+  const [planner = ''] = useGivers<ShardMap>('shard-map', 'planner');
+  const shards = useGivers<ShardMap>('shard-map', 'shard');
   const colours = useMemo(() => new Map(shards.map((id, place) => [id, lookOf(place).colour])), [shards]);
   const glances = usePictures<ShardMap>('shard-map', null, planner === '' ? NONE : [planner, ...shards]);
-  const out = useOutOfReach(nodes?.find(({ kind }) => kind === 'shard-router')?.id ?? null);
+  const out = useOutOfReach(useGivers<ShardMap>('shard-map', 'router').at(0) ?? null);
   if (nodes && planner === '') return <Nothing>No node of this lab keeps a map of shards.</Nothing>;
   if (glances === null) return <Loading />;
   const [told, ...others] = glances;

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { TopicPartitions } from '../../../nodes/partitioned-log/shown';
 import { NONE, useLab } from '../../run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, KeyList, Loading } from '../frame';
 import { DetailsSwitch } from '../rows/details-switch';
 import { NodeName } from '../rows/node-name';
@@ -20,27 +20,16 @@ const COLOURS = [1, 4, 3, 5, 7, 8];
 export function View() {
   const nodes = useLab((state) => state.opened?.nodes);
   const [isDetailed, setDetailed] = useState(false);
-  const ofKind = useMemo(() => {
-    const found = new Map<string, string[]>();
-    for (const { id, kind } of nodes ?? NONE) found.set(kind, [...(found.get(kind) ?? []), id]);
-    return (kind: string): readonly string[] => found.get(kind) ?? NONE;
-  }, [nodes]);
-  const brokers = ofKind('log-broker');
-  const consumers = useMemo(() => [...ofKind('log-consumer'), ...ofKind('vote-tally')], [ofKind]);
-  const [controller = ''] = ofKind('log-controller');
-  const [group = ''] = ofKind('group-coordinator');
+  const wanted = useGivers<TopicPartitions>('topic-partitions');
+  const brokers = useGivers<TopicPartitions>('topic-partitions', 'broker');
+  const readers = useGivers<TopicPartitions>('topic-partitions', 'consumer');
+  const owners = useGivers<TopicPartitions>('topic-partitions', 'owner');
+  const consumers = useMemo(() => [...readers, ...owners], [readers, owners]);
+  const [controller = ''] = useGivers<TopicPartitions>('topic-partitions', 'controller');
   const colours = useMemo(
     () => new Map(consumers.map((id, place) => [id, `var(--r${COLOURS[place % COLOURS.length]})`])),
     [consumers],
   );
-  const wanted = [
-    controller,
-    group,
-    ...brokers,
-    ...consumers,
-    ...ofKind('results'),
-    ...ofKind('vote-intake'),
-  ].filter((id) => id !== '');
   const glances = usePictures<TopicPartitions>('topic-partitions', null, controller === '' ? NONE : wanted);
   if (nodes && controller === '') return <Nothing>No node of this lab keeps topic partitions.</Nothing>;
   if (glances === null) return <Loading />;

@@ -3,8 +3,8 @@ import { useMemo, useRef } from 'react';
 import type { Transactions as Shown } from '../../../nodes/commit/shown';
 import { formatMoment } from '../../format';
 import { controller } from '../../run/controller';
-import { NONE, useLab } from '../../run/store';
-import { usePictures } from '../cluster/use-pictures';
+import { useLab } from '../../run/store';
+import { useGivers, usePictures } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { NodeName } from '../rows/node-name';
 import { useFollowed, useFollowedInSight, type Followed } from '../rows/use-followed';
@@ -12,15 +12,10 @@ import { Waited } from '../rows/waited';
 import { boardOf, endOf, sayWaiting, type Board, type Claimant, type TransactionRow } from './board';
 import styles from './transactions.module.css';
 
-const KINDS: ReadonlySet<string> = new Set(['commit-coordinator', 'commit-participant']);
-
 /** The owner of each lock and the transactions that wait for it, and the state of each transaction at each node. */
 export function View() {
   const opened = useLab((state) => state.opened);
-  const nodes = useMemo(
-    () => opened?.nodes.flatMap(({ id, kind }) => (KINDS.has(kind) ? [id] : [])) ?? NONE,
-    [opened],
-  );
+  const nodes = useGivers<Shown>('transactions');
   const glances = usePictures<Shown>('transactions', null, nodes);
   const followed = useFollowed('trip');
   const board = useMemo(

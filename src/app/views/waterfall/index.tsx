@@ -1,8 +1,10 @@
 import { useState } from 'react';
+import type { Traces as Kept } from '../../../nodes/telemetry/shown';
 import type { Hop, Journey, JourneyAsk, ShownJourneys } from '../../../protocol/messages';
 import { Button } from '../../../ui/button';
 import { NONE, useLab } from '../../run/store';
 import { useLook } from '../cluster/use-look';
+import { useGivers } from '../cluster/use-pictures';
 import { Empty, Loading } from '../frame';
 import { Details } from './details';
 import { hold, NOTHING_HELD } from './held';
@@ -16,7 +18,7 @@ import { sayJourney, slowestOf } from './words';
 
 /** A system with a collector shows only what that has kept, as a real one does. */
 export function View() {
-  const collector = useLab((state) => state.opened?.nodes.find(({ kind }) => kind === 'collector')?.id);
+  const collector = useGivers<Kept>('traces').at(0);
   return collector === undefined ? <Journeys /> : <Traces collector={collector} />;
 }
 

@@ -36,6 +36,7 @@ import {
   thoseWhoAnswer,
   type Sessions,
 } from '../../serving/client-sessions';
+import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
 import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
 import type { Anomalies } from '../shown';
@@ -255,6 +256,8 @@ export const kind = defineNodeKind({
   glyph: 'clients',
   policies: [timeoutPolicy],
   isSource: true,
+  keepsHistory: true,
+  data: READS_AND_WRITES,
   params: roamingClientParams,
   metrics: {
     answered: counter('operations', 'operations with a successful answer', 'more'),

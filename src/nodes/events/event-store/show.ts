@@ -75,6 +75,7 @@ type Disk = Pick<EventStoreState, 'durable'>;
 
 export const picture: Picture<StreamShown, Disk> = {
   name: 'event-stream',
+  role: 'store',
   draw: (state, _params, ask) => streamPart(state, ask),
 };
 

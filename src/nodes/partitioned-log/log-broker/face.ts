@@ -63,6 +63,7 @@ export function inspect({ map, durable }: BrokerState): Plain {
 /** The offsets of its copies. */
 export const picture: Picture<TopicPartitions, Pick<BrokerState, 'durable'>> = {
   name: 'topic-partitions',
+  role: 'broker',
   draw: ({ durable: { logs, marks } }) => ({
     role: 'broker',
     starts: logs.map(({ start }) => start),

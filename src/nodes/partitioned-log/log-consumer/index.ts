@@ -147,6 +147,7 @@ function face({ readings, generation, hangs, givesUp }: LogConsumerState): Face 
 /** The partitions that it reads, with its offsets. */
 const picture: Picture<TopicPartitions, LogConsumerState> = {
   name: 'topic-partitions',
+  role: 'consumer',
   draw: ({ readings, poll }) => ({
     role: 'consumer',
     readings: readings.map(({ partition, position, next }) => ({ partition, position, next })),

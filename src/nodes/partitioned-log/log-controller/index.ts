@@ -262,6 +262,7 @@ function face({ durable, alive, note }: ControllerState): Face {
 
 const picture: Picture<TopicPartitions, Pick<ControllerState, 'durable'>> = {
   name: 'topic-partitions',
+  role: 'controller',
   draw: ({ durable: { map } }) => ({
     role: 'controller',
     partitions: map.partitions.map(({ leader, replicas, inSync }) => ({

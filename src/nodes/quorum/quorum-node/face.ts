@@ -3,7 +3,9 @@ import type { Plain } from '../../../kernel/plain';
 import type { Trouble } from '../../../kernel/tells';
 import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
 import type { Taken } from '../../../patterns/partition-detector/index';
+import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
+import { STORE_CLIENT } from '../kinds';
 import type { Copies } from '../shown';
 import { takenNow } from './splitting';
 import {
@@ -100,10 +102,13 @@ export function inspect(
 /** The replicas of keys. They follow from the members on the disk, so a node that is down has this picture too. */
 export const copies: Picture<Copies, QuorumNodeState | Pick<QuorumNodeState, 'durable'>, QuorumParams> = {
   name: 'copies',
-  draw(kept, params, { keys }) {
+  draw(kept, params, { mostKeys }, world) {
+    const clients = world?.nodes.filter(({ kind }) => kind === STORE_CLIENT || kind === TRAFFIC_SOURCE) ?? [];
+    const keys = Math.max(1, ...clients.map((client) => Number(client.params.keys)));
     const state = 'ring' in kept ? kept : createNode(kept.durable);
     return {
-      replicas: Array.from({ length: keys }, (_, key) => replicasOf(state, params, key)),
+      keys,
+      replicas: Array.from({ length: Math.min(keys, mostKeys) }, (_, key) => replicasOf(state, params, key)),
       ...needsOf(params, replicaCount(state, params)),
       isSloppy: params.handoff === 'sloppy',
     };

@@ -30,6 +30,7 @@ import {
   thoseWhoAnswer,
   type Sessions,
 } from '../../serving/client-sessions';
+import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
@@ -276,6 +277,8 @@ export const kind = defineNodeKind({
   glyph: 'clients',
   policies: [timeoutPolicy],
   isSource: true,
+  keepsHistory: true,
+  data: READS_AND_WRITES,
   params: storeClientParams,
   metrics: {
     answered: counter('operations', 'operations with a successful answer', 'more'),

@@ -22,6 +22,7 @@ import {
 } from '../../serving/client-sessions';
 import { timeUs } from '../../serving/distribution-params';
 import type { CommandAnswer } from '../../serving/commands';
+import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import type { RaftMessages } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { OwnServer } from '../../serving/shown';
@@ -216,6 +217,8 @@ export const kind = defineNodeKind({
   glyph: 'clients',
   policies: [timeoutPolicy],
   isSource: true,
+  keepsHistory: true,
+  data: READS_AND_WRITES,
   params: raftClientParams,
   metrics: {
     answered: { type: 'counter', unit: 'operations', help: 'operations with an answer', better: 'more' },

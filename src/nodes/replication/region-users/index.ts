@@ -5,6 +5,7 @@ import { isAnswered, isGood, type Timer } from '../../../kernel/message';
 import { int, real, ref } from '../../../kernel/params';
 import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
 import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { sourceParams } from '../../serving/traffic-source/params';
@@ -151,6 +152,7 @@ export const kind = defineNodeKind({
   glyph: 'clients',
   policies: [timeoutPolicy],
   isSource: true,
+  data: READS_AND_WRITES,
   params,
   metrics: {
     moves: { type: 'counter', unit: 'users', help: 'users who have got another region', better: 'neither' },

@@ -90,6 +90,7 @@ type OrchestratorDisk = OrchestratorState | Pick<OrchestratorState, 'durable'>;
 
 export const picture: Picture<Sagas, OrchestratorDisk, OrchestratorContext['params']> = {
   name: 'sagas',
+  role: 'orchestrator',
   draw: drawSagas,
 };
 

@@ -110,7 +110,11 @@ const TOLD = 300;
 
 type Disk = Pick<ParticipantState, 'durable'>;
 
-export const picture: Picture<Sagas, Disk, ParticipantContext['params']> = { name: 'sagas', draw: drawPart };
+export const picture: Picture<Sagas, Disk, ParticipantContext['params']> = {
+  name: 'sagas',
+  role: 'participant',
+  draw: drawPart,
+};
 
 /** The data about choreographed sagas. They come from the disk, which is available while the node is down. */
 function drawPart(

@@ -14,6 +14,7 @@ import { tokensIn } from '../../../patterns/retrying/index';
 import { noteAcknowledged, storeBehind, versionsOf } from '../acknowledged';
 import { callingPolicies, callingUses } from '../calling';
 import { timeUs } from '../distribution-params';
+import { READS_AND_WRITES } from '../reads-and-writes';
 import { ASKING } from '../step-words';
 import type { ClientMessages, RequestBody } from '../messages';
 import { counted } from '../phrases';
@@ -260,6 +261,7 @@ export const kind = defineNodeKind({
   glyph: 'clients',
   policies: callingPolicies,
   isSource: true,
+  data: READS_AND_WRITES,
   params: sourceParams,
   metrics: {
     inFlight: {

@@ -120,7 +120,7 @@ const PIECES = 200;
 /** The disk of a planner that is down, or its whole state. */
 type PlannerDisk = PlannerState | Pick<PlannerState, 'durable'>;
 
-export const picture: Picture<ShardMap, PlannerDisk> = { name: 'shard-map', draw: drawMap };
+export const picture: Picture<ShardMap, PlannerDisk> = { name: 'shard-map', role: 'planner', draw: drawMap };
 
 /**
  * Everything the view of the shard map draws: who has which keys, and how far a move is. Keys are drawn in pieces of

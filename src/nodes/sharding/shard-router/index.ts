@@ -121,6 +121,7 @@ export const kind = defineNodeKind({
   onParams: usePolicies,
   face,
   inspect,
+  pictures: [{ name: 'shard-map', role: 'router', draw: () => ({ role: 'router' }) }],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   steps: {
     events: {

@@ -58,6 +58,7 @@ export function inspect({ durable, station, held, rows, part, received }: ShardS
 /** The rows of a shard, and the last requested keys; nothing while it is down. */
 export const picture: Picture<ShardMap, ShardState | { durable: ShardStore }> = {
   name: 'shard-map',
+  role: 'shard',
   draw(state) {
     if (!('served' in state)) return null;
     const { rows, recentKeys, recentAtUs } = state;

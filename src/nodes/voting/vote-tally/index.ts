@@ -68,6 +68,7 @@ function face({ readings, durable }: TallyState): Face {
 
 const picture: Picture<TopicPartitions, Pick<TallyState, 'durable'> & Partial<TallyState>> = {
   name: 'topic-partitions',
+  role: 'owner',
   draw: ({ durable, readings }) => ({
     role: 'owner',
     saved: [...durable].map(([partition, { snapshot }]) => ({ partition, offset: snapshot.position })),

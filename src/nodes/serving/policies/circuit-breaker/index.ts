@@ -75,6 +75,7 @@ function titleOf(mode: BreakerMode): string {
 export const policy = definePolicy({
   id: CIRCUIT_BREAKER,
   title: 'Circuit breaker',
+  switchedBy: 'breaker',
   params: breakerParams,
   init: (ctx): BreakerPolicyState => ({
     breaker: createBreaker(breakerSettings(ctx.params), ctx.nowUs),

@@ -1,0 +1,6 @@
+import type { DataWay } from '../../kernel/observer';
+
+/** For a source that mixes reads and writes by a ratio. */
+export const READS_AND_WRITES: DataWay<{ writeRatio: number }> = {
+  onlyWrites: ({ writeRatio }) => writeRatio === 1,
+};
