@@ -313,6 +313,15 @@ describe('layers', () => {
     expect(wrong).toEqual([]);
   });
 
+  it('models and runs know no list of kinds, promises or insides: their host hands in a catalogue', () => {
+    const lists = ['nodes', 'nodes/index', 'nodes/promises', 'nodes/insides', 'scenario/parts'];
+    const wrong = sources
+      .filter(({ isTest, layer, path }) => !isTest && PURE.includes(layer) && path !== 'scenario/parts.ts')
+      .filter(({ path }) => !lists.includes(path.replace(/\.ts$/, '')))
+      .filter((source) => importsOf(source).some(({ target }) => lists.includes(target)));
+    expect(wrong.map(({ path }) => path)).toEqual([]);
+  });
+
   it('every file belongs to a layer', () => {
     const strays = sources.filter(({ layer, path }) => !(layer in LAYERS) && path !== 'tidy.test.ts');
     expect(strays.map(({ path }) => path)).toEqual([]);

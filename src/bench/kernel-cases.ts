@@ -16,6 +16,7 @@ import { createStreams, nextExponential, streamOffset } from '../kernel/random';
 import { Simulation } from '../kernel/simulation';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
+import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { check, increments, rateOf, sized } from './measure';
 
@@ -86,7 +87,7 @@ const source: Scenario = {
 export function mm1Stack(): number {
   return rateOf(() => {
     const spec = { scenario: source, knobs: {}, seed: 7, invariants: [], log: createLog() };
-    const session = new Session(spec, { clockMs: () => 0, recorded: false });
+    const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
     session.sim.advance(Infinity, sized(1_600_000));
     return session.sim.world.requests;
   });

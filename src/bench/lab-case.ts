@@ -6,7 +6,7 @@ import { US_PER_S } from '../kernel/time';
 import { loadLab } from '../labs/index';
 import { Sweeper } from '../run/sweeping/sweep';
 import { buildModel } from '../scenario/build';
-import { loadAllParts } from '../scenario/parts';
+import { builtIn, loadAllParts } from '../scenario/parts';
 import { processorMs } from './processor';
 import { sized } from './measure';
 
@@ -28,8 +28,8 @@ export async function labPace(id: string, times: number): Promise<LabPace> {
   const { scenario, invariants } = lab;
   const { seed } = scenario;
   const plan = { lab: id, scenario, invariants, axes: [], seeds: [seed, seed], inputWords: [] } as const;
-  const traffic = times === 1 ? { knobs: {}, inputs: [] } : crowd(buildModel(scenario).nodes, times);
-  const { sim } = new Sweeper({ ...plan, ...traffic, untilUs: UNTIL_US }).begin(0, ['past']).run;
+  const traffic = times === 1 ? { knobs: {}, inputs: [] } : crowd(buildModel(builtIn, scenario).nodes, times);
+  const { sim } = new Sweeper(builtIn, { ...plan, ...traffic, untilUs: UNTIL_US }).begin(0, ['past']).run;
   const tookMs = Array.from({ length: QUARTERS }, (_, quarter) => {
     const startedMs = processorMs();
     sim.advance((sized(UNTIL_US) * (quarter + 1)) / QUARTERS);

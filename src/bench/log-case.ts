@@ -6,6 +6,7 @@ import { arrivedCount } from '../patterns/partitioned-log/index';
 import { glanceAt } from '../run/cards/faces';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
+import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { check } from './measure';
 
@@ -84,7 +85,7 @@ const scenario: Scenario = {
 /** Simulated seconds per real second, with charts, trace and checkpoints as in the playground. */
 export function partitionedLog(): number {
   const spec = { scenario, knobs: {}, seed: scenario.seed, invariants: [], log: createLog([]) };
-  const session = new Session(spec, { clockMs: () => performance.now() });
+  const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
   session.advance(FROM_US);
   const done = (): number => {
     const { durable } = nodeOf(session.sim.world, 'results')?.state as ResultsState;

@@ -3,6 +3,7 @@ import { Simulation } from '../kernel/simulation';
 import { US_PER_MS } from '../kernel/time';
 import { lab } from '../labs/paxos/lab';
 import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { rateOf, sized } from './measure';
 
 const RUNS = 10_000;
@@ -11,7 +12,7 @@ const KNOWN_US = 121 * US_PER_MS;
 
 /** Ballots per second, from the start of the servers on, with the trace hash and every promise of the lab. */
 export function paxosSearch(): number {
-  const model = buildModel(lab.scenario, { 'clients.sessions': 0 }, 1, lab.invariants);
+  const model = buildModel(builtIn, lab.scenario, { 'clients.sessions': 0 }, 1, lab.invariants);
   const inputs = [
     { id: 'ballot', atUs: 1, untilUs: null, action: 'do', target: 's1', args: ['propose'], muted: false },
   ];

@@ -3,6 +3,7 @@ import { nodeOf } from '../kernel/world';
 import type { ReadModelState } from '../nodes/events/read-model/index';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
+import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { check } from './measure';
 
@@ -39,7 +40,7 @@ export function rebuildSec(): number {
   const clip = { id: 'rebuild', atUs: REBUILD_US, untilUs: null, muted: false };
   const log = createLog([{ ...clip, action: 'do', target: 'balances', args: ['rebuild'] }]);
   const spec = { scenario, knobs: {}, seed: scenario.seed, invariants: [], log };
-  const session = new Session(spec, { clockMs: () => performance.now() });
+  const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
   session.advance(REBUILD_US - 1);
   const disk = (): ReadModelState['durable'] =>
     (nodeOf(session.sim.world, 'balances')?.state as ReadModelState).durable;

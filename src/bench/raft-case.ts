@@ -7,6 +7,7 @@ import { Simulation, type SimulationOptions } from '../kernel/simulation';
 import { clearRecorder, createRecorder } from '../kernel/trace';
 import { lab } from '../labs/raft/lab';
 import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { rateOf, sized } from './measure';
 
@@ -50,7 +51,7 @@ function untilLeader(sim: Simulation, term: number): { id: string; term: number 
 
 /** Runs some thousand clusters, each with its own seed. */
 function runClusters(options: SimulationOptions, first: number): void {
-  const model = buildModel(cluster, {}, 1, lab.invariants);
+  const model = buildModel(builtIn, cluster, {}, 1, lab.invariants);
   for (let seed = first; seed < first + sized(RUNS); seed++) {
     if (options.recorder) clearRecorder(options.recorder);
     const sim = new Simulation(model, { ...options, seed });

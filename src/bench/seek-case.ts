@@ -2,6 +2,7 @@
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { loadLab } from '../labs/index';
+import { builtIn } from '../scenario/parts';
 import { check, sized } from './measure';
 
 const EVENTS = 1_000_000;
@@ -19,7 +20,7 @@ export async function slowestSeek(): Promise<number> {
     invariants: lab.invariants,
     log: createLog(),
   };
-  const session = new Session(spec, { clockMs: () => performance.now() });
+  const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
   while (session.sim.world.events < sized(EVENTS)) session.advance(session.playheadUs + 10_000_000);
   const { events } = session.sim.world;
   let slowest = 0;

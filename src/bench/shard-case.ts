@@ -6,6 +6,7 @@ import { nodeOf } from '../kernel/world';
 import type { PlannerState } from '../nodes/sharding/shard-planner/index';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
+import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { check } from './measure';
 
@@ -64,7 +65,7 @@ export function shardSplit(): number {
   const clip = { id: 'split', atUs: SPLIT_US, untilUs: null, muted: false };
   const log = createLog([{ ...clip, action: 'do', target: 'a', args: ['split'] }]);
   const spec = { scenario, knobs: {}, seed: scenario.seed, invariants: [], log };
-  const session = new Session(spec, { clockMs: () => performance.now() });
+  const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
   session.advance(SPLIT_US);
   const planner = (): PlannerState['durable'] =>
     (nodeOf(session.sim.world, 'planner')?.state as PlannerState).durable;

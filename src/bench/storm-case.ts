@@ -2,6 +2,7 @@
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { viewOf } from '../run/measuring/view';
+import { builtIn } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { check, sized } from './measure';
 
@@ -54,7 +55,7 @@ export function retryStorm(): number {
   const input = { id: 'stall', action: 'slow', target: 'server', args: [1000], muted: false };
   const log = createLog([{ ...input, atUs: STALL.fromUs, untilUs: STALL.untilUs }]);
   const spec = { scenario: storm, knobs: {}, seed: 7, invariants: [], log };
-  const session = new Session(spec, { clockMs: () => performance.now() });
+  const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
   session.advance(FROM_US);
   const started = performance.now();
   const forUs = sized(UNTIL_US - FROM_US);

@@ -2,6 +2,7 @@
 import { lab } from '../labs/load-balancing/lab';
 import { Sweeper } from '../run/sweeping/sweep';
 import { runCount, type SweepPlan } from '../run/sweeping/sweep-plan';
+import { builtIn } from '../scenario/parts';
 import { check, sized } from './measure';
 
 const plan: SweepPlan = {
@@ -21,7 +22,7 @@ const plan: SweepPlan = {
 
 /** Seconds on one core. */
 export function wholeSweep(): number {
-  const sweeper = new Sweeper(plan, ['hash', 'invariants']);
+  const sweeper = new Sweeper(builtIn, plan, ['hash', 'invariants']);
   const started = performance.now();
   for (let run = 0; run < sized(runCount(plan)); run++)
     check('requests.completed' in sweeper.run(run).summary.metrics, 'A run has answered nothing.');

@@ -2,6 +2,7 @@
 import { Simulation } from '../kernel/simulation';
 import { lab } from '../labs/zab/lab';
 import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { rateOf, sized } from './measure';
 
 const RUNS = 2_000;
@@ -16,7 +17,7 @@ function untilLeader(sim: Simulation, former: string): string {
 
 /** Elections of five servers a second, each with discovery and synchronisation, the trace hash and all promises. */
 export function zabElections(): number {
-  const model = buildModel(lab.scenario, { 'clients.sessions': 0 }, 1, lab.invariants);
+  const model = buildModel(builtIn, lab.scenario, { 'clients.sessions': 0 }, 1, lab.invariants);
   const millions = rateOf(() => {
     for (let seed = 1; seed <= sized(RUNS); seed++) {
       const sim = new Simulation(model, { without: ['windows'], seed });

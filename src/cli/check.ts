@@ -3,7 +3,7 @@ import { loadClaims } from '../labs/claims';
 import { labEntries, loadLab } from '../labs/index';
 import { judgeBeats } from '../run/beats/judge';
 import { judgeExperiment } from '../run/judging/experiment';
-import { loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/parts';
 import { UsageError } from './usage-error';
 
 /** The time at which the buttons of the beats are pressed. */
@@ -25,13 +25,13 @@ export async function checkLab(id: string, json: boolean): Promise<void> {
     if (!held) process.exitCode = 1;
   };
   const experiments = lab.experiments.map((experiment) => {
-    const { held, says } = judgeExperiment(lab, experiment, claims);
+    const { held, says } = judgeExperiment(builtIn, lab, experiment, claims);
     const seed = experiment.needsSeed === undefined ? '' : ` It needs its seed. ${experiment.needsSeed}`;
     tell(experiment.title, held, says + seed);
     return { id: experiment.id, title: experiment.title, held, says, needsSeed: experiment.needsSeed };
   });
   const own = await loadBeats(id);
-  const beats = own ? judgeBeats(lab, own, { seed: lab.scenario.seed, atSec: PRESS_SEC }) : [];
+  const beats = own ? judgeBeats(builtIn, lab, own, { seed: lab.scenario.seed, atSec: PRESS_SEC }) : [];
   for (const { id: beat, button, held, says } of beats) tell(`${beat}, “${button}”`, held, says);
   if (json) process.stdout.write(`${JSON.stringify({ lab: id, experiments, beats }, null, 2)}\n`);
 }

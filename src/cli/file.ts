@@ -4,7 +4,7 @@ import { loadLab } from '../labs/index';
 import { createLog } from '../run/history/log';
 import { labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
-import { loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/parts';
 import { placedInFile, readFile, sizeProblem, type FileContent } from '../scenario/file';
 import { stopSetup, stopUs } from '../scenario/guide';
 import type { OwnGuide } from '../scenario/guide-file';
@@ -25,7 +25,7 @@ export async function openFile(path: string): Promise<Subject> {
   const subject = await subjectOf(path, read.value);
   await loadParts(subject.scenario, subject.invariants);
   try {
-    buildModel(subject.scenario, subject.recorded?.moment.knobs);
+    buildModel(builtIn, subject.scenario, subject.recorded?.moment.knobs);
   } catch (error) {
     if (!(error instanceof ScenarioProblem)) throw error;
     throw new UsageError(`${path} was not opened: ${placedInFile(bytes, error.message, error.path)}`);

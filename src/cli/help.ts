@@ -2,6 +2,7 @@ import { actionSpec, ACTIONS } from '../kernel/input';
 import type { ParamSpec, ParamSpecs } from '../kernel/params';
 import type { Model } from '../kernel/model';
 import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { findScenario } from './run';
 import { outcomesFor } from './search';
 
@@ -9,7 +10,7 @@ import { outcomesFor } from './search';
 export async function helpForLab(subject: string): Promise<string> {
   const found = await findScenario(subject);
   const { scenario } = found;
-  const model = buildModel(scenario);
+  const model = buildModel(builtIn, scenario);
   const lines = [scenario.title, '', 'Nodes'];
   for (const node of model.nodes) {
     const group = node.group === node.id ? '' : `  in ${node.group}`;

@@ -2,6 +2,7 @@
 import type { Model } from '../kernel/model';
 import type { ValueOf } from '../scenario/axis';
 import { buildModel, type KnobValues } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { readingOf } from '../scenario/typed';
 import { readValue } from '../scenario/typed-input';
 import type { Scenario } from '../scenario/types';
@@ -11,7 +12,7 @@ import { note, UsageError } from './usage-error';
 export function valueIn(scenario: Scenario): ValueOf {
   let model: Model | undefined;
   return (target, word) => {
-    const value = readValue((model ??= buildModel(scenario)), target, word);
+    const value = readValue((model ??= buildModel(builtIn, scenario)), target, word);
     note(readingOf(word, value));
     return value;
   };

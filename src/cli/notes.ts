@@ -6,6 +6,7 @@ import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import { buildModel } from '../scenario/build';
 import { lacksOf } from '../scenario/lacks';
 import { MOMENT_LIMITS } from '../scenario/moment';
+import { builtIn } from '../scenario/parts';
 import type { Subject } from './run';
 
 /** The parts of a plan that have no effect. @param typed the knobs in the command, and the number of its inputs, which come last */
@@ -34,7 +35,7 @@ export function notesOn(plan: SweepPlan, typed: { inputs: number; knobs: readonl
 
 /** Knobs that another knob has switched off, and that no input switches on. */
 function idleKnobs({ scenario, knobs, inputs }: SweepPlan, targets: readonly string[]): string[] {
-  const { nodes, groups } = buildModel(scenario, knobs);
+  const { nodes, groups } = buildModel(builtIn, scenario, knobs);
   const turned = inputs
     .filter(({ action }) => action === 'set')
     .map(({ target }) => parseParamTarget(target)?.param);
@@ -56,9 +57,9 @@ export function lacksIn(
   { knobs, axes, inputs }: Pick<SweepPlan, 'knobs' | 'axes' | 'inputs'>,
 ): string[] {
   if (charts !== null && !recorded?.moment.scenario) return [];
-  if (axes.length === 0) return lacksOf(buildModel(scenario, knobs), inputs);
+  if (axes.length === 0) return lacksOf(buildModel(builtIn, scenario, knobs), inputs);
   const targets = [...Object.keys(knobs), ...axes.map(({ target }) => target)];
-  return lacksOf(buildModel(scenario), [
+  return lacksOf(buildModel(builtIn, scenario), [
     ...inputs,
     ...targets.map((target) => ({ action: 'set', target, args: [''] })),
   ]);

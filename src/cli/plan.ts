@@ -5,6 +5,7 @@ import { currentBranch } from '../run/history/log';
 import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import type { Axis } from '../scenario/axis';
 import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { readInput } from '../scenario/typed-input';
 import { formatInput } from '../scenario/words';
 import { readKnobs, valueIn } from './knobs';
@@ -63,7 +64,7 @@ export function knobsOf({ recorded }: Subject, axes: readonly Axis[] = []): Swee
 
 function readInputs({ scenario, recorded }: Subject, texts: readonly string[]): Input[] {
   if (texts.length === 0) return [];
-  const model = buildModel(scenario);
+  const model = buildModel(builtIn, scenario);
   const valueOf = valueIn(scenario);
   // No input of a recording has such an id.
   const prefix = recorded ? 'typed' : 'i';

@@ -14,7 +14,7 @@ import { csvOfTables, tableOf, type ClassTable } from '../scenario/class-table';
 import type { Guide } from '../scenario/guide';
 import { allowedWords, verdictWords, type GuideLab } from '../scenario/guide-goal';
 import { dateWords, oneLine } from '../scenario/guide-result';
-import { loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/parts';
 import { counted } from '../scenario/wording';
 import { note, UsageError } from './usage-error';
 
@@ -39,7 +39,7 @@ export async function printResults(
   for (const pile of piles) {
     try {
       await loadParts(pile.lab.scenario, pile.lab.invariants);
-      tables.push(tableOf(await judgePile(pile, judgeOf(pile.lab, pile.guide))));
+      tables.push(tableOf(await judgePile(pile, judgeOf(builtIn, pile.lab, pile.guide))));
     } catch (error) {
       unread.push(unjudged(pile, error));
     }
@@ -92,7 +92,7 @@ function tableText({ title, columns, rows, students, findings, remarks }: ClassT
 
 /** For each stop of a guide its caption, the right answer, and the verdict on its goal with these knobs. */
 export async function guideKey(lab: GuideLab, guide: Guide, knobs: KnobValues): Promise<string[]> {
-  const judge = judgeOf(lab, guide);
+  const judge = judgeOf(builtIn, lab, guide);
   const lines = [oneLine(guide.title)];
   try {
     const rights = await judge.rights();

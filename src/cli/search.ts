@@ -4,6 +4,7 @@ import { shardOf } from '../run/searching/seeds';
 import { shrunk } from '../run/searching/shrink';
 import { buildModel } from '../scenario/build';
 import { foundSentence, notFoundSentence, outcomesOf, untilUsOf, type Outcome } from '../scenario/outcome';
+import { builtIn } from '../scenario/parts';
 import { formatInput, quoted } from '../scenario/words';
 import { COMMAND } from './command';
 import { readKnobs } from './knobs';
@@ -32,7 +33,7 @@ const MOST_FAULTS = 50;
 
 /** Every outcome of a lab. */
 export function outcomesFor({ scenario, outcomes, invariants }: Subject): Outcome[] {
-  return outcomesOf(outcomes, buildModel(scenario, {}, scenario.seed, invariants).invariants);
+  return outcomesOf(outcomes, buildModel(builtIn, scenario, {}, scenario.seed, invariants).invariants);
 }
 
 /**
@@ -54,7 +55,7 @@ export async function searchLab(subject: string, options: SearchOptions, bundle:
   const { part, of } = readShard(options.shard ?? '1/1');
   const workers = readWorkers(options.workers);
   // The constructor reports problems with the plan before any thread is started.
-  const searcher = new Searcher(plan);
+  const searcher = new Searcher(builtIn, plan);
   lacksIn(found, { knobs: plan.knobs, axes: [], inputs: [] }).forEach(note);
   const book = await searchInThreads(plan, shardOf(from, to, part, of), workers, bundle);
   const hit = book.hit && shrunk(searcher, book.hit);

@@ -7,6 +7,7 @@ import { runAt, runCount, seedCount, variedAt, type SweepPlan } from '../run/swe
 import { spreadOf } from '../run/sweeping/statistics';
 import type { RunSummary } from '../run/measuring/view';
 import { parseAxis } from '../scenario/axis';
+import { builtIn } from '../scenario/parts';
 import type { ChartSpec } from '../scenario/types';
 import { valueIn } from './knobs';
 import { UsageError } from './usage-error';
@@ -65,7 +66,7 @@ export async function sweepLab(subject: string, options: SweepOptions, bundle: U
   if (shard && options.json !== true) {
     throw new UsageError('--shard needs --json: merge joins the lines of all shards.');
   }
-  checkSweep(plan);
+  checkSweep(builtIn, plan);
   if (options.json === true) await printLines(plan, shard, workers, bundle);
   else await printTable(plan, found.charts ?? PLAIN_CHARTS, workers, bundle);
 }

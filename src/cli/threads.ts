@@ -5,7 +5,7 @@ import { SeedBook, type Searched, type Seeds } from '../run/searching/seeds';
 import { InOrder, Sweeper, type Spared, type Swept } from '../run/sweeping/sweep';
 import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import { promisesOf } from '../scenario/outcome';
-import { loadParts } from '../scenario/parts';
+import { builtIn, loadParts } from '../scenario/parts';
 
 /** Number of seeds per question. */
 const BLOCK = 64;
@@ -17,7 +17,7 @@ type Task = { kind: 'search'; plan: SearchPlan } | { kind: 'sweep'; plan: SweepP
 
 /** The function with which a thread handles the seeds it receives. */
 function searchFor(plan: SearchPlan): (seeds: Seeds) => Searched<Hit> {
-  const searcher = new Searcher(plan);
+  const searcher = new Searcher(builtIn, plan);
   return (seeds) => {
     const untilMs = performance.now() + SLICE_MS;
     return searcher.search(seeds, () => performance.now() < untilMs);
@@ -25,7 +25,7 @@ function searchFor(plan: SearchPlan): (seeds: Seeds) => Searched<Hit> {
 }
 
 function sweepFor(plan: SweepPlan, without: Spared): (run: number) => Swept {
-  const sweeper = new Sweeper(plan, without);
+  const sweeper = new Sweeper(builtIn, plan, without);
   return (run) => sweeper.run(run);
 }
 

@@ -7,6 +7,7 @@ import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import { tell, Without } from '../run/telling/index';
 import { textOf } from '../run/telling/parts';
 import { summarise } from '../run/measuring/view';
+import { builtIn } from '../scenario/parts';
 
 /** The line goes back once, to the newest fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;
@@ -21,9 +22,10 @@ const STEP_US = 5 * US_PER_S;
  */
 export function toldRun(plan: SweepPlan, events: number): Swept & { told: string | null } {
   // Without an input there is nothing to tell, so the run stores no past.
-  if (plan.inputs.length === 0) return { ...new Sweeper(plan).run(0, events), told: null };
+  if (plan.inputs.length === 0) return { ...new Sweeper(builtIn, plan).run(0, events), told: null };
   const { scenario, knobs, invariants, seeds, inputs, untilUs } = plan;
   const session = new Session(
+    builtIn,
     { scenario, knobs, invariants, seed: seeds[0], log: createLog(inputs) },
     { clockMs: () => performance.now() / RARER, budgetBytes: () => CHECKPOINT_BYTES },
   );

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { appendToLog, createLog, findImpurities, logItem, type AppendLog } from './plain';
 import type { ParamSpecs } from './params';
 import { Simulation } from './simulation';
@@ -80,7 +81,7 @@ describe('the load balancing scenario under faults', () => {
     at(10_500, 'leave', 's5'),
     at(13_000, 'heal'),
   ];
-  const model = buildModel(lab.scenario, { 'lb.breaker': true });
+  const model = buildModel(builtIn, lab.scenario, { 'lb.breaker': true });
   const start = (): Simulation => {
     const sim = new Simulation(model);
     sim.setInputs(inputs);

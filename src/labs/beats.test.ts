@@ -6,6 +6,7 @@ import type { Press } from '../run/beats/play';
 import { beatsOf, type CureBeats } from '../scenario/beats';
 import { LATENCY_KNOB } from '../scenario/build';
 import { experimentSetup } from '../scenario/experiment';
+import { builtIn } from '../scenario/parts';
 import { loadBeats } from './beats';
 import { openLab, testedLabs } from './testing/open-lab';
 
@@ -31,7 +32,7 @@ it.each(labs)(
   'the beats of $id hold',
   ({ lab, beats }) => {
     const broken = pressesOf(lab.scenario.seed, lab.opensAtSec).flatMap((press) =>
-      judgeBeats(lab, beats, press)
+      judgeBeats(builtIn, lab, beats, press)
         .filter(({ held }) => !held)
         .map(({ id, says }) => `seed ${press.seed} at ${press.atSec} s, ${id}: ${says}`),
     );
@@ -67,7 +68,7 @@ describe('a beat does not hold', async () => {
   const { lab } = await openLab('retries');
   const beats = (await loadBeats('retries')) as CureBeats;
   const brokenWith = (change: Partial<CureBeats>): string[] =>
-    judgeBeats(lab, { ...beats, ...change }, { seed: 7, atSec: 11 }).flatMap(({ id, held }) =>
+    judgeBeats(builtIn, lab, { ...beats, ...change }, { seed: 7, atSec: 11 }).flatMap(({ id, held }) =>
       held ? [] : [id],
     );
 

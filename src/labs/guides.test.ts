@@ -7,6 +7,7 @@ import { Session } from '../run/session';
 import { tellStep } from '../run/stepping/index';
 import { viewOf } from '../run/measuring/view';
 import { runStartOf, stopSetup, stopUs, type Guide, type Stop } from '../scenario/guide';
+import { builtIn } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
 import { guideIds, loadGuide } from './guides';
 import { labEntries, loadLab } from './index';
@@ -32,7 +33,7 @@ const guides = await Promise.all(
 function sessionFrom(lab: Lab, guide: Guide, first: number): Session {
   const last = guide.stops.findLastIndex((_, index) => runStartOf(guide, index) === first);
   const { inputs, ...setup } = stopSetup(lab, guide, last);
-  return new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
+  return new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
 }
 
 function numbersIn(caption: string): number[] {
@@ -145,7 +146,7 @@ describe.each(guides)('the $id of $labId', ({ id, lab, guide }) => {
     stops.forEach((stop, index) => {
       if (stop.step === undefined) return;
       const { inputs, ...setup } = stopSetup(lab, guide, index);
-      const session = new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
+      const session = new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
       session.advance(stopUs(stop));
       const { next, follows } = tellStep(session, 'protocol', stop.step === true ? null : stop.step);
       expect([true, follows], stop.caption).toContain(stop.step);

@@ -8,6 +8,7 @@ import { entriesOf } from '../patterns/cache/index';
 import type { Session } from '../run/session';
 import { viewOf } from '../run/measuring/view';
 import { applyKnobs, type KnobValues } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { loadBeats } from './beats';
 import { openLab } from './testing/open-lab';
 import { runFor } from './testing/runs';
@@ -110,7 +111,7 @@ describe('the harm of a lab', { timeout: 60_000 }, () => {
 describe('the knob for the loss of links', () => {
   it('sets only the links that name a loss, and is refused where none does', async () => {
     const lossOf = async (id: string, value: number) =>
-      applyKnobs((await openLab(id)).lab.scenario, { 'links.lossRatio': value }).links.map(
+      applyKnobs(builtIn, (await openLab(id)).lab.scenario, { 'links.lossRatio': value }).links.map(
         ({ lossRatio }) => lossRatio,
       );
     expect(await lossOf('idempotency', 0.5)).toEqual([0.5, 0.5, undefined, undefined]);

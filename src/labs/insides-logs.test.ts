@@ -4,7 +4,7 @@ import { play } from '../run/beats/play';
 import { showInsides } from '../run/cards/insides';
 import { viewOf } from '../run/measuring/view';
 import { beatsOf } from '../scenario/beats';
-import { loadInsides } from '../scenario/parts';
+import { builtIn, loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';
 import { openLab } from './testing/open-lab';
 
@@ -15,7 +15,7 @@ async function told(id: string, index: number) {
   const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
   if (!beats) throw new Error(`${id} has no beats.`);
   const { now, words } = beatsOf(beats)[index];
-  const { session, atUs } = play(lab, now, { seed: 3, atSec: PRESS_SEC });
+  const { session, atUs } = play(builtIn, lab, now, { seed: 3, atSec: PRESS_SEC });
   if (words?.atSec) session.seek(atUs + Math.round(words.atSec * 1e6));
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
   const cards = { ...lab, ...beats.picture, ...words?.picture }.opening?.opened ?? [];

@@ -5,7 +5,7 @@ import { gaugeOf } from '../run/beats/figure';
 import { showInsides, type Instrument } from '../run/cards/insides';
 import { viewOf } from '../run/measuring/view';
 import { beatsOf } from '../scenario/beats';
-import { loadInsides } from '../scenario/parts';
+import { builtIn, loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';
 import { openLab } from './testing/open-lab';
 
@@ -13,7 +13,7 @@ import { openLab } from './testing/open-lab';
 async function after(id: string, beat: number, node: string, sec?: number) {
   const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
   if (!beats) throw new Error(`${id} has no beats.`);
-  const { session } = play(lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 12.7 });
+  const { session } = play(builtIn, lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 12.7 });
   if (sec !== undefined) session.seek(Math.round((12.7 + sec) * 1e6));
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
   const all = showInsides(session, { cards: [{ id: node }], names: {} }).cards[node]?.instruments ?? [];

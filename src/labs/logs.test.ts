@@ -4,7 +4,7 @@ import { play } from '../run/beats/play';
 import { showInsides } from '../run/cards/insides';
 import { countOf } from '../run/measuring/metrics-of';
 import { beatsOf } from '../scenario/beats';
-import { loadInsides } from '../scenario/parts';
+import { builtIn, loadInsides } from '../scenario/parts';
 import { loadBeats } from './beats';
 import { openLab } from './testing/open-lab';
 
@@ -12,7 +12,7 @@ import { openLab } from './testing/open-lab';
 async function after(id: string, beat: number) {
   const [{ lab }, beats] = await Promise.all([openLab(id), loadBeats(id)]);
   if (!beats) throw new Error(`${id} has no beats.`);
-  const { session } = play(lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 4 });
+  const { session } = play(builtIn, lab, beatsOf(beats)[beat].now, { seed: 3, atSec: 4 });
   await loadInsides(lab.scenario.nodes.map(({ kind }) => kind));
   const first = (node: string, shows?: string[]) =>
     showInsides(session, { cards: [{ id: node, shows }], names: {} }).cards[node]?.instruments[0];

@@ -8,6 +8,7 @@ import { stepOn, tellStep } from '../run/stepping/index';
 import { meddle } from '../run/stepping/meddling';
 import type { ShownLetter, ToldStep } from '../run/stepping/told-step';
 import { openSession, quiet } from '../run/testing/sessions';
+import { builtIn } from '../scenario/parts';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
 import { saysOf } from './testing/steps';
@@ -49,7 +50,11 @@ function nextLetter(session: Session, from: ToldStep | null): ToldStep | null {
 }
 
 function expectEqualWhenReopened(session: Session): void {
-  const again = new Session({ ...session.spec, log: session.log }, { clockMs: () => 0, recorded: false });
+  const again = new Session(
+    builtIn,
+    { ...session.spec, log: session.log },
+    { clockMs: () => 0, recorded: false },
+  );
   again.returnTo(session.sim.world.events, session.playheadUs);
   expect([again.playheadUs, again.sim.hashHex()]).toEqual([session.playheadUs, session.sim.hashHex()]);
 }
@@ -60,7 +65,11 @@ function check(session: Session, step: ToldStep, action: (typeof ACTIONS)[number
   const [[dueUs], beforeUs] = [arrivals(session, letter), session.playheadUs];
   const act = { action, target: targetOf(letter), args: action === 'delay' ? [DELAY_US] : [] };
   // Without a step the run stays just after the action, where its effect can be seen.
-  const twin = new Session({ ...session.spec, log: session.log }, { clockMs: () => 0, recorded: false });
+  const twin = new Session(
+    builtIn,
+    { ...session.spec, log: session.log },
+    { clockMs: () => 0, recorded: false },
+  );
   twin.returnTo(session.sim.world.events, beforeUs);
   meddle(twin, act, null);
   const expected = { copy: [dueUs, dueUs], drop: [], delay: [dueUs + DELAY_US], deliver: [] }[action];

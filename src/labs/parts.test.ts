@@ -1,6 +1,7 @@
 /** Whole systems: their folded groups, and the parts that open as labs of their own. */
 import { describe, expect, it } from 'vitest';
 import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { labEntries } from './index';
 import { openLab } from './testing/open-lab';
 
@@ -14,7 +15,7 @@ describe.each(labEntries.filter(({ family }) => family === 'systems'))('$id', ({
 
   it('has parts whose settings are knobs of their own labs, and fit there', async () => {
     const { parts = [], scenario } = (await openLab(id)).lab;
-    const { nodes } = buildModel(scenario);
+    const { nodes } = buildModel(builtIn, scenario);
     const named = (name: string) => nodes.filter((node) => node.id === name || node.group === name);
     const valueOf = (target: string) => {
       const [name, param] = target.split('.');
@@ -28,7 +29,7 @@ describe.each(labEntries.filter(({ family }) => family === 'systems'))('$id', ({
       const knobs = Object.entries(part.knobs).map(([theirs, ours]) => [theirs, valueOf(ours)] as const);
       expect(named(part.of), part.of).not.toEqual([]);
       expect(lab.knobs.map(({ target }) => target)).toEqual(expect.arrayContaining(Object.keys(part.knobs)));
-      expect(() => buildModel(lab.scenario, Object.fromEntries(knobs)), part.lab).not.toThrow();
+      expect(() => buildModel(builtIn, lab.scenario, Object.fromEntries(knobs)), part.lab).not.toThrow();
     }
   });
 });

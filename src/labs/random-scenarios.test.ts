@@ -8,6 +8,7 @@ import { Session } from '../run/session';
 import { eventWords } from '../run/stepping/event-words';
 import { Scout } from '../run/stepping/scout';
 import { ScenarioProblem } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
 import { labEntries, loadLab } from './index';
 import { randomCase } from './testing/random-scenarios';
 import { inputsOf } from './testing/runs';
@@ -28,7 +29,7 @@ function run(seed: number): boolean {
   const spec = { scenario, invariants, knobs: {}, seed, log: createLog(inputsOf(inputs)) };
   let session;
   try {
-    session = new Session(spec, { clockMs: () => 0, recorded: false });
+    session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   } catch (error) {
     if (error instanceof ScenarioProblem) return false;
     throw error;

@@ -10,6 +10,7 @@ import { PAXOS_SERVER } from '../nodes/paxos/kinds';
 import { RAFT_CLIENT, RAFT_SERVER } from '../nodes/raft/kinds';
 import { ZAB_SERVER } from '../nodes/zab/kinds';
 import { Sweeper } from '../run/sweeping/sweep';
+import { builtIn } from '../scenario/parts';
 import type { SideBySide, Trial } from '../scenario/types';
 import { Sweeps } from '../worker/sweeps';
 import { sideBySide } from './side-by-side';
@@ -38,7 +39,7 @@ function cellsOf(trial: Trial, among = systems): string[] {
 /** The runs of a trial for each system, up to a time. */
 function runsOf(trial: Trial, untilSec = trial.untilSec, promises: string[][] = []): Simulation[][] {
   return jobsOf({ ...sideBySide, rows: [trial] }).map(({ plan }, system) => {
-    const sweeper = new Sweeper({
+    const sweeper = new Sweeper(builtIn, {
       ...plan,
       invariants: promises[system] ?? [],
       untilUs: untilSec * US_PER_S,

@@ -15,6 +15,7 @@ import { Scout } from '../run/stepping/scout';
 import { textOf } from '../run/telling/parts';
 import { experimentSetup } from '../scenario/experiment';
 import { breaksOf } from '../scenario/first-break';
+import { builtIn } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
@@ -130,7 +131,7 @@ describe.each(labs.filter(({ id }) => PROTOCOLS.includes(id)))('the steps of $id
     'are plain words in the experiment $id',
     ({ experiment }) => {
       const { inputs, ...setup } = experimentSetup(lab, experiment, false);
-      const session = new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
+      const session = new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
       session.advance(Math.max(0, (inputs.at(0)?.atUs ?? 0) - 1));
       const { model } = session;
       const scout = new Scout(session, session.sim.world.events);

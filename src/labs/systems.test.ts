@@ -7,6 +7,7 @@ import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { viewOf } from '../run/measuring/view';
 import { readFile } from '../scenario/file';
+import { builtIn } from '../scenario/parts';
 import { problemsOf } from './testing/runs';
 
 const FOLDER = join(import.meta.dirname, '../../docs/systems');
@@ -22,7 +23,7 @@ it.each(files)('%s answers its clients, with every part busy', (name) => {
   if (!read.ok || read.value.scenario === null) throw new Error(`${name} is no scenario.`);
   const { scenario } = read.value;
   const spec = { scenario, knobs: {}, seed: scenario.seed, invariants: [], log: createLog() };
-  const session = new Session(spec, { clockMs: () => 0, recorded: false });
+  const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(30 * US_PER_S);
   const { count, rate } = viewOf(session);
   expect(problemsOf(session)).toEqual([]);

@@ -12,6 +12,7 @@ import { Session } from '../run/session';
 import { beatsOf } from '../scenario/beats';
 import { experimentSetup } from '../scenario/experiment';
 import { firstBreak } from '../scenario/first-break';
+import { builtIn } from '../scenario/parts';
 import { loadBeats } from './beats';
 import { openLab, testedLabs } from './testing/open-lab';
 
@@ -24,13 +25,13 @@ async function broken(id: string): Promise<Session> {
   const { scenario, invariants } = lab;
   const spec = { scenario, knobs: trouble?.knobs ?? {}, seed: scenario.seed, invariants, log: createLog() };
   let ms = 0;
-  const session = new Session(spec, { clockMs: () => (ms += 5) });
+  const session = new Session(builtIn, spec, { clockMs: () => (ms += 5) });
   const atSec = 6;
   const figure = { says: '', metric: 'errorsPerSec', stat: 'count', toSec: 0 } as const;
   const isPlain = trouble && !trouble.when && !trouble.inputs.join().includes('$');
   const pressed = isPlain
     ? { atUs: atSec * US_PER_S, inputs: trouble.inputs }
-    : trouble && play(lab, { ...trouble, figure }, { seed: scenario.seed, atSec });
+    : trouble && play(builtIn, lab, { ...trouble, figure }, { seed: scenario.seed, atSec });
   const atUs = pressed?.atUs ?? atSec * US_PER_S;
   session.advance(atUs);
   const own = pressed ? null : firstBreak(lab);

@@ -10,6 +10,7 @@ import { reasonsOf } from '../run/trace/reasons';
 import { Session } from '../run/session';
 import { explainWhy } from '../run/trace/why';
 import { experimentSetup } from '../scenario/experiment';
+import { builtIn } from '../scenario/parts';
 import type { BreakingExperiment, Breaks } from './testing/breaks';
 
 const tables = new Map(
@@ -29,7 +30,7 @@ async function breaksIn(
   const found = experimentOf(lab, experiment);
   const { inputs, ...setup } = experimentSetup(lab, found, beside);
   const run = { ...setup, invariants: [id], log: createLog(inputs) };
-  const session = new Session(run, { clockMs: () => 0 });
+  const session = new Session(builtIn, run, { clockMs: () => 0 });
   const isBroken = (): boolean => standings(session.sim)[0].brokenAtUs >= 0;
   for (let sec = 1; sec <= found.untilSec && !isBroken(); sec++) session.advance(sec * US_PER_S);
   return isBroken() ? session : null;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { applyKnobs, buildModel, ScenarioProblem } from './build';
+import { builtIn } from './parts';
 import type { Scenario, ScenarioLink, ScenarioNode } from './types';
 
 const base: Scenario = {
@@ -26,7 +27,7 @@ const withLink = (link: ScenarioLink): Scenario => ({ ...base, links: [...base.l
 
 describe('a model from a scenario', () => {
   it('has the nodes with all parameters, and links both ways unless one-way', () => {
-    const model = buildModel({ ...base, warmUpSec: 2 });
+    const model = buildModel(builtIn, { ...base, warmUpSec: 2 });
     expect(
       model.nodes.map(({ id, group, present, memoryLimitBytes }) => [id, group, present, memoryLimitBytes]),
     ).toEqual([
@@ -46,7 +47,7 @@ describe('a model from a scenario', () => {
     ]);
     expect(model.links[0]).toMatchObject({ lossRatio: 0, bytesPerSec: Infinity, ordered: true });
     expect([model.seed, model.warmUpUs]).toEqual([7, 2_000_000]);
-    expect(buildModel(base, {}, 99).seed).toBe(99);
+    expect(buildModel(builtIn, base, {}, 99).seed).toBe(99);
   });
 
   it('takes a link’s nature', () => {
@@ -62,7 +63,7 @@ describe('a model from a scenario', () => {
       bytesPerSec: 5,
       unordered: true,
     };
-    expect(buildModel(withLink(link)).links.at(-1)).toEqual({
+    expect(buildModel(builtIn, withLink(link)).links.at(-1)).toEqual({
       from: 's2',
       to: 'clients',
       latencyUs: { name: 'lognormal', mean: 1_500, cv: 2 },
@@ -77,14 +78,14 @@ describe('a model from a scenario', () => {
 
   it('leaves the scenario as it was', () => {
     const before = structuredClone(base);
-    buildModel(base, { 'servers.workers': 9, 'servers.present': 2, 'links.latencyMs': 3 });
+    buildModel(builtIn, base, { 'servers.workers': 9, 'servers.present': 2, 'links.latencyMs': 3 });
     expect(base).toEqual(before);
   });
 });
 
 describe('knobs before the start', () => {
   it('set a node, a group, how many are present, and the delay of all links', () => {
-    const model = buildModel(base, {
+    const model = buildModel(builtIn, base, {
       's1.workers': 4,
       'servers.serviceTimeMs': 9,
       'servers.present': 2,
@@ -97,7 +98,7 @@ describe('knobs before the start', () => {
       [1, 9, true],
     ]);
     expect(model.links.every(({ latencyUs }) => latencyUs.mean === 2_500)).toBe(true);
-    expect(applyKnobs(base, { 'servers.present': 1 }).nodes.map(({ present }) => present)).toEqual([
+    expect(applyKnobs(builtIn, base, { 'servers.present': 1 }).nodes.map(({ present }) => present)).toEqual([
       undefined,
       true,
       false,
@@ -105,7 +106,7 @@ describe('knobs before the start', () => {
   });
 
   it('may set what cannot change later', () => {
-    expect(buildModel(base, { 'clients.mode': 'closed' }).nodes[0].params.mode).toBe('closed');
+    expect(buildModel(builtIn, base, { 'clients.mode': 'closed' }).nodes[0].params.mode).toBe('closed');
   });
 });
 
@@ -155,18 +156,18 @@ describe('what makes no sense is named, with its place', () => {
     [base, { 'links.latencyMs': 'fast' }, 'links.latencyMs must be a number from 0 to 600000 ms.'],
     [base, { 's1.downstream': 'nobody' }, 's1.downstream names nobody, which is no node or group.'],
   ])('%#', (scenario, knobs, sentence) => {
-    const build = (): unknown => buildModel(scenario, knobs);
+    const build = (): unknown => buildModel(builtIn, scenario, knobs);
     expect(build).toThrow(ScenarioProblem);
     expect(build).toThrow(sentence);
   });
 
   it('an unknown invariant', () => {
-    expect(() => buildModel(base, {}, 1, ['peace'])).toThrow(
+    expect(() => buildModel(builtIn, base, {}, 1, ['peace'])).toThrow(
       new ScenarioProblem('There is no invariant called peace.'),
     );
   });
 
   it('a lab is sound', () => {
-    expect(buildModel(lab.scenario).nodes).toHaveLength(12);
+    expect(buildModel(builtIn, lab.scenario).nodes).toHaveLength(12);
   });
 });

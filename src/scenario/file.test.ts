@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildModel, ScenarioProblem } from './build';
 import { placedInFile, readFile, sizeProblem } from './file';
+import { builtIn } from './parts';
 import { recordingText } from './recording';
 import { smallMoment } from './testing/moments';
 import type { Scenario } from './types';
@@ -122,7 +123,7 @@ describe('what makes no sense is refused when a model is made of it, with its pl
     if (!checked.ok) throw new Error(checked.problem);
     const { scenario: own, moment } = checked.value;
     try {
-      buildModel(own ?? moment?.scenario ?? scenario, moment?.knobs);
+      buildModel(builtIn, own ?? moment?.scenario ?? scenario, moment?.knobs);
     } catch (error) {
       if (error instanceof ScenarioProblem) return placedInFile(bytes, error.message, error.path);
       throw error;

@@ -7,7 +7,7 @@ import { nodeKinds } from '../nodes/index';
 import { buildModel, type KnobValues } from './build';
 import { lacksOf } from './lacks';
 import { NEEDS } from './needs';
-import { loadAllParts } from './parts';
+import { builtIn, loadAllParts } from './parts';
 import type { Scenario, ScenarioNode } from './types';
 
 beforeAll(loadAllParts);
@@ -17,7 +17,7 @@ const clients = (to: string, more: KnobValues = {}) =>
 const api = (params: KnobValues = {}) => part('api', 'service', { workers: 16, serviceTimeMs: 5, ...params });
 const apis = (params: KnobValues = {}) =>
   team('api', 2, 'service', { workers: 16, serviceTimeMs: 5, ...params });
-const lacksIn = (scenario: Scenario): string[] => lacksOf(buildModel(scenario));
+const lacksIn = (scenario: Scenario): string[] => lacksOf(buildModel(builtIn, scenario));
 
 describe('parts that work without more words', () => {
   function run(...nodes: (ScenarioNode | ScenarioNode[])[]) {
@@ -170,6 +170,7 @@ it.each<[string, (ScenarioNode | ScenarioNode[])[]]>([
 
 it('says nothing about what an input sets later', () => {
   const model = buildModel(
+    builtIn,
     systemOf(clients('api'), api({ retryAttempts: 7, data: 'db' }), db, part('db2', 'database')),
   );
   expect(lacksOf(model)).toHaveLength(2);

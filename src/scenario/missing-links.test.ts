@@ -6,6 +6,7 @@ import { US_PER_S } from '../kernel/time';
 import { labEntries, loadLab } from '../labs/index';
 import { lab as tailLatency } from '../labs/tail-latency/lab';
 import { applyKnobs, buildModel, type KnobValues } from './build';
+import { builtIn } from './parts';
 import type { Scenario, ScenarioLink } from './types';
 
 const clients = { id: 'clients', kind: 'traffic-source', at: [0, 0] } as const;
@@ -16,7 +17,7 @@ function scenarioOf(nodes: Scenario['nodes'], links: readonly ScenarioLink[] = [
 }
 
 function runOf(scenario: Scenario, untilSec = 5, limit = Infinity): Simulation {
-  const sim = new Simulation(buildModel(scenario));
+  const sim = new Simulation(buildModel(builtIn, scenario));
   sim.advance(untilSec * US_PER_S, limit);
   return sim;
 }
@@ -36,20 +37,25 @@ describe('a node that names another', () => {
     const nodes = [{ ...clients, params: { to: 'servers' } }, ...servers];
     const own: ScenarioLink = { between: ['s2', 'clients'], latencyMs: 3, oneWay: true };
     const knobs = { 'links.latencyMs': 7 };
-    expect(applyKnobs(scenarioOf(nodes, [own]), {}).links).toEqual([own, { between: ['clients', 's1'] }]);
-    expect(applyKnobs(scenarioOf(nodes), knobs).links.map(({ latencyMs }) => latencyMs)).toEqual([7, 7]);
+    expect(applyKnobs(builtIn, scenarioOf(nodes, [own]), {}).links).toEqual([
+      own,
+      { between: ['clients', 's1'] },
+    ]);
+    expect(applyKnobs(builtIn, scenarioOf(nodes), knobs).links.map(({ latencyMs }) => latencyMs)).toEqual([
+      7, 7,
+    ]);
   });
 
   it('is refused when all together need more links than there can be', () => {
     const many = (name: string, kind: string) =>
       Array.from({ length: 60 }, (_, i) => ({ ...api, id: `${name}${i}`, kind, group: name }));
     const sources = many('clients', 'traffic-source').map((node) => ({ ...node, params: { to: 'servers' } }));
-    const build = () => buildModel(scenarioOf([...sources, ...many('servers', 'service')]));
+    const build = () => buildModel(builtIn, scenarioOf([...sources, ...many('servers', 'service')]));
     expect(build).toThrow('The nodes need 3,600 links to those they name; at most 2,000 are possible.');
   });
 
   it('gets it also where a knob names the other', () => {
-    const model = buildModel(scenarioOf([clients, api]), { 'clients.to': 'api' });
+    const model = buildModel(builtIn, scenarioOf([clients, api]), { 'clients.to': 'api' });
     expect(model.links.map(({ from, to }) => `${from} ${to}`)).toEqual(['clients api', 'api clients']);
   });
 });
@@ -57,7 +63,7 @@ describe('a node that names another', () => {
 describe('tied leaves', () => {
   const { scenario } = tailLatency;
   const tied = { 'root.hedge': true, 'root.tied': true, 'root.hedgeDelayMs': 5 };
-  const count = (knobs: KnobValues): number => applyKnobs(scenario, knobs).links.length;
+  const count = (knobs: KnobValues): number => applyKnobs(builtIn, scenario, knobs).links.length;
 
   it('get links to all that have the same part, and to no others', () => {
     // There are eight leaves. Four pairs already have links.
@@ -68,14 +74,16 @@ describe('tied leaves', () => {
   });
 
   it.each([3, 4, 8, 1000])('forget what another has begun, with %i replicas', (replicas) => {
-    const sim = new Simulation(buildModel(scenario, { ...tied, 'root.replicas': replicas }));
+    const sim = new Simulation(buildModel(builtIn, scenario, { ...tied, 'root.replicas': replicas }));
     sim.advance(10 * US_PER_S);
     const spared = scenario.nodes.filter(({ kind }) => kind === 'leaf').map(({ id }) => `${id}.spared`);
     expect(spared.reduce((sum, metric) => sum + counted(sim, metric), 0)).toBeGreaterThan(50);
   });
 
   it('cannot become tied in a run that has no links for it: it says so, and goes on', () => {
-    const sim = new Simulation(buildModel(scenario, { ...tied, 'root.tied': false, 'root.replicas': 4 }));
+    const sim = new Simulation(
+      buildModel(builtIn, scenario, { ...tied, 'root.tied': false, 'root.replicas': 4 }),
+    );
     const refusals: string[] = [];
     sim.onRefusal = (_, sentence) => refusals.push(sentence);
     sim.setInputs([at(1000, 'set', 'root.tied', true)]);
@@ -98,7 +106,7 @@ describe('labs', { timeout: 120_000 }, () => {
     const lab = await loadLab(id);
     if (!lab) throw new Error(`There is no lab ${id}.`);
     const { scenario } = lab;
-    expect(applyKnobs(scenario, {}).links).toEqual(scenario.links);
+    expect(applyKnobs(builtIn, scenario, {}).links).toEqual(scenario.links);
     expect(runOf({ ...scenario, links: [] }, 10, 50_000).world.events).toBeGreaterThan(50);
   });
 });

@@ -1,6 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { invariantIds, invariants } from '../nodes/promises';
-import { kindNames, nodeKinds, policiesOf } from '../nodes/index';
+import { kindNames, nodeKinds } from '../nodes/index';
+import { buildModel } from './build';
+import { builtIn } from './parts';
 import type { Scenario } from './types';
 
 const scenario: Scenario = {
@@ -18,9 +20,8 @@ const scenario: Scenario = {
 /** The scenario layer before any code has been loaded. */
 async function fresh() {
   vi.resetModules();
-  const { buildModel } = await import('./build');
-  const { loadParts } = await import('./parts');
-  return { buildModel, loadParts, nodes: await import('../nodes/index') };
+  const { builtIn, loadParts } = await import('./parts');
+  return { catalogue: builtIn, loadParts, nodes: await import('../nodes/index') };
 }
 
 describe('the parts of a model', () => {
@@ -32,27 +33,31 @@ describe('the parts of a model', () => {
   });
 
   it('are loaded when a scenario names them, with the policies of their calls, and no others', async () => {
-    const { buildModel, loadParts, nodes } = await fresh();
-    expect(() => buildModel(scenario)).toThrow('The kind traffic-source has not been loaded.');
+    const { catalogue, loadParts, nodes } = await fresh();
+    expect(() => buildModel(catalogue, scenario)).toThrow('The kind traffic-source has not been loaded.');
     await loadParts(scenario, ['no-stale-read']);
     expect([...nodes.nodeKinds.keys()].sort()).toEqual(['database', 'traffic-source']);
-    const model = buildModel(scenario, {}, 1, ['no-stale-read']);
+    const model = buildModel(catalogue, scenario, {}, 1, ['no-stale-read']);
     expect(model.invariants.map(({ id }) => id)).toEqual(['no-stale-read']);
     expect([...model.policies.keys()]).toEqual(['deadline', 'rate-limit', 'retry', 'throttle', 'timeout']);
     expect(loadParts(scenario, ['no-stale-read'])).toBeNull();
-    expect(() => buildModel(scenario, {}, 1, ['sticky-clients'])).toThrow('has not been loaded');
+    expect(() => buildModel(catalogue, scenario, {}, 1, ['sticky-clients'])).toThrow('has not been loaded');
   });
 
   it('that do not exist load nothing', async () => {
-    const { buildModel, loadParts } = await fresh();
+    const { catalogue, loadParts } = await fresh();
     const nodes = [{ id: 'a', kind: 'constructor', at: [0, 0] as const }];
     expect(loadParts({ nodes: nodes }, ['index', 'peace'])).toBeNull();
-    expect(() => buildModel({ ...scenario, nodes: nodes, links: [] })).toThrow(
+    expect(() => buildModel(catalogue, { ...scenario, nodes: nodes, links: [] })).toThrow(
       'The node a is of kind constructor, which does not exist.',
     );
   });
 
   it('a node may use the policies of its own kind only', () => {
+    const policiesOf = (kinds: string[]) => {
+      const nodes = kinds.map((kind) => ({ id: kind, kind, at: [0, 0] as const }));
+      return buildModel(builtIn, { ...scenario, nodes, links: [] }).policies;
+    };
     expect([...policiesOf(['raft-client', 'raft-server']).keys()]).toEqual(['timeout']);
     const ofService = [
       'bulkhead',

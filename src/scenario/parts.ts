@@ -1,9 +1,26 @@
-/** Loads the code that a model needs. This must happen before `buildModel` is called. */
-import { invariantIds, loadInvariants } from '../nodes/promises';
-import { kindNames, loadKinds } from '../nodes/index';
+/** The built-in catalogue, for the hosts of runs. Its code is loaded when a scenario names it. */
+import { kindInsides } from '../nodes/insides';
+import { invariantIds, invariants, loadInvariants } from '../nodes/promises';
+import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
+import type { Catalogue } from './catalogue';
 import type { Scenario } from './types';
 
 export { hasInside, loadInsides } from '../nodes/insides';
+
+/** It throws for a kind or a promise that `loadParts` has not loaded. */
+export const builtIn: Catalogue = {
+  kind: lookUp('kind', kindNames, nodeKinds),
+  promise: lookUp('invariant', invariantIds, invariants),
+  inside: (kind) => kindInsides.get(kind),
+};
+
+function lookUp<T>(what: string, names: readonly string[], loaded: ReadonlyMap<string, T>) {
+  return (name: string): T | undefined => {
+    if (!loaded.has(name) && names.includes(name))
+      throw new Error(`The ${what} ${name} has not been loaded.`);
+    return loaded.get(name);
+  };
+}
 
 /**
  * Loads the parts that a scenario names: the kinds of its nodes, with their policies, and the promises to check.

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { lab } from '../labs/load-balancing/lab';
 import { buildModel, ScenarioProblem } from './build';
+import { builtIn } from './parts';
 import { checkScenario, LIMITS } from './schema';
 import type { Scenario } from './types';
 
@@ -177,7 +178,7 @@ function paths(value: unknown, path: string[] = []): string[][] {
 
 function buildOrProblem(scenario: Scenario): string {
   try {
-    return buildModel(scenario).nodes[0].id;
+    return buildModel(builtIn, scenario).nodes[0].id;
   } catch (error) {
     if (error instanceof ScenarioProblem) return error.message;
     throw error;

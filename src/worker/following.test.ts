@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { FollowMessage } from '../protocol/messages';
 import { checkSweep, Sweeper } from '../run/sweeping/sweep';
 import { chain } from '../run/testing/sessions';
+import { builtIn } from '../scenario/parts';
 import { chainSpec, Rig } from './testing/rig';
 
 const PINNED = 2;
@@ -78,7 +79,7 @@ describe('a sweep in a worker', () => {
     const rig = new Rig();
     const lines = [{ fromUs: 0, toUs: 2_000_000, stepUs: 500_000 }];
     await rig.ask('openSweep', { plan, charts, lines });
-    const sweeper = new Sweeper(plan);
+    const sweeper = new Sweeper(builtIn, plan);
     for (const place of [0, 3]) {
       const { metrics } = sweeper.run(place).summary;
       const swept = await rig.ask('sweepRun', { place, budgetMs: Infinity });
@@ -91,7 +92,7 @@ describe('a sweep in a worker', () => {
     expect(await rig.ask('sweepRun', { place: 1, budgetMs: 5 })).toBeNull();
     let swept = null;
     while (!swept) swept = await rig.ask('sweepRun', { place: 1, budgetMs: 5 });
-    const { metrics } = new Sweeper(asked.plan).run(1).summary;
+    const { metrics } = new Sweeper(builtIn, asked.plan).run(1).summary;
     expect(swept.figures).toEqual([(metrics.responseTimeMs as { mean: number }).mean]);
   });
 
@@ -99,7 +100,7 @@ describe('a sweep in a worker', () => {
     const rig = new Rig();
     const wrong = { ...plan, axes: [{ target: 'back.workers', values: [0] }] };
     expect(() => {
-      checkSweep(wrong);
+      checkSweep(builtIn, wrong);
     }).toThrow();
     const reply = await rig.reply({ type: 'openSweep', plan: wrong, charts, lines: [] });
     expect(reply).toMatchObject({ ok: false, fatal: false });

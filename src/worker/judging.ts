@@ -3,6 +3,7 @@ import type { Answer, RequestMessage } from '../protocol/messages';
 import { GoalJudge } from '../run/judging/goal';
 import { questionsOf } from '../run/judging/questions';
 import { rightsOf, type Steps } from '../run/judging/walk';
+import { builtIn } from '../scenario/parts';
 import type { HostOptions } from './host';
 import { SLICE_MS } from './shown-run';
 
@@ -14,10 +15,10 @@ let latest: { key: string; judge: GoalJudge } | null = null;
 
 function stepsOf(message: JudgingMessage): Steps<Answer<JudgingType>> {
   const { lab, guide } = message;
-  if (message.type === 'rights') return rightsOf(lab, guide);
-  if (message.type === 'questions') return questionsOf(lab, guide);
+  if (message.type === 'rights') return rightsOf(builtIn, lab, guide);
+  if (message.type === 'questions') return questionsOf(builtIn, lab, guide);
   const key = JSON.stringify([lab, guide, message.index]);
-  if (latest?.key !== key) latest = { key, judge: new GoalJudge(lab, guide, message.index) };
+  if (latest?.key !== key) latest = { key, judge: new GoalJudge(builtIn, lab, guide, message.index) };
   return latest.judge.judge(message.knobs);
 }
 

@@ -4,6 +4,7 @@ import { Searcher, type Hit, type SearchPlan } from '../run/searching/search';
 import { shardOf } from '../run/searching/seeds';
 import { shrunk } from '../run/searching/shrink';
 import { chain } from '../run/testing/sessions';
+import { builtIn } from '../scenario/parts';
 import { Rig } from './testing/rig';
 
 // Hundreds of runs take long on a busy machine.
@@ -29,7 +30,7 @@ describe('a search in a worker', () => {
     const rig = new Rig();
     await rig.ask('openSearch', { plan });
     const searched = await rig.ask('searchSeeds', { seeds, budgetMs: Infinity });
-    const searcher = new Searcher(plan);
+    const searcher = new Searcher(builtIn, plan);
     expect(searched).toEqual(searcher.search(seeds));
     const hit = searched.hit as Hit;
     const small = await rig.ask('shrinkHit', { hit, budgetMs: Infinity });
@@ -48,7 +49,7 @@ describe('a search in a worker', () => {
     let answer = await rig.ask('shrinkHit', { hit, budgetMs: 15 });
     for (; !answer.done; slices++) answer = await rig.ask('shrinkHit', { hit: null, budgetMs: 15 });
     expect(slices).toBeGreaterThan(3);
-    expect(answer.hit).toEqual(shrunk(new Searcher(plan), hit as Hit));
+    expect(answer.hit).toEqual(shrunk(new Searcher(builtIn, plan), hit as Hit));
   });
 
   it('that makes no sense is refused in a sentence, and breaks nothing', async () => {

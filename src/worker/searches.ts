@@ -2,6 +2,7 @@
 import type { Answer, RequestMessage, RunId } from '../protocol/messages';
 import { Searcher, type Hit } from '../run/searching/search';
 import { shrink } from '../run/searching/shrink';
+import { builtIn } from '../scenario/parts';
 
 type SearchType = 'openSearch' | 'searchSeeds' | 'shrinkHit';
 export type SearchMessage = Extract<RequestMessage, { type: SearchType }>;
@@ -22,7 +23,7 @@ export class Searches {
   /** @throws ScenarioProblem when the plan is invalid, Error when the search is not open */
   answer(message: SearchMessage): Answer<SearchType> {
     if (message.type === 'openSearch') {
-      this.open.set(message.run, { searcher: new Searcher(message.plan), shrinking: null });
+      this.open.set(message.run, { searcher: new Searcher(builtIn, message.plan), shrinking: null });
       return null;
     }
     const search = this.open.get(message.run);

@@ -12,5 +12,5 @@ export function momentFacts({ session, position }: ShownRun): MomentFacts {
 /** The scenario of a run with other knobs and the run's seed. @throws ScenarioProblem when a knob does not fit */
 export function scenarioWith({ session }: ShownRun, knobs: KnobValues): Scenario {
   const { scenario, seed } = session.spec;
-  return { ...applyKnobs(scenario, knobs), seed };
+  return { ...applyKnobs(session.catalogue, scenario, knobs), seed };
 }

@@ -7,6 +7,7 @@ import { showFace } from '../run/cards/faces';
 import { clipsOf, type Branch } from '../run/history/log';
 import { Session, type RunSpec } from '../run/session';
 import type { FollowMessage, Frame, Position, RunId, TickMessage } from '../protocol/messages';
+import { builtIn } from '../scenario/parts';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
 import { PARTS } from './parts';
@@ -74,7 +75,7 @@ export class ShownRun {
     this.clockMs = clockMs;
     this.show = show;
     const budgetBytes = (): number => BUDGET_BYTES / Math.max(1, open.size);
-    this.session = new Session(spec, { clockMs, budgetBytes });
+    this.session = new Session(builtIn, spec, { clockMs, budgetBytes });
     this.targetUs = 0;
   }
 

@@ -3,6 +3,7 @@ import type { Answer, RequestMessage, RunId } from '../protocol/messages';
 import { chartData } from '../run/measuring/charts';
 import { figureOf, figuresOf } from '../run/sweeping/figures';
 import { checkSweep, Sweeper, type UnderWay } from '../run/sweeping/sweep';
+import { builtIn } from '../scenario/parts';
 
 type SweepType = 'openSweep' | 'sweepRun';
 export type SweepMessage = Extract<RequestMessage, { type: SweepType }>;
@@ -28,8 +29,8 @@ export class Sweeps {
   answer(message: SweepMessage): Answer<SweepType> {
     if (message.type === 'openSweep') {
       const { plan, charts, lines } = message;
-      checkSweep(plan);
-      const sweeper = new Sweeper(plan, ['hash', 'invariants']);
+      checkSweep(builtIn, plan);
+      const sweeper = new Sweeper(builtIn, plan, ['hash', 'invariants']);
       this.open.set(message.run, { charts, lines, sweeper, making: null });
       return null;
     }

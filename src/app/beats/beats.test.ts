@@ -7,6 +7,7 @@ import { nextLab, ROUTES } from '../../labs/routes';
 import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { play } from '../../run/beats/play';
 import { beatsOf } from '../../scenario/beats';
+import { builtIn } from '../../scenario/parts';
 import { textOf } from '../line/hold';
 import { animate, openPage, settle, withoutBrowser } from '../run/testing/page';
 
@@ -90,7 +91,9 @@ it('the page shows the very runs that are judged, and tells them in whole words'
       // The cured run has the inputs of the broken one, so it proves both.
       if (index !== 1) continue;
       await seek(endUs);
-      const judged = play(lab, beat.now, at, { like: beat.now.like && play(lab, beat.now.like, at) });
+      const judged = play(builtIn, lab, beat.now, at, {
+        like: beat.now.like && play(builtIn, lab, beat.now.like, at),
+      });
       expect([await hash(), now.numbers.figure.at(-1)], id).toEqual([
         judged.session.sim.hashHex(),
         judged.value,

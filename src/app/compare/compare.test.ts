@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { builtIn } from '../../scenario/parts';
 import { formatReading } from '../charts/ticks';
 import { chain } from '../../run/testing/sessions';
 import { Session } from '../../run/session';
@@ -209,7 +210,7 @@ describe('many seeds', () => {
     if (!manySeeds) throw new Error('There is no result.');
     const runs = (knobs: Record<string, number>) => {
       const plan = { lab: '', scenario: chain, invariants: [], knobs, axes: [], seeds: [1, 4] as const };
-      const sweeper = new Sweeper({ ...plan, inputs: [], inputWords: [], untilUs: AT_US });
+      const sweeper = new Sweeper(builtIn, { ...plan, inputs: [], inputWords: [], untilUs: AT_US });
       return [0, 1, 2, 3].map((run) => sweeper.run(run).summary);
     };
     const [here, there] = [runs({ 'back.workers': 1 }), runs({})];
@@ -266,6 +267,7 @@ describe('a sweep', () => {
     ]);
     const spec = { scenario: chain, knobs: { 'back.workers': 3 }, seed: 2, invariants: [] };
     const session = new Session(
+      builtIn,
       {
         ...spec,
         log: {

@@ -3,6 +3,7 @@ import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { stopSetup, type Guide } from '../../scenario/guide';
 import { readWork, workCode } from '../../scenario/guide-result';
+import { builtIn } from '../../scenario/parts';
 import { animate, lab, openPage, settle, withoutBrowser } from '../run/testing/page';
 import { resultText } from './result';
 
@@ -31,7 +32,7 @@ const guide: Guide = {
 
 function hashAt(index: number): string {
   const { inputs, ...setup } = stopSetup(lab, guide, index);
-  const session = new Session({ ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
+  const session = new Session(builtIn, { ...setup, log: createLog(inputs) }, { clockMs: () => 0 });
   session.advance(Math.round((guide.stops[index]?.atSec ?? 0) * 1e6));
   return session.sim.hashHex();
 }

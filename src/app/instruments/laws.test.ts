@@ -13,6 +13,7 @@ import { play } from '../../run/beats/play';
 import { showFace } from '../../run/cards/faces';
 import { Session } from '../../run/session';
 import { beatsOf } from '../../scenario/beats';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import type { Room } from '../picture/types';
 import { drawInside, sayInside } from './card';
@@ -48,7 +49,7 @@ function roomsOf({ opening }: Lab): [string, Room][] {
 function runsOf({ lab, beats }: (typeof labs)[number]): [string, Session, Lab][] {
   return (beats ? beatsOf(beats) : []).map(({ id, now, words }) => [
     id,
-    play(lab, now, { seed: lab.scenario.seed, atSec: PRESS_SEC }).session,
+    play(builtIn, lab, now, { seed: lab.scenario.seed, atSec: PRESS_SEC }).session,
     { ...lab, ...beats?.picture, ...words?.picture },
   ]);
 }
@@ -96,7 +97,7 @@ describe.each(labs)('every card of $id', ({ lab, beats }) => {
   it('can be opened, changes nothing, and looks the same after rewinding', async () => {
     const [trouble] = beats ? beatsOf(beats) : [];
     if (!beats) return;
-    const { session } = play(lab, trouble.now, { seed: lab.scenario.seed, atSec: PRESS_SEC });
+    const { session } = play(builtIn, lab, trouble.now, { seed: lab.scenario.seed, atSec: PRESS_SEC });
     const opened = lab.opening?.opened ?? [];
     const all = askOf(lab, session, [...lab.scenario.nodes.map(({ id }) => ({ id })), ...opened]);
     const cards = [...new Map(all.cards.map((card) => [card.id, card])).values()];
@@ -106,7 +107,7 @@ describe.each(labs)('every card of $id', ({ lab, beats }) => {
     session.seek(atUs);
     const insides = await insidesAt(session, ask);
 
-    const straight = new Session({ ...session.spec, log: session.log }, { clockMs: () => 0 });
+    const straight = new Session(builtIn, { ...session.spec, log: session.log }, { clockMs: () => 0 });
     straight.advance(atUs);
     const before = copyWorld(straight.sim.world);
     expect(await insidesAt(straight, ask)).toEqual(insides);

@@ -6,6 +6,7 @@ import { openLab, testedLabs } from '../../labs/testing/open-lab';
 import { runsOf, stageBeat } from '../../run/beats/stage';
 import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
+import { builtIn } from '../../scenario/parts';
 import { storyOf } from '../../worker/glances';
 import { axisAround, axisFor } from './axis';
 import { subjectOf } from './subject';
@@ -28,7 +29,7 @@ it.each(labs)(
   ({ id, lab, beats }) => {
     const { scenario, invariants } = lab;
     const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog() };
-    const shown = new Session(spec, { clockMs: () => 0, recorded: false });
+    const shown = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
     const { lanes, counted } = subjectOf(lab, beats, null);
     const ids = lanes.map((lane) => lane.id);
     const hasCache = [...shown.model.catalog.places.keys()].some((name) => name.endsWith('.hits'));
@@ -61,7 +62,7 @@ it.each(labs)(
 it('the axis holds the whole window of a beat and the name of its ghost, on a phone too', async () => {
   const [{ lab }, beats] = [await openLab('retries'), await loadBeats('retries')];
   const spec = { ...lab, knobs: {}, seed: 7, log: createLog() };
-  const shown = new Session(spec, { clockMs: () => 0 });
+  const shown = new Session(builtIn, spec, { clockMs: () => 0 });
   const staged =
     beats && stageBeat(shown, { beats, index: 1, press: { seed: 7, atSec: 20.3 } }, () => undefined);
   expect(subjectOf(lab, beats, staged).ghost).toMatchObject({ name: 'without a budget' });

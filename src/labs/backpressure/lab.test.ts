@@ -5,6 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -88,10 +89,12 @@ describe('out of memory', BUSY, () => {
 
 describe('combinations', () => {
   it('a batch that never fits is refused at the knob', () => {
-    expect(() => buildModel(lab.scenario, { 'inner.batch': 11 })).toThrow(
+    expect(() => buildModel(builtIn, lab.scenario, { 'inner.batch': 11 })).toThrow(
       'Request at least (11 items) must be at most Buffer (10 items): so many places are never free, and the stage would never request an item.',
     );
-    expect(() => buildModel(lab.scenario, { 'inner.batch': 11, 'inner.policy': 'block' })).not.toThrow();
+    expect(() =>
+      buildModel(builtIn, lab.scenario, { 'inner.batch': 11, 'inner.policy': 'block' }),
+    ).not.toThrow();
   });
 });
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { judgeExperiment } from '../../run/judging/experiment';
 import { viewOf } from '../../run/measuring/view';
+import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { experimentOf, problemsOf, runFor } from '../testing/runs';
@@ -54,7 +55,7 @@ describe('presets', BUSY, () => {
 describe('what must be shown is no luck', BUSY, () => {
   it.each(['stampede', 'cold-start', 'emptied', 'short-queue'])('%s: holds with other seeds', (id) => {
     for (const seed of [8, 9]) {
-      const { held, says } = judgeExperiment(lab, { ...experiment(id), seed }, claims);
+      const { held, says } = judgeExperiment(builtIn, lab, { ...experiment(id), seed }, claims);
       expect(held, says).toBe(true);
     }
   });

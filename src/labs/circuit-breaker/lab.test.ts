@@ -19,6 +19,7 @@ import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import { traceRows } from '../../run/trace/rows';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -72,7 +73,7 @@ function recordedRun(id: string, seed?: number, beside = false): Session {
 
 describe('presets', () => {
   const settingsWith = (knobs: KnobValues) => {
-    const caller = buildModel(lab.scenario, knobs).nodes.find(({ id }) => id === 'caller');
+    const caller = buildModel(builtIn, lab.scenario, knobs).nodes.find(({ id }) => id === 'caller');
     const [use] = policyUse('circuit-breaker', 'breaker', breakerParams, caller?.params ?? {});
     return breakerSettings(use.params as Parameters<typeof breakerSettings>[0]);
   };

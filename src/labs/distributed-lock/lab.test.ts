@@ -8,6 +8,7 @@ import type { FencedStorageState } from '../../nodes/leases/fenced-storage/index
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, inputsOf, problemsOf, runFor } from '../testing/runs';
@@ -81,7 +82,7 @@ function brokenIn(seeds: number, knobs: KnobValues): number[] {
   ];
   const broken = lab.invariants.map(() => 0);
   for (let seed = 1; seed <= seeds; seed++) {
-    const model = buildModel(lab.scenario, { ...pauses, ...quick, ...knobs }, seed, lab.invariants);
+    const model = buildModel(builtIn, lab.scenario, { ...pauses, ...quick, ...knobs }, seed, lab.invariants);
     const sim = new Simulation(model, { without: ['windows', 'hash'] });
     sim.setInputs(inputsOf([faults[seed % faults.length]]));
     sim.advance(RUN_SEC * US_PER_S);

@@ -10,6 +10,7 @@ import { tell } from '../../run/telling/index';
 import { textOf } from '../../run/telling/parts';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, inputsOf, runFor, sessionOf } from '../testing/runs';
@@ -107,7 +108,7 @@ describe('the three times of a crash', BUSY, () => {
 describe('probes in a small group', BUSY, () => {
   it('GT GO-2: four members at their own phases first probe a crashed one after .85 periods', () => {
     const knobs = { ...NO_CLIENTS, 'members.order': 'random' };
-    const model = buildModel(labOf(4).scenario, knobs, 1, []);
+    const model = buildModel(builtIn, labOf(4).scenario, knobs, 1, []);
     const { index = -1 } = model.catalog.places.get('failedProbes') ?? {};
     const periods = Array.from({ length: 1000 }, (_, seed) => {
       const sim = new Simulation(model, { seed, without: ['windows', 'hash'] });

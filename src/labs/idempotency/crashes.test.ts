@@ -12,6 +12,7 @@ import { createRecorder, type Recorder } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';
 import type { AccountLedgerState } from '../../nodes/payments/account-ledger/index';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { entriesOf } from '../testing/traces';
 import { lab } from './lab';
@@ -47,7 +48,7 @@ function input(action: string, target: string, atUs: number, untilUs: number | n
 const models = new Map<Mode, Model>();
 
 function modelOf(mode: Mode): Model {
-  const model = models.get(mode) ?? buildModel(scenario, { ...ONE, ...MODES[mode] });
+  const model = models.get(mode) ?? buildModel(builtIn, scenario, { ...ONE, ...MODES[mode] });
   models.set(mode, model);
   return model;
 }

@@ -6,6 +6,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { Schedule, Totals } from '../../nodes/scheduling/shown';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { RunView } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -81,7 +82,7 @@ describe('GT P-13: the time without a leader', BUSY, () => {
       'schedulers.renewMs': 2000,
       'schedulers.retryMs': 2000,
     };
-    const model = buildModel(lab.scenario, knobs);
+    const model = buildModel(builtIn, lab.scenario, knobs);
     const times = Array.from({ length: 200 }, (_, index) => {
       const sim = new Simulation(model, { seed: index + 1, without: ['windows', 'hash'] });
       sim.advance(2 * US_PER_S);

@@ -7,6 +7,7 @@ import type { World } from '../../kernel/world';
 import { chartData } from '../../run/measuring/charts';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel, LATENCY_KNOB, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, inputsOf, runFor } from '../testing/runs';
@@ -27,7 +28,7 @@ function leaderOf({ nodes }: Readonly<World>): string | undefined {
 }
 
 function bare(knobs: KnobValues, seed: number, invariants: readonly string[] = []): Simulation {
-  return new Simulation(buildModel(lab.scenario, { ...QUIET, ...knobs }, seed, invariants), {
+  return new Simulation(buildModel(builtIn, lab.scenario, { ...QUIET, ...knobs }, seed, invariants), {
     without: ['windows', 'hash'],
   });
 }

@@ -8,6 +8,7 @@ import { Simulation } from '../../kernel/simulation';
 import { isLong } from '../../kernel/testing/effort';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { lab } from './lab';
 
 const SERVERS = 10;
@@ -27,7 +28,7 @@ function estimate(load: number, requests: number, knobs: KnobValues): Estimate {
   const theory = lab.presets?.find(({ id }) => id === 'theory')?.knobs;
   const ratePerSec = load * SERVERS;
   const changed = { ...theory, 'clients.clients': 1, 'clients.ratePerSec': ratePerSec, ...knobs };
-  const model = buildModel(lab.scenario, { ...changed, 'lb.probeIntervalMs': 600_000 });
+  const model = buildModel(builtIn, lab.scenario, { ...changed, 'lb.probeIntervalMs': 600_000 });
   const sim = new Simulation(model, { without: ['invariants', 'windows', 'hash'] });
   const times = sim.world.metrics.histograms[model.responseTime];
   const batchUs = (requests / BATCHES / ratePerSec) * US_PER_S;

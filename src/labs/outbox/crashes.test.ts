@@ -9,6 +9,7 @@ import { nodeOf } from '../../kernel/world';
 import type { LedgerState } from '../../nodes/work-queue/ledger/index';
 import type { OutboxDatabaseState } from '../../nodes/outbox/outbox-database/index';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { entriesOf } from '../testing/traces';
 import { lab } from './lab';
 
@@ -41,7 +42,7 @@ type Mode = keyof typeof MODES;
 const models = new Map<Mode, Model>();
 
 function modelOf(mode: Mode): Model {
-  const model = models.get(mode) ?? buildModel(lab.scenario, { ...ONE, ...MODES[mode] });
+  const model = models.get(mode) ?? buildModel(builtIn, lab.scenario, { ...ONE, ...MODES[mode] });
   models.set(mode, model);
   return model;
 }

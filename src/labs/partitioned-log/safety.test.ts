@@ -17,6 +17,7 @@ import type { ProducerState } from '../../nodes/partitioned-log/log-producer/ind
 import { readLog } from '../../patterns/partitioned-log/index';
 import { drawSchedule, faultMenu, type FaultMenu } from '../../run/searching/schedule';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 
@@ -34,7 +35,7 @@ const WRITES_SEC = 9;
 const END_SEC = 18;
 
 function modelWith(knobs: KnobValues): Model {
-  return buildModel(lab.scenario, knobs, lab.scenario.seed, lab.invariants);
+  return buildModel(builtIn, lab.scenario, knobs, lab.scenario.seed, lab.invariants);
 }
 
 function runOf(model: Model, seed: number, inputs: readonly Input[], untilSec: number): Simulation {

@@ -7,6 +7,7 @@ import { versionsIn } from '../../patterns/quorum/index';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
 import { experimentOf, runFor } from '../testing/runs';
@@ -75,14 +76,14 @@ describe('what cannot be is refused', () => {
     ],
   ])('%s above N', (target, level, sentence) => {
     const knobs = { [`nodes.${level}`]: 'count', [target]: 4 };
-    expect(() => buildModel(lab.scenario, knobs)).toThrow(sentence);
+    expect(() => buildModel(builtIn, lab.scenario, knobs)).toThrow(sentence);
     const session = runFor(lab, 2, {
       knobs: { [`nodes.${level}`]: 'count' },
       inputs: [`1s set ${target} 4`],
     });
     expect(session.refusals.take().map((one) => one.sentence)).toEqual([expect.stringContaining(sentence)]);
     // This number has no effect while a consistency level is set.
-    expect(() => buildModel(lab.scenario, { [target]: 4 })).not.toThrow();
+    expect(() => buildModel(builtIn, lab.scenario, { [target]: 4 })).not.toThrow();
   });
 });
 

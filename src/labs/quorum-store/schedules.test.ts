@@ -9,6 +9,7 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import { historyOf } from '../../nodes/quorum/promises/support/quorum';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 
@@ -84,7 +85,7 @@ describe(`${SCHEDULES} random settings and faults`, { timeout: 600_000 }, () => 
     let reads = 0;
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const { knobs, inputs } = scheduleOf(seed);
-      const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants));
+      const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs, seed, lab.invariants));
       sim.setInputs(inputsOf(inputs));
       sim.advance(END_SEC * US_PER_S, 15_000);
       const says = `seed ${seed}: ${JSON.stringify(knobs)} ${inputs.join('; ')}`;
@@ -118,7 +119,7 @@ describe('disks that take half as long as coordinators wait', () => {
       },
     },
   ])('one order explains all answers: seed $seed', ({ seed, untilSec, knobs }) => {
-    const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants));
+    const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs, seed, lab.invariants));
     sim.advance(untilSec * US_PER_S);
     expect(toldSeveral(sim)).toEqual([]);
     expect(standings(sim).map(({ brokenAtUs }) => brokenAtUs)).toEqual([-1, -1, -1]);

@@ -14,6 +14,7 @@ import { Searcher } from '../../run/searching/search';
 import { shardOf } from '../../run/searching/seeds';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
+import { builtIn } from '../../scenario/parts';
 import type { Experiment } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { sharedRun } from '../testing/experiments';
@@ -258,7 +259,7 @@ describe('over other seeds', BUSY, () => {
 
   it.each(sure)('%s: what it expects happens', (id) => {
     for (const seed of SEEDS) {
-      const { held, says } = judgeExperiment(lab, { ...experiment(id), seed }, claims);
+      const { held, says } = judgeExperiment(builtIn, lab, { ...experiment(id), seed }, claims);
       expect(held, `seed ${seed}: ${says}`).toBe(true);
     }
   });
@@ -329,7 +330,7 @@ describe('figure 8', BUSY, () => {
         : node,
     );
     const search = (countsOldTerms: boolean) =>
-      new Searcher({
+      new Searcher(builtIn, {
         scenario: { ...lab.scenario, nodes },
         // Leaders often fail before they have added an entry of their own.
         knobs: {

@@ -9,6 +9,7 @@ import { nodeOf, type World } from '../../kernel/world';
 import type { OrchestratorState } from '../../nodes/saga/saga-orchestrator/state';
 import type { ParticipantState } from '../../nodes/saga/saga-participant/state';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 
@@ -84,7 +85,7 @@ function unfinished(world: World): string[] {
 
 function run(seed: number): Simulation {
   const { knobs, inputs } = scheduleOf(seed);
-  const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants));
+  const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs, seed, lab.invariants));
   sim.setInputs(inputsOf(inputs));
   sim.advance(END_SEC * US_PER_S);
   return sim;

@@ -9,6 +9,7 @@ import { nodeOf, type World } from '../../kernel/world';
 import type { PlannerState } from '../../nodes/sharding/shard-planner/index';
 import type { MoveMode } from '../../patterns/sharding/index';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 
@@ -72,7 +73,7 @@ describe(`${SCHEDULES} random schedules around a split`, { timeout: 120_000 }, (
     for (let seed = 1; seed <= SCHEDULES; seed++) {
       const { knobs, inputs } = scheduleOf(seed);
       const says = () => `seed ${seed}: ${inputs.join('; ')} ${JSON.stringify(knobs)}`;
-      const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants), {
+      const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs, seed, lab.invariants), {
         without: ['windows', 'hash'],
       });
       sim.setInputs(inputsOf(inputs));

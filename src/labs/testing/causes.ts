@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { createStreams, nextBelow, streamOffset } from '../../kernel/random';
 import { judgeExperiment } from '../../run/judging/experiment';
 import { viewOf } from '../../run/measuring/view';
+import { builtIn } from '../../scenario/parts';
 import type { Experiment, Lab } from '../../scenario/types';
 import { sharedRun } from './experiments';
 import { placesOfKnob } from './knobs';
@@ -50,7 +51,7 @@ export function testCauses(opened: OpenedLab): void {
 
   it.each(sampleOf(opened))('$id fails without its cause', (experiment) => {
     for (const [without, rest] of withoutCauses(lab, experiment)) {
-      const { held, says } = judgeExperiment(lab, rest, claims);
+      const { held, says } = judgeExperiment(builtIn, lab, rest, claims);
       expect(held, `Without ${without}: ${says}`).toBe(false);
     }
   });
@@ -60,7 +61,7 @@ export function testCauses(opened: OpenedLab): void {
     (experiment) => {
       const { seed = lab.scenario.seed, needsSeed } = experiment;
       const failures = OTHER_SEEDS.flatMap((more) => {
-        const { held, says } = judgeExperiment(lab, { ...experiment, seed: seed + more }, claims);
+        const { held, says } = judgeExperiment(builtIn, lab, { ...experiment, seed: seed + more }, claims);
         return held ? [] : [`Seed ${seed + more}: ${says}`];
       });
       if (needsSeed === undefined) expect(failures).toEqual([]);

@@ -17,6 +17,7 @@ import { Searcher } from '../../run/searching/search';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel, ScenarioProblem } from '../../scenario/build';
 import { outcomesOf } from '../../scenario/outcome';
+import { builtIn } from '../../scenario/parts';
 import { checkScenario } from '../../scenario/schema';
 import type { CodeFile } from '../../scenario/story';
 import { FAMILIES, type ChartSeries } from '../../scenario/types';
@@ -89,7 +90,7 @@ function testCard({ id, card }: OpenedLab): void {
 function testData({ id, lab }: OpenedLab): void {
   it('has a scenario that can be run', () => {
     expect(checkScenario(structuredClone(lab.scenario))).toMatchObject({ ok: true });
-    expect(() => buildModel(lab.scenario, {}, lab.scenario.seed, lab.invariants)).not.toThrow();
+    expect(() => buildModel(builtIn, lab.scenario, {}, lab.scenario.seed, lab.invariants)).not.toThrow();
     for (const node of lab.scenario.nodes) {
       for (const [name, spec] of Object.entries(nodeKinds.get(node.kind)?.params ?? {})) {
         const value = node.params?.[name] ?? spec.default;
@@ -117,7 +118,7 @@ function testData({ id, lab }: OpenedLab): void {
     expectUnique((lab.presets ?? []).map((preset) => preset.id));
     for (const preset of lab.presets ?? []) {
       expect(preset.help).toSatisfy(isSentence);
-      expect(() => buildModel(lab.scenario, preset.knobs)).not.toThrow();
+      expect(() => buildModel(builtIn, lab.scenario, preset.knobs)).not.toThrow();
     }
   });
 
@@ -187,7 +188,7 @@ function testOutcomes({ lab }: OpenedLab): void {
     const { scenario, invariants: promises } = lab;
     const rules = { untilUs: 10 * US_PER_S, maxFaults: 0, healed: true };
     const seeds = [1, 2, 3];
-    const model = buildModel(scenario, {}, scenario.seed, promises);
+    const model = buildModel(builtIn, scenario, {}, scenario.seed, promises);
     // One run per seed checks all promises.
     for (const seed of seeds) {
       const sim = new Simulation(model, { seed });
@@ -196,7 +197,7 @@ function testOutcomes({ lab }: OpenedLab): void {
     }
     for (const outcome of outcomesOf(declared, model.invariants)) {
       expect(outcomeProblem(outcome, model, promises)).toBeNull();
-      const searcher = new Searcher({ scenario, knobs: {}, outcome, ...rules });
+      const searcher = new Searcher(builtIn, { scenario, knobs: {}, outcome, ...rules });
       if ('invariant' in outcome.when) continue;
       expect(
         seeds.some((seed) => searcher.tryOut(seed) === null),

@@ -9,6 +9,7 @@ import { US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt } from '../../kernel/trace';
 import type { World } from '../../kernel/world';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { inputsOf } from './runs';
 
@@ -78,7 +79,9 @@ export function expectTrueClaims<F>({ lab, seeds, seconds, scheduleOf, note, cla
     const { knobs, inputs } = scheduleOf(
       (options) => options[nextBelow(streams.words, offset, options.length)],
     );
-    const [sim, silent] = [0, 1].map(() => new Simulation(buildModel(lab.scenario, knobs, seed, [])));
+    const [sim, silent] = [0, 1].map(
+      () => new Simulation(buildModel(builtIn, lab.scenario, knobs, seed, [])),
+    );
     for (const one of [sim, silent]) one.setInputs(inputsOf(inputs));
     const recorder = (sim.recorder = createRecorder(1024));
     let before = note(sim.world);

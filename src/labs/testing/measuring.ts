@@ -2,6 +2,7 @@
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { inputsOf } from './runs';
 
@@ -21,7 +22,7 @@ export function* runsOf(
   atSec: number,
   spreadSec: number,
 ): Generator<Measured> {
-  const model = buildModel(lab.scenario, knobs, 1, []);
+  const model = buildModel(builtIn, lab.scenario, knobs, 1, []);
   for (let seed = 1; seed <= seeds; seed++) {
     const sim = new Simulation(model, { seed, without: ['windows', 'hash'] });
     yield new Measured(sim, Math.round((atSec + (spreadSec * (seed - 0.5)) / seeds) * US_PER_S));

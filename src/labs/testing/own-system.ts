@@ -4,6 +4,7 @@ import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import type { KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';
 import { inputsOf } from './runs';
 
@@ -29,7 +30,7 @@ export function runSystem(
   knobs: KnobValues = {},
 ): RunView & { session: Session } {
   const spec = { scenario, knobs, seed: scenario.seed, invariants: [], log: createLog(inputsOf(inputs)) };
-  const session = new Session(spec, { clockMs: () => 0, recorded: false });
+  const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(seconds * US_PER_S);
   return { ...viewOf(session), session };
 }

@@ -7,6 +7,7 @@ import { US_PER_MS } from '../../kernel/time';
 import { drawSchedule, faultMenu } from '../../run/searching/schedule';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { experimentSetup } from '../../scenario/experiment';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 
 export const SCHEDULES = process.env.FAULTLINE_LONG === undefined ? 1_000 : 20_000;
@@ -40,7 +41,7 @@ function badLinks({ nodes }: Model, seed: number, untilMs: number) {
 /** Makes the run of a seed, with its faults, before its first event. */
 export function scheduledRuns(plan: Schedules): (seed: number, hasHash?: boolean) => Simulation {
   const { lab, faultsEndMs } = plan;
-  const models = plan.settings.map((knobs) => buildModel(lab.scenario, knobs, 1, plan.promises));
+  const models = plan.settings.map((knobs) => buildModel(builtIn, lab.scenario, knobs, 1, plan.promises));
   // Faults of nodes come first in a menu. They count three times, because crashes find the most.
   const menus = models.map((model) => faultMenu(model, false)).map((menu) => [menu[0], menu[0], ...menu]);
   const rules = { untilUs: faultsEndMs * US_PER_MS, maxFaults: 12, healed: false };

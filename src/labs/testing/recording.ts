@@ -7,6 +7,7 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt, entryCount } from '../../kernel/trace';
 import { describe } from '../../run/words';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { inputsOf } from './runs';
 
@@ -43,7 +44,7 @@ export function tellRun(
   seconds: number,
   inputs: readonly string[],
 ): { hash: string; events: ToldEvent[] } {
-  const model = buildModel(lab.scenario, {}, lab.scenario.seed, lab.invariants);
+  const model = buildModel(builtIn, lab.scenario, {}, lab.scenario.seed, lab.invariants);
   const recorder = createRecorder(ENTRIES);
   const sim = new Simulation(model, { recorder });
   sim.setInputs(inputsOf(inputs));

@@ -8,6 +8,7 @@ import { US_PER_S } from '../../kernel/time';
 import { faultMenu } from '../../run/searching/schedule';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
 import { readFile } from '../../scenario/file';
+import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { labEntries, loadLab } from '../index';
 import { extremesOf } from './knobs';
@@ -59,7 +60,7 @@ export async function openSystem(id: string): Promise<System> {
   const read = readFile(id, readFileSync(join(EXAMPLES, id)));
   if (!read.ok || read.value.scenario === null) throw new Error(`${id} is no scenario.`);
   const { scenario } = read.value;
-  return { id, scenario, turns: turnsOf(buildModel(scenario)) };
+  return { id, scenario, turns: turnsOf(buildModel(builtIn, scenario)) };
 }
 
 /** Limits that are off by default, and that count something in flight. */
@@ -83,7 +84,7 @@ export function drawTrial({ id, scenario, turns }: System, number: number): Tria
   const offset = streamOffset(streams, number, `recovery/${id}`);
   const pick = <T>(list: readonly T[]): T => list[nextBelow(streams.words, offset, list.length)];
   const knobs = number % 4 < 2 ? {} : pick(turns);
-  const model = modelOf(scenario, knobs) ?? buildModel(scenario);
+  const model = modelOf(scenario, knobs) ?? buildModel(builtIn, scenario);
   const [ofNodes, ...others] = faultMenu(model, true);
   // Crashes count three times, because they find the most.
   const onNodes = ofNodes.flatMap((fault) => (fault.action === 'crash' ? [fault, fault, fault] : fault));
@@ -109,7 +110,7 @@ export function drawTrial({ id, scenario, turns }: System, number: number): Tria
 /** Null for knobs that do not go together. */
 function modelOf(scenario: Scenario, knobs: KnobValues): Model | null {
   try {
-    return buildModel(scenario, knobs);
+    return buildModel(builtIn, scenario, knobs);
   } catch (error) {
     if (error instanceof ScenarioProblem) return null;
     throw error;

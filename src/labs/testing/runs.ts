@@ -13,6 +13,7 @@ import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { messageName } from '../../run/words';
 import type { KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Experiment, Lab } from '../../scenario/types';
 import { parseInput } from '../../scenario/words';
 import type { Usage } from './user-actions';
@@ -43,7 +44,7 @@ export function sessionOf(lab: Lab, { inputs = [], knobs = {}, seed, lookMs = 0 
   const log = createLog(inputsOf(inputs));
   let nowMs = 0;
   const clockMs = (): number => (nowMs += lookMs);
-  return new Session({ scenario, knobs, seed: seed ?? scenario.seed, invariants, log }, { clockMs });
+  return new Session(builtIn, { scenario, knobs, seed: seed ?? scenario.seed, invariants, log }, { clockMs });
 }
 
 /** A session that has been run for some seconds. */

@@ -8,6 +8,7 @@ import { heardEvents } from '../../kernel/testing/heard';
 import { US_PER_MS } from '../../kernel/time';
 import { stepThrough } from '../../run/stepping/index';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { sessionOf } from './runs';
 import { pressNext, saysOf } from './steps';
@@ -154,7 +155,7 @@ export function stepsAfter(
   most: number,
   last: RegExp,
 ): string[] {
-  const calm = new Simulation(buildModel(lab.scenario, {}, seed, []));
+  const calm = new Simulation(buildModel(builtIn, lab.scenario, {}, seed, []));
   calm.advance(CALM_US);
   const target = calm.world.nodes.find(({ mode }) => mode === role)?.id ?? '';
   const text = `${CALM_US / US_PER_MS}ms ${does.includes('*') ? does.replace('*', target) : `${does} ${target}`}`;

@@ -4,6 +4,7 @@ import { Simulation } from '../../kernel/simulation';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { createRecorder, entryAt, entryCount, type EntryKind, type TraceEntry } from '../../kernel/trace';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { inputsOf } from './runs';
 
@@ -16,7 +17,7 @@ export function traced(
   knobs: KnobValues = {},
   inputs: readonly string[] = [],
 ): Simulation {
-  const model = buildModel(lab.scenario, knobs, lab.scenario.seed, lab.invariants);
+  const model = buildModel(builtIn, lab.scenario, knobs, lab.scenario.seed, lab.invariants);
   const sim = new Simulation(model, { recorder: createRecorder(ENTRIES_KEPT) });
   sim.setInputs(inputsOf(inputs));
   sim.advance(seconds * US_PER_S);

@@ -10,6 +10,7 @@ import { crashPoints as coordinatorPoints } from '../../nodes/commit/commit-coor
 import { crashPoints as participantPoints } from '../../nodes/commit/commit-participant/params';
 import type { ParticipantState } from '../../nodes/commit/commit-participant/state';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { inputsOf } from '../testing/runs';
 import { lab } from './lab';
 
@@ -66,7 +67,7 @@ function run(
   const back = Object.fromEntries(NODES.map((id) => [`${id}.backAfterSec`, 1 + pick(3)]));
   const stop = ['trips', 'guests'].map((id) => `${LAST_SEC}s spike ${id} 0x 1000s`);
   const faults = faultsOf(pick);
-  const model = buildModel(lab.scenario, { ...small, ...back, ...knobs }, seed, lab.invariants);
+  const model = buildModel(builtIn, lab.scenario, { ...small, ...back, ...knobs }, seed, lab.invariants);
   const sim = new Simulation(model);
   sim.setInputs(inputsOf([...faults, ...stop, `${HEAL_SEC}s heal`]));
   sim.advance(untilSec * US_PER_S);

@@ -9,6 +9,7 @@ import { textOf } from '../../run/telling/parts';
 import { viewOf } from '../../run/measuring/view';
 import type { KnobValues } from '../../scenario/build';
 import { breaksOf } from '../../scenario/first-break';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { testLab } from '../testing/every-lab';
 import { runFor } from '../testing/runs';
@@ -23,7 +24,7 @@ const BUSY = { timeout: 120_000 };
 function filled(knobs: KnobValues, seed: number): { attacks: string[][]; refused: number[] } {
   const figures = figuresOf(chartsOf(matrix));
   const made = plansOf(lab, matrix, knobs, seed).map((plan) => {
-    const { summary, refusals } = new Sweeper(plan).run(0);
+    const { summary, refusals } = new Sweeper(builtIn, plan).run(0);
     expect(refusals).toEqual([]);
     return figures.map((figure) => figureOf(figure, summary));
   });

@@ -9,6 +9,7 @@ import { ZAB_SERVER } from '../../nodes/zab/kinds';
 import { electionOf } from '../../nodes/zab/zab-server/votes';
 import { isServing, lastZxid } from '../../patterns/zab/index';
 import { buildModel, type KnobValues } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { SCHEDULES } from '../testing/random-faults';
 import { lab } from './lab';
 
@@ -46,7 +47,7 @@ function simulationOf(seed: number, broken: KnobValues, fault = 'crash'): Simula
       id: `c${i}`,
     };
   });
-  const sim = new Simulation(buildModel(lab.scenario, knobs, seed, lab.invariants), {
+  const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs, seed, lab.invariants), {
     without: ['windows', 'hash'],
   });
   sim.setInputs([...inputs, ...crashes, at(FAULTS_END_MS, 'heal')]);

@@ -9,6 +9,7 @@ import { conservationProblems, counted } from '../../kernel/testing/conservation
 import { at, nodeIn, SEC } from '../../kernel/testing/tiny';
 import { store } from '../../patterns/cache/index';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import type { CacheNodeState } from './cache/index';
 
@@ -91,7 +92,9 @@ type Outcome = {
 
 /** Empties a warm cache, and watches until it has recovered, or for so long. */
 function lose(perSec: number, defence: Defence, watchSec: number, goesOn = false): Outcome {
-  const sim = new Simulation(buildModel(scenarioOf(perSec, defence)), { without: ['windows', 'hash'] });
+  const sim = new Simulation(buildModel(builtIn, scenarioOf(perSec, defence)), {
+    without: ['windows', 'hash'],
+  });
   sim.setInputs([at(BEFORE_SEC * 1000, 'do', 'cache', 'empty')]);
   sim.advance(0);
   warm(sim);

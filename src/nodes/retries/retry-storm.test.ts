@@ -8,6 +8,7 @@ import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { during, SEC } from '../../kernel/testing/tiny';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 
 type Params = Readonly<Record<string, ParamValue>>;
@@ -64,7 +65,7 @@ type Outcome = {
 
 function run(trial: Trial): Outcome {
   const { perSec, stallSec = 10, untilSec } = trial;
-  const sim = new Simulation(buildModel(scenarioOf(trial)), { without: ['windows', 'hash'] });
+  const sim = new Simulation(buildModel(builtIn, scenarioOf(trial)), { without: ['windows', 'hash'] });
   const endSec = STALL_SEC + stallSec;
   sim.setInputs([during(STALL_SEC * 1000, endSec * 1000, 'slow', 'server', STALL)]);
   let [recoverySec, good, goodBefore, sentBefore] = [-1, 0, 0, 0];

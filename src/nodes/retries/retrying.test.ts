@@ -6,6 +6,7 @@ import { Simulation } from '../../kernel/simulation';
 import { conservationProblems, counted } from '../../kernel/testing/conservation';
 import { at, SEC } from '../../kernel/testing/tiny';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 
 type Params = Readonly<Record<string, ParamValue>>;
@@ -35,7 +36,7 @@ function run(
   untilSec: number,
   inputs: Parameters<Simulation['setInputs']>[0] = [],
 ): Simulation {
-  const sim = new Simulation(buildModel(scenario));
+  const sim = new Simulation(buildModel(builtIn, scenario));
   sim.setInputs(inputs);
   sim.advance(untilSec * SEC);
   expect(conservationProblems(sim)).toEqual([]);
@@ -160,18 +161,18 @@ describe('late requests', BUSY, () => {
 describe('combinations', () => {
   it('that make no sense are refused with the reason, before the start and while running', () => {
     const scenario = (more: Params): Scenario => chain({ timeoutMs: 3000, ...more }, [{}]);
-    expect(() => buildModel(scenario({ deadline: true, deadlineAfterMs: 2000 }))).toThrow(
+    expect(() => buildModel(builtIn, scenario({ deadline: true, deadlineAfterMs: 2000 }))).toThrow(
       'In clients: Client timeout (3000 ms) must be at most Deadline (2000 ms): one attempt could take longer than the whole call.',
     );
-    expect(() => buildModel(scenario({ retry: true, retryBaseMs: 500, retryCapMs: 400 }))).toThrow(
+    expect(() => buildModel(builtIn, scenario({ retry: true, retryBaseMs: 500, retryCapMs: 400 }))).toThrow(
       'In clients: Cap (400 ms) must be at least Base (500 ms): the first wait would be longer than the longest one.',
     );
     // Policies that are off or unused cause no refusal.
     expect(() =>
-      buildModel(scenario({ deadlineAfterMs: 2000, retryBaseMs: 500, retryCapMs: 400 })),
+      buildModel(builtIn, scenario({ deadlineAfterMs: 2000, retryBaseMs: 500, retryCapMs: 400 })),
     ).not.toThrow();
     const refusals: string[] = [];
-    const sim = new Simulation(buildModel(scenario({ deadline: true, deadlineAfterMs: 4000 })));
+    const sim = new Simulation(buildModel(builtIn, scenario({ deadline: true, deadlineAfterMs: 4000 })));
     sim.onRefusal = (_input, sentence) => refusals.push(sentence);
     sim.setInputs([at(1, 'set', 'clients.deadlineAfterMs', 1000), at(2, 'set', 'clients.timeoutMs', 3999)]);
     sim.advance(SEC);

@@ -8,6 +8,7 @@ import { samples } from '../../kernel/testing/effort';
 import { at, during, entriesOf, MS, nodeIn, SEC } from '../../kernel/testing/tiny';
 import { createRecorder } from '../../kernel/trace';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { gaugeArea, measure, placeIn, scenarioOf, UNIT_MS, type System } from '../testing/queueing';
 import { expectTruth } from '../testing/truth';
 
@@ -117,9 +118,12 @@ describe('GT Q-5: closed systems, STAT(2e5, 2 %)', () => {
 
   it('the interactive law R = N / X − Z is an identity', () => {
     const run = (users: number, done: number) => {
-      const sim = new Simulation(buildModel(scenarioOf({ users, think: 5, thinkShape: 'constant' })), {
-        without: ['windows'],
-      });
+      const sim = new Simulation(
+        buildModel(builtIn, scenarioOf({ users, think: 5, thinkShape: 'constant' })),
+        {
+          without: ['windows'],
+        },
+      );
       while (counted(sim, 'requests.completed') < done) sim.step();
       const response = sim.world.metrics.histograms[sim.model.responseTime];
       const rate = done / (sim.world.nowUs / MS);
@@ -140,7 +144,7 @@ describe('GT Q-5: closed systems, STAT(2e5, 2 %)', () => {
 describe('what a source offers', () => {
   it('even arrivals keep their rate exactly: no fraction of a microsecond is lost', () => {
     const scenario = scenarioOf({ rate: 1.2 });
-    const model = buildModel(scenario, { 'clients.arrivals': 'even' });
+    const model = buildModel(builtIn, scenario, { 'clients.arrivals': 'even' });
     const sim = new Simulation(model, { without: ['windows'] });
     sim.advance(60 * SEC);
     expect(counted(sim, 'requests.arrived')).toBe(60 * 120);
@@ -155,7 +159,7 @@ describe('what a source offers', () => {
     });
     fc.assert(
       fc.property(fc.nat(), changes, (seed, list) => {
-        const sim = new Simulation(buildModel(scenarioOf({ users: 5, think: 2, seed })));
+        const sim = new Simulation(buildModel(builtIn, scenarioOf({ users: 5, think: 2, seed })));
         let ms = 0;
         sim.setInputs(list.map(([gap, users]) => at((ms += gap), 'set', 'clients.users', users)));
         sim.advance(2 * SEC);
@@ -179,7 +183,7 @@ describe('identities of every run that starts and ends empty', () => {
 
   it.each(systems)('GT INV-1, INV-2, INV-3: %s', (_name, system, inputs) => {
     const recorder = createRecorder(1 << 18);
-    const sim = new Simulation(buildModel(scenarioOf(system)), { recorder, without: ['windows'] });
+    const sim = new Simulation(buildModel(builtIn, scenarioOf(system)), { recorder, without: ['windows'] });
     sim.setInputs([...inputs, at(20_000, 'spike', 'clients', 0)]);
     const endUs = 60 * SEC;
     sim.advance(endUs);
@@ -207,7 +211,7 @@ describe('identities of every run that starts and ends empty', () => {
 
   it.each(systems)('GT INV-4: the same twice, and in slices: %s', (_name, system, inputs) => {
     const hash = (sliceUs: number, seed = 1): string => {
-      const sim = new Simulation(buildModel(scenarioOf({ ...system, seed })));
+      const sim = new Simulation(buildModel(builtIn, scenarioOf({ ...system, seed })));
       sim.setInputs(inputs);
       for (let us = sliceUs; us < 10 * SEC; us += sliceUs) sim.advance(us);
       sim.advance(10 * SEC);

@@ -9,6 +9,7 @@ import { Simulation } from '../../kernel/simulation';
 import { conservationProblems } from '../../kernel/testing/conservation';
 import { createRecorder, ENTRY, type Recorder } from '../../kernel/trace';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 
 export const UNIT_MS = 10;
@@ -260,7 +261,7 @@ function drainWaits(recorder: Recorder, from: number): number[] {
  */
 export function measure(system: System, rate: number, customers: number, everyWait = false): Measured {
   const recorder = everyWait ? createRecorder() : null;
-  const model = buildModel(scenarioOf(system));
+  const model = buildModel(builtIn, scenarioOf(system));
   const sim = new Simulation(model, { recorder, without: ['windows', 'hash', 'invariants'] });
   const batchUs = Math.round((customers / rate / BATCHES) * UNIT_US);
   const startUs = Math.round((customers / rate / 10) * UNIT_US);

@@ -6,6 +6,7 @@ import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import { LATENCY_KNOB } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { RunView, Scenario, ScenarioNode } from '../../scenario/types';
 
 /** A kind, its parameters, and for a group the number of its members and of those that are present. */
@@ -32,7 +33,7 @@ export interface Ran extends RunView {
 export function runSketch(parts: Record<string, Part>, seconds = 20, inputs: readonly string[] = []): Ran {
   const log = createLog(inputsOf(inputs));
   const spec = { scenario: sketch(parts), knobs: { [LATENCY_KNOB]: 2 }, seed: 1, invariants: [], log };
-  const session = new Session(spec, { clockMs: () => 0, recorded: false });
+  const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(seconds * US_PER_S);
   const problems = [...session.refusals.take().map(({ sentence }) => sentence), ...problemsOf(session)];
   if (problems.length > 0) throw new Error(problems.join(' '));

@@ -1,6 +1,7 @@
 /** Plays the beats of a lab, and checks what each of them claims. */
 import { US_PER_S } from '../../kernel/time';
 import { beatsOf, type Beat, type Beats, type Play } from '../../scenario/beats';
+import type { Catalogue } from '../../scenario/catalogue';
 import type { Lab } from '../../scenario/types';
 import type { Session } from '../session';
 import { beginFigure } from './figure';
@@ -48,21 +49,21 @@ export function bearsOut(beats: Beats, { claim }: Beat, now: Result, before: Res
 type Watched = Played & { at: (sec: number) => Played };
 
 /** A run, and its figure at each time from the press. */
-function watched(lab: Lab, one: Play, press: Press, like?: Played): Watched {
+function watched(catalogue: Catalogue, lab: Lab, one: Play, press: Press, like?: Played): Watched {
   const values = new Map<number, number>();
   let read = (): number => NaN;
   const watch = (session: Session, us: number | null): void => {
     if (us === Math.round((one.figure.fromSec ?? 0) * US_PER_S)) read = beginFigure(session, one.figure);
     if (us !== null) values.set(us, read());
   };
-  const run = play(lab, one, press, { like, watch });
+  const run = play(catalogue, lab, one, press, { like, watch });
   return { ...run, at: (sec) => ({ ...run, value: values.get(Math.round(sec * US_PER_S)) ?? run.value }) };
 }
 
-export function judgeBeats(lab: Lab, beats: Beats, press: Press): BeatVerdict[] {
+export function judgeBeats(catalogue: Catalogue, lab: Lab, beats: Beats, press: Press): BeatVerdict[] {
   const known = new Map<Play, Watched>();
   const played = (one: Play): Watched => {
-    const run = known.get(one) ?? watched(lab, one, press, one.like && played(one.like));
+    const run = known.get(one) ?? watched(catalogue, lab, one, press, one.like && played(one.like));
     known.set(one, run);
     return run;
   };

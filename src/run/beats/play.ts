@@ -3,6 +3,7 @@ import type { Input } from '../../kernel/input';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { copyWorld, type SimNode } from '../../kernel/world';
 import type { Play } from '../../scenario/beats';
+import type { Catalogue } from '../../scenario/catalogue';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Lab } from '../../scenario/types';
 import { checkpointAtTime } from '../history/checkpoints';
@@ -46,6 +47,7 @@ const WAITS_FOR_LEADER_US = 10 * US_PER_S;
 export const LOOK_EVERY_US = 100 * US_PER_MS;
 
 export function play(
+  catalogue: Catalogue,
   lab: Pick<Lab, 'scenario' | 'invariants'>,
   { knobs, turned = {}, when, figure, ...own }: Play,
   press: Press,
@@ -53,7 +55,7 @@ export function play(
 ): Played {
   const { scenario, invariants } = lab;
   const spec = { scenario, knobs, seed: press.seed, invariants, log: createLog() };
-  const session = new Session(spec, { clockMs: () => 0, recorded: false });
+  const session = new Session(catalogue, spec, { clockMs: () => 0, recorded: false });
   const pressUs = like?.atUs ?? Math.round(press.atSec * US_PER_S);
   if (from) takePast(session, from, pressUs);
   while (!session.advance(Math.min(pressUs, session.playheadUs + US_PER_S)) || session.playheadUs < pressUs)

@@ -93,7 +93,7 @@ function trace(
   };
   const { spec } = shown;
   const isSame = spec.seed === press.seed && JSON.stringify(spec.knobs) === JSON.stringify(one.knobs);
-  const played = play(spec, one, press, { like, watch, from: isSame ? shown : undefined });
+  const played = play(shown.catalogue, spec, one, press, { like, watch, from: isSame ? shown : undefined });
   return { ...played, numbers: Object.fromEntries(readers.map(({ name, values }) => [name, values])) };
 }
 

@@ -3,7 +3,6 @@ import type { Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import type { TraceEntry } from '../../kernel/trace';
 import type { SimNode } from '../../kernel/world';
-import { kindInsides } from '../../nodes/insides';
 import type { KindInside, Names, Watched } from '../../nodes/serving/insides/contract';
 import type { Inside, Instrument, Piece, Wire } from '../../nodes/serving/insides/instruments';
 import { countOf, meanOf, rateOf } from '../measuring/metrics-of';
@@ -140,11 +139,11 @@ export function showInsides(session: Session, { cards, ...wish }: InsidesAsk): S
   for (const { id, shows = [] } of cards) {
     const members = named(session, id);
     const node = members.find(({ up }) => up) ?? members.at(0);
-    const kind = node && kindInsides.get(node.kind);
+    const kind = node && session.catalogue.inside?.(node.kind);
     if (!node || !kind) continue;
     const asked = watch(session, node, { ...wish, recent, shows, members });
     const [lender, name] = lentIn(shows);
-    const lent = kindInsides.get(lender)?.lends?.[name];
+    const lent = session.catalogue.inside?.(lender)?.lends?.[name];
     if (lent) {
       shown[id] = lent(asked);
       continue;

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import {
   bytesOf,
   checkpointAtEvent,
@@ -15,7 +16,7 @@ import {
 import { livingBytes } from '../testing/memory';
 import { balancing, chain } from '../testing/sessions';
 
-const { world } = new Simulation(buildModel(chain));
+const { world } = new Simulation(buildModel(builtIn, chain));
 /** Checkpoints at these numbers of events, one millisecond apart, with this size. */
 const listOf = (events: readonly number[], bytes = 100): Checkpoint[] =>
   [...new Set(events)]
@@ -32,7 +33,7 @@ const lists = fc.array(fc.nat(500), { maxLength: 60 }).map((events) => listOf([0
 
 describe('checkpoints', () => {
   it('are taken with their position, and are not touched by what comes after', () => {
-    const sim = new Simulation(buildModel(chain));
+    const sim = new Simulation(buildModel(builtIn, chain));
     sim.advance(2_000_000);
     const taken = takeCheckpoint(sim.world);
     expect(taken).toMatchObject({ events: sim.world.events, nowUs: sim.world.nowUs });
@@ -42,7 +43,7 @@ describe('checkpoints', () => {
   });
 
   it.each([10, 100])('say honestly what they take, %d s apart', (apartSec) => {
-    const sim = new Simulation(buildModel(balancing));
+    const sim = new Simulation(buildModel(builtIn, balancing));
     const held: Checkpoint[] = [];
     for (let n = 1; n <= 30; n++) {
       sim.advance(n * apartSec * 1_000_000);
@@ -69,7 +70,7 @@ describe('checkpoints', () => {
   });
 
   it('share the windows of their past: one counts with those that are its own', () => {
-    const sim = new Simulation(buildModel(chain));
+    const sim = new Simulation(buildModel(builtIn, chain));
     const [early, late] = [20, 25].map((sec) => {
       sim.advance(sec * 1_000_000);
       return takeCheckpoint(sim.world);

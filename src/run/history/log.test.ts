@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { actionSpec, type Input } from '../../kernel/input';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { formatInput, parseInput } from '../../scenario/words';
 import { addInput, changeBranch, clipsOf, createLog, currentBranch, freshInputId, type Clip } from './log';
 import type { LifeTurn, Mark } from './marks';
@@ -193,7 +194,7 @@ describe('clips', () => {
       '5s heal',
     ];
     const log = inputs(...texts);
-    const sim = new Simulation(buildModel(balancing));
+    const sim = new Simulation(buildModel(builtIn, balancing));
     sim.setInputs(log);
     for (let us = 0; us <= 7_000_000; us += 250_000) {
       sim.advance(us);

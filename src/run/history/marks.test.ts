@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { createRecorder, ENTRY, writeEntry, type Recorder } from '../../kernel/trace';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { parseInput } from '../../scenario/words';
 import { collectMarks, createMarks, fewerMarks, forkMarks, type Mark } from './marks';
 import { chain, logOf, openSession } from '../testing/sessions';
 
-const model = buildModel(chain);
+const model = buildModel(builtIn, chain);
 const change = (from: string, to: string, machine = '') => ({ machine, change: { from, to } });
 const write = (recorder: Recorder, code: number, event: number, subject: unknown, node = 2): void => {
   writeEntry(recorder, code, event, 0, event * 10, node, subject);

@@ -1,15 +1,16 @@
+import type { Catalogue } from '../../scenario/catalogue';
 import type { Guide } from '../../scenario/guide';
 import type { GuideLab } from '../../scenario/guide-goal';
 import type { Judge } from './class-results';
 import { GoalJudge } from './goal';
 import { finish, rightsOf } from './walk';
 
-/** A judge that makes each run without a pause. `loadParts` must have loaded the code of the lab. */
-export function judgeOf(lab: GuideLab, guide: Guide): Judge {
-  const judges = guide.stops.map(({ goal }, index) => goal && new GoalJudge(lab, guide, index));
+/** A judge that makes each run without a pause. */
+export function judgeOf(catalogue: Catalogue, lab: GuideLab, guide: Guide): Judge {
+  const judges = guide.stops.map(({ goal }, index) => goal && new GoalJudge(catalogue, lab, guide, index));
   return {
-    rights: () => Promise.resolve(finish(rightsOf(lab, guide))),
+    rights: () => Promise.resolve(finish(rightsOf(catalogue, lab, guide))),
     tryGoal: (index, knobs) =>
-      Promise.resolve(finish((judges[index] ?? new GoalJudge(lab, guide, index)).judge(knobs))),
+      Promise.resolve(finish((judges[index] ?? new GoalJudge(catalogue, lab, guide, index)).judge(knobs))),
   };
 }

@@ -4,7 +4,7 @@ import { csvOfTables, tableOf } from '../../scenario/class-table';
 import { writeGuide, type OwnGuide } from '../../scenario/guide-file';
 import { markOf, resultCode, type Work } from '../../scenario/guide-result';
 import { pack } from '../../scenario/pack';
-import { loadParts } from '../../scenario/parts';
+import { builtIn, loadParts } from '../../scenario/parts';
 import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
 import { gather, judgePile, type Source } from './class-results';
 import { judgeOf } from './at-once';
@@ -54,7 +54,7 @@ async function read(...sources: (string | Source)[]) {
 async function tableFor(text: string) {
   const [pile] = (await read(text)).piles;
   await loadParts(lab.scenario, lab.invariants);
-  return tableOf(await judgePile(pile, judgeOf(pile.lab, pile.guide)));
+  return tableOf(await judgePile(pile, judgeOf(builtIn, pile.lab, pile.guide)));
 }
 
 const wrap = (text: string, width: number, between: string): string =>

@@ -5,6 +5,7 @@ import { RunStopped } from '../../kernel/stopped';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import { ScenarioProblem, type KnobValues } from '../../scenario/build';
+import type { Catalogue } from '../../scenario/catalogue';
 import { stopUs, type Aim, type Goal, type Guide } from '../../scenario/guide';
 import {
   isWithin,
@@ -46,10 +47,10 @@ export class GoalJudge {
   private own: { measured: Measured; trouble: Trouble; inputs: readonly Input[] } | null = null;
 
   /** @throws Error when the stop has no goal */
-  constructor(lab: GuideLab, guide: Guide, index: number) {
+  constructor(catalogue: Catalogue, lab: GuideLab, guide: Guide, index: number) {
     const stop = guide.stops.at(index);
     if (!stop?.goal) throw new Error(`Stop ${index + 1} has no goal.`);
-    this.begin = (knobs) => runTo(lab, guide, index, knobs);
+    this.begin = (knobs) => runTo(catalogue, lab, guide, index, knobs);
     this.lab = lab;
     this.goal = stop.goal;
     this.untilUs = stopUs(stop);

@@ -4,7 +4,7 @@ import { labEntries, loadLab } from '../../labs/index';
 import { lab } from '../../labs/load-balancing/lab';
 import type { KnobValues } from '../../scenario/build';
 import type { Goal, Guide } from '../../scenario/guide';
-import { loadParts } from '../../scenario/parts';
+import { builtIn, loadParts } from '../../scenario/parts';
 import { machinesOf } from '../cards/faces';
 import { GoalJudge } from './goal';
 import { questionsOf } from './questions';
@@ -27,7 +27,7 @@ function guideOf(
 
 async function judged(knobs: KnobValues, guide = guideOf(['3s crash s2'])) {
   await loadParts(lab.scenario, lab.invariants);
-  return finish(new GoalJudge(lab, guide, 1).judge(knobs));
+  return finish(new GoalJudge(builtIn, lab, guide, 1).judge(knobs));
 }
 
 describe('a goal', () => {
@@ -81,11 +81,11 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     const { own } = await opened();
     const victim = own.scenario.nodes.findLast(({ present }) => present !== false)?.id ?? '';
     const guide = guideOf([`2100ms crash ${victim}`], {}, {}, 5);
-    const [offered] = finish(questionsOf(own, guide));
+    const [offered] = finish(questionsOf(builtIn, own, guide));
     const roles = new Map<string, string>();
     const rights = offered.map(() => -1);
     finish(
-      walk(own, guide, ({ sim }, index) => {
+      walk(builtIn, own, guide, ({ sim }, index) => {
         if (index === 1)
           for (const node of sim.world.nodes) {
             const role = machinesOf(sim, node).find(({ chart }) => /role$|^replica$/.test(chart.id));
@@ -96,7 +96,7 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     );
     const all = { asks: '', answers: offered.flatMap(({ answers }) => answers) };
     const held = finish(
-      rightsOf(own, { ...guide, stops: [{ ...guide.stops[0], question: all }, guide.stops[1]] }),
+      rightsOf(builtIn, own, { ...guide, stops: [{ ...guide.stops[0], question: all }, guide.stops[1]] }),
     )[0];
     let first = 0;
     for (const [i, { asks, answers, right }] of offered.entries()) {
@@ -113,7 +113,7 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
     const { own, beats } = await opened();
     const cure = beats && 'cure' in beats ? (beats.cure.knobs ?? {}) : {};
     const guide = guideOf([], { knobs: Object.keys(cure) }, beats?.opening, 4);
-    const { refusal } = finish(new GoalJudge(own, guide, 1).judge(cure));
+    const { refusal } = finish(new GoalJudge(builtIn, own, guide, 1).judge(cure));
     // That lab is cured by sending its traffic the other way.
     expect(refusal).toBe(
       id === 'sync-vs-async' ? 'Turning sync.ratePerSec is not allowed: it is part of the traffic.' : null,
@@ -123,7 +123,7 @@ describe.each(labEntries.map(({ id }) => id).filter((id) => wanted?.includes(id)
 
 it('asks what a balancer thinks of a server, and not for its own state', async () => {
   await loadParts(lab.scenario, lab.invariants);
-  const [offered] = finish(questionsOf(lab, guideOf(['3s crash s2'])));
+  const [offered] = finish(questionsOf(builtIn, lab, guideOf(['3s crash s2'])));
   const answers = Object.fromEntries(offered.map(({ asks, answers, right }) => [asks, answers[right].text]));
   expect(answers).toMatchObject({
     'Will any request fail?': 'Yes',

@@ -3,6 +3,7 @@
  * when exactly one of its answers is true at the next stop.
  */
 import type { MachineView } from '../../kernel/contract';
+import type { Catalogue } from '../../scenario/catalogue';
 import type { Guide, GuideAnswer, Stop } from '../../scenario/guide';
 import { GUIDE_LIMITS } from '../../scenario/guide-file';
 import type { GuideLab } from '../../scenario/guide-goal';
@@ -28,10 +29,10 @@ interface Seen {
   nodes: { id: string; group: string; up: boolean; machines: MachineView[] }[];
 }
 
-export function* questionsOf(lab: GuideLab, guide: Guide): Steps<AskedQuestion[][]> {
+export function* questionsOf(catalogue: Catalogue, lab: GuideLab, guide: Guide): Steps<AskedQuestion[][]> {
   const all: AskedQuestion[][] = guide.stops.map(() => []);
   let before: Seen | null = null;
-  yield* walk(lab, guide, (session, index) => {
+  yield* walk(catalogue, lab, guide, (session, index) => {
     const now = seenIn(session, guide.stops[index]);
     if (before && !guide.stops[index].run) all[index - 1] = between(before, now, session);
     before = now;

@@ -1,4 +1,5 @@
 /** Runs of a guide that nobody sees. They are made in small steps, so that a worker can answer in between. */
+import type { Catalogue } from '../../scenario/catalogue';
 import { stopSetup, stopUs, type Guide } from '../../scenario/guide';
 import type { KnobValues } from '../../scenario/build';
 import type { GuideLab, Rights } from '../../scenario/guide-goal';
@@ -21,11 +22,18 @@ export function finish<T>(steps: Steps<T>): T {
  * The run that leads to a stop, at its start, without the inputs that come after the stop.
  * @throws ScenarioProblem when a knob is invalid
  */
-export function runTo(lab: GuideLab, guide: Guide, index: number, turned: KnobValues = {}): Session {
+export function runTo(
+  catalogue: Catalogue,
+  lab: GuideLab,
+  guide: Guide,
+  index: number,
+  turned: KnobValues = {},
+): Session {
   const { inputs, knobs, ...setup } = stopSetup(lab, guide, index);
   const log = createLog(inputs.filter(({ atUs }) => atUs <= stopUs(guide.stops[index])));
   // A clock that stands takes no checkpoints.
   return new Session(
+    catalogue,
     { ...setup, knobs: { ...knobs, ...turned }, log },
     { clockMs: () => 0, recorded: false },
   );
@@ -42,6 +50,7 @@ export function* advance(session: Session, us: number, mostEvents = Infinity): S
 
 /** Stands at each stop of a guide in turn. */
 export function* walk(
+  catalogue: Catalogue,
   lab: GuideLab,
   guide: Guide,
   at: (session: Session, index: number) => void,
@@ -51,7 +60,7 @@ export function* walk(
   for (const [index, stop] of stops.entries()) {
     if (!session || stop.run) {
       const next = stops.findIndex(({ run }, i) => i > index && run !== undefined);
-      session = runTo(lab, guide, (next < 0 ? stops.length : next) - 1);
+      session = runTo(catalogue, lab, guide, (next < 0 ? stops.length : next) - 1);
     }
     yield* advance(session, stopUs(stop));
     at(session, index);
@@ -59,10 +68,10 @@ export function* walk(
 }
 
 /** @throws Error when the run lacks what a fact names */
-export function* rightsOf(lab: GuideLab, guide: Guide): Steps<Rights> {
+export function* rightsOf(catalogue: Catalogue, lab: GuideLab, guide: Guide): Steps<Rights> {
   const rights: Record<number, number[]> = {};
   if (guide.stops.every(({ question }) => !question)) return rights;
-  yield* walk(lab, guide, (session, index) => {
+  yield* walk(catalogue, lab, guide, (session, index) => {
     const asked = index > 0 && !guide.stops[index].run ? guide.stops[index - 1].question : undefined;
     if (asked)
       rights[index - 1] = asked.answers.flatMap(({ when }, i) =>

@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { unaffectedBy } from '../../kernel/contract';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import { formatInput, parseInput } from '../../scenario/words';
 import { drawSchedule, faultMenu, gridUs, healedAtUs, valuesOf } from './schedule';
 import { balancing, chain } from '../testing/sessions';
 
-const model = buildModel(balancing);
+const model = buildModel(builtIn, balancing);
 const RULES = { untilUs: 20_000_000, maxFaults: 4, healed: false };
 const SEEDS = Array.from({ length: 400 }, (_, index) => index);
 
@@ -85,7 +86,7 @@ describe('what can go wrong', () => {
   });
 
   it('names both ways of a link together once, and each way', () => {
-    const cuts = faultMenu(buildModel(chain), false)
+    const cuts = faultMenu(buildModel(builtIn, chain), false)
       .flat()
       .filter(({ action }) => action === 'cut')
       .map(({ target }) => target);

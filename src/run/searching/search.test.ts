@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { lab as cachePatterns } from '../../labs/cache-patterns/lab';
 import type { Outcome, OutcomeCondition } from '../../scenario/outcome';
+import { builtIn } from '../../scenario/parts';
 import { formatInput } from '../../scenario/words';
 import { createLog } from '../history/log';
 import { Searcher, type SearchPlan } from './search';
@@ -26,43 +27,43 @@ const ALL = shardOf(25, 400, 1, 1);
 
 describe('a search', () => {
   it('finds what is there to be found: the lowest seed, and the same each time', () => {
-    const found = new Searcher(plan).search(ALL);
+    const found = new Searcher(builtIn, plan).search(ALL);
     expect(found.hit).not.toBeNull();
     expect(found.tried).toBe((found.hit?.seed ?? 0) - 24);
     expect(found.hit?.inputs.map(({ action, target }) => `${action} ${target}`)).toContain('crash back');
-    expect(new Searcher(plan).search(ALL)).toEqual(found);
+    expect(new Searcher(builtIn, plan).search(ALL)).toEqual(found);
   });
 
   it('does not find what cannot happen, and says how many it tried', () => {
     const none = { ...plan, maxFaults: 0 };
-    expect(new Searcher(none).search(shardOf(1, 20, 1, 1))).toEqual({ tried: 20, hit: null });
+    expect(new Searcher(builtIn, none).search(shardOf(1, 20, 1, 1))).toEqual({ tried: 20, hit: null });
   });
 
   it('stops between two runs when there is no time left', () => {
     let looks = 0;
     const none = { ...plan, maxFaults: 0 };
-    expect(new Searcher(none).search(ALL, () => ++looks < 3)).toEqual({ tried: 3, hit: null });
+    expect(new Searcher(builtIn, none).search(ALL, () => ++looks < 3)).toEqual({ tried: 3, hit: null });
   });
 
   it('keeps the knobs', () => {
     const lossless = { ...plan, knobs: { 'clients.ratePerSec': 0 } };
-    expect(new Searcher(lossless).search(shardOf(1, 60, 1, 1)).hit).toBeNull();
+    expect(new Searcher(builtIn, lossless).search(shardOf(1, 60, 1, 1)).hit).toBeNull();
   });
 
   it('refuses a plan that makes no sense, in a sentence', () => {
     const wrong = { ...plan, outcome: outcome({ metric: 'nothing', above: 0 }) };
-    expect(() => new Searcher(wrong)).toThrow(/metric that does not exist: nothing/);
-    expect(() => new Searcher({ ...plan, knobs: { 'back.workers': -1 } })).toThrow(/back\.workers/);
+    expect(() => new Searcher(builtIn, wrong)).toThrow(/metric that does not exist: nothing/);
+    expect(() => new Searcher(builtIn, { ...plan, knobs: { 'back.workers': -1 } })).toThrow(/back\.workers/);
   });
 
   it('lets every fault end when what is looked for has to outlast them', () => {
     const when = { metric: 'errorsPerSec', above: 1, overSec: 1, onceHealed: true };
-    expect(new Searcher({ ...plan, outcome: outcome(when) }).plan.healed).toBe(true);
+    expect(new Searcher(builtIn, { ...plan, outcome: outcome(when) }).plan.healed).toBe(true);
   });
 });
 
 describe('what was found', () => {
-  const searcher = new Searcher({
+  const searcher = new Searcher(builtIn, {
     ...plan,
     scenario: cachePatterns.scenario,
     knobs: { 'app.updatesInsteadOfDeleting': true },
@@ -97,7 +98,7 @@ describe('what was found', () => {
 });
 
 describe('shrinking', () => {
-  const searcher = new Searcher(plan);
+  const searcher = new Searcher(builtIn, plan);
   const inputs = [
     { id: 'a', atUs: 300_000, untilUs: 900_000, action: 'slow', target: 'front', args: [20], muted: false },
     { id: 'b', atUs: 1_400_000, untilUs: null, action: 'crash', target: 'back', args: [], muted: false },
@@ -153,7 +154,7 @@ describe('shrinking', () => {
   ])('leaves of %s %s no more than is needed for the outcome', (action, target, args, above, left) => {
     const timedOut = outcome({ metric: 'requests.timedOut', above });
     const knobs = { 'clients.ratePerSec': 20, 'clients.timeoutMs': 150 };
-    const late = new Searcher({ ...plan, knobs, outcome: timedOut });
+    const late = new Searcher(builtIn, { ...plan, knobs, outcome: timedOut });
     const wild = [{ id: 'a', atUs: 500_000, untilUs: null, action, target, args, muted: false }];
     const small = shrunk(late, { seed: 2, atUs: late.firstUs(2, wild), inputs: wild });
     expect(small.inputs.map(formatInput)).toEqual([left]);

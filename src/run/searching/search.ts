@@ -6,6 +6,7 @@ import type { Input } from '../../kernel/input';
 import type { Model } from '../../kernel/model';
 import { Simulation, type SimulationOptions } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
+import type { Catalogue } from '../../scenario/catalogue';
 import { promisesOf, type Outcome } from '../../scenario/outcome';
 import type { Scenario } from '../../scenario/types';
 import { detectorOf, firstUs, outcomeProblem } from './outcome';
@@ -35,13 +36,13 @@ export class Searcher {
   private readonly without: SimulationOptions['without'];
 
   /** @throws ScenarioProblem when the scenario, a knob or the outcome is invalid */
-  constructor(plan: SearchPlan) {
+  constructor(catalogue: Catalogue, plan: SearchPlan) {
     const { scenario, knobs, outcome } = plan;
     // An outcome that must outlast the faults can only occur in runs whose faults end.
     const healed = plan.healed || ('metric' in outcome.when && outcome.when.onceHealed === true);
     this.plan = { ...plan, healed };
     const promises = promisesOf(outcome);
-    this.model = buildModel(scenario, knobs, scenario.seed, promises);
+    this.model = buildModel(catalogue, scenario, knobs, scenario.seed, promises);
     const problem = outcomeProblem(outcome, this.model, promises);
     if (problem !== null) throw new ScenarioProblem(problem);
     this.menu = faultMenu(this.model, healed);

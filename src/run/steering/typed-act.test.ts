@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadLab } from '../../labs/index';
+import { builtIn } from '../../scenario/parts';
 import { machinesOf } from '../cards/faces';
 import { createLog } from '../history/log';
 import { Session } from '../session';
@@ -10,6 +11,7 @@ async function sessionAt(id: string, seconds: number): Promise<Session> {
   if (!lab) throw new Error(`There is no lab ${id}.`);
   const { scenario } = lab;
   const session = new Session(
+    builtIn,
     { scenario, knobs: {}, seed: scenario.seed, invariants: [], log: createLog() },
     { clockMs: () => 0 },
   );

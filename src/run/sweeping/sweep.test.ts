@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
+import { builtIn } from '../../scenario/parts';
 import { parseInput } from '../../scenario/words';
 import { createLog } from '../history/log';
 import { Session } from '../session';
@@ -32,7 +33,7 @@ const plan: SweepPlan = {
   untilUs: 3.25 * US_PER_S,
 };
 
-const sweeper = new Sweeper(plan);
+const sweeper = new Sweeper(builtIn, plan);
 const all = Array.from({ length: runCount(plan) }, (_, run) => sweeper.run(run).summary);
 
 describe('a sweep', () => {
@@ -51,7 +52,7 @@ describe('a sweep', () => {
       const { seed, knobs } = summary;
       const { scenario, invariants, inputs, untilUs } = plan;
       const spec = { scenario, knobs, seed, invariants, log: createLog(inputs) };
-      const session = new Session(spec, { clockMs: () => 0, recorded: false });
+      const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
       session.advance(untilUs);
       expect(summary).toEqual(summarise(session, 'chain', [WORDS]));
     }
@@ -59,17 +60,17 @@ describe('a sweep', () => {
   });
 
   it('gives the same runs in any order', () => {
-    const other = new Sweeper(plan);
+    const other = new Sweeper(builtIn, plan);
     for (const run of [11, 0, 5, 11, 4, 3, 0]) expect(other.run(run).summary).toEqual(all[run]);
   });
 
   it('measures the same when hash and promises are left out', () => {
-    const bare = new Sweeper(plan, ['hash', 'invariants']);
+    const bare = new Sweeper(builtIn, plan, ['hash', 'invariants']);
     for (const run of [0, 7]) expect(bare.run(run).summary.metrics).toEqual(all[run].metrics);
   });
 
   it('says which inputs could do nothing', () => {
-    const heal = new Sweeper({ ...plan, inputs: [inputOf('1s heal')], inputWords: ['1s heal'] });
+    const heal = new Sweeper(builtIn, { ...plan, inputs: [inputOf('1s heal')], inputWords: ['1s heal'] });
     expect(heal.run(0).refusals).toEqual(['There is nothing to heal.']);
     expect(sweeper.run(0).refusals).toEqual([]);
   });
@@ -103,12 +104,12 @@ describe('what makes no sense is said before anything runs', () => {
     ],
   ])('%j', (change, sentence) => {
     expect(() => {
-      checkSweep({ ...plan, ...change });
+      checkSweep(builtIn, { ...plan, ...change });
     }).toThrow(sentence);
   });
 
   it('and nothing is said of what does', () => {
-    checkSweep(plan);
+    checkSweep(builtIn, plan);
   });
 });
 

@@ -2,6 +2,7 @@
 import type { Model } from '../../kernel/model';
 import { Simulation } from '../../kernel/simulation';
 import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/build';
+import type { Catalogue } from '../../scenario/catalogue';
 import { pointCount, runAt, runCount, variedAt, type SweepPlan } from './sweep-plan';
 import { summarise, type RunSummary, type Summarised } from '../measuring/view';
 
@@ -13,15 +14,22 @@ function knobsAt(plan: SweepPlan, point: number): KnobValues {
   return { ...plan.knobs, ...variedAt(plan, point) };
 }
 
-function modelAt(plan: SweepPlan, point: number): Model {
-  return buildModel(plan.scenario, knobsAt(plan, point), plan.scenario.seed, plan.invariants, plan.inputs);
+function modelAt(catalogue: Catalogue, plan: SweepPlan, point: number): Model {
+  return buildModel(
+    catalogue,
+    plan.scenario,
+    knobsAt(plan, point),
+    plan.scenario.seed,
+    plan.invariants,
+    plan.inputs,
+  );
 }
 
 /**
  * Checks every point before the first run.
  * @throws ScenarioProblem when the scenario, a knob or a value is invalid, or there are too many runs
  */
-export function checkSweep(plan: SweepPlan): void {
+export function checkSweep(catalogue: Catalogue, plan: SweepPlan): void {
   const targets = plan.axes.map(({ target }) => target);
   if (targets.length > 2) {
     throw new ScenarioProblem(`A sweep varies at most two knobs, not ${targets.length}.`);
@@ -37,7 +45,7 @@ export function checkSweep(plan: SweepPlan): void {
       `A sweep has at most ${MOST_POINTS} points and ${MOST_RUNS} runs, not ${points} and ${runs}.`,
     );
   }
-  for (let point = 0; point < points; point++) modelAt(plan, point);
+  for (let point = 0; point < points; point++) modelAt(catalogue, plan, point);
 }
 
 /** The parts of a run that no summary needs. Leaving them out saves time; they then keep their initial values. */
@@ -61,11 +69,13 @@ export interface UnderWay {
 /** Makes the runs of one sweep, in any order. Data that the runs of a point share is made once. */
 export class Sweeper {
   readonly plan: SweepPlan;
+  private readonly catalogue: Catalogue;
   private readonly without: Spared;
   private point = -1;
   private model: Model | null = null;
 
-  constructor(plan: SweepPlan, without: Spared = []) {
+  constructor(catalogue: Catalogue, plan: SweepPlan, without: Spared = []) {
+    this.catalogue = catalogue;
     this.plan = plan;
     this.without = without;
   }
@@ -110,7 +120,7 @@ export class Sweeper {
   }
 
   private modelFor(point: number): Model {
-    if (this.model === null || this.point !== point) this.model = modelAt(this.plan, point);
+    if (this.model === null || this.point !== point) this.model = modelAt(this.catalogue, this.plan, point);
     this.point = point;
     return this.model;
   }

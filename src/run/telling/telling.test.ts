@@ -4,6 +4,7 @@ import { lab as balancing } from '../../labs/load-balancing/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { inputsOf, runFor } from '../../labs/testing/runs';
 import { buildModel } from '../../scenario/build';
+import { builtIn } from '../../scenario/parts';
 import type { Lab } from '../../scenario/types';
 import { deedWords } from './deed-words';
 import { tell } from './index';
@@ -87,7 +88,7 @@ describe('the line', () => {
 });
 
 describe('deeds in words', () => {
-  const model = buildModel(balancing.scenario, {}, 1, []);
+  const model = buildModel(builtIn, balancing.scenario, {}, 1, []);
   it.each([
     ['pause s1', 's1 paused'],
     ['slow s1 5', 's1 became five times slower'],

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { lab } from '../../labs/load-balancing/lab';
 import type { Input } from '../../kernel/input';
 import { canonicalWorld } from '../../kernel/testing/canonical';
+import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { createLog, type InputLog } from '../history/log';
 import { Session, type Act, type RunSpec, type SessionOptions } from '../session';
@@ -73,7 +74,7 @@ export function openSession(
     invariants: more.invariants ?? [],
     log,
   };
-  return new Session(spec, { clockMs, recorded: more.recorded, budgetBytes: more.budgetBytes });
+  return new Session(builtIn, spec, { clockMs, recorded: more.recorded, budgetBytes: more.budgetBytes });
 }
 
 /** A log with inputs that exist before the start. */

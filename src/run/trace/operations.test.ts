@@ -3,6 +3,7 @@ import { US_PER_S } from '../../kernel/time';
 import { lab as quorum } from '../../labs/quorum-store/lab';
 import { lab as raft } from '../../labs/raft/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';
+import { builtIn } from '../../scenario/parts';
 import { experimentRun } from '../judging/experiment';
 import { showHistory } from './operations';
 
@@ -12,7 +13,7 @@ const BUSY = { timeout: 60_000 };
 function broken() {
   const experiment = quorum.experiments.find(({ id }) => id === 'new-then-old');
   if (!experiment) throw new Error('There is no such experiment.');
-  return experimentRun(quorum, experiment, false);
+  return experimentRun(builtIn, quorum, experiment, false);
 }
 
 describe('operations of all clients', BUSY, () => {

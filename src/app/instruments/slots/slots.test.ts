@@ -4,6 +4,7 @@ import { loadBeats } from '../../../labs/beats';
 import { openLab } from '../../../labs/testing/open-lab';
 import { play } from '../../../run/beats/play';
 import { beatsOf } from '../../../scenario/beats';
+import { builtIn } from '../../../scenario/parts';
 import type { Named } from '../drawers';
 import { askOf, insidesAt } from '../testing/look';
 
@@ -13,7 +14,7 @@ async function seenIn(id: string, index: number, toSec?: number) {
   if (!beats) throw new Error(`${id} has no beats.`);
   const { now } = beatsOf(beats)[index];
   const figure = { ...now.figure, toSec: toSec ?? now.figure.toSec };
-  const { session, value } = play(lab, { ...now, figure }, { seed: lab.scenario.seed, atSec: 6 });
+  const { session, value } = play(builtIn, lab, { ...now, figure }, { seed: lab.scenario.seed, atSec: 6 });
   const { cards } = await insidesAt(session, askOf(lab, session, lab.opening?.opened ?? []));
   const of = (card: string) => cards[card]?.instruments[0] as Named<'slots'>;
   return { cards, of, value };

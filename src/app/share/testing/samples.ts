@@ -6,6 +6,7 @@ import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { nodeKinds } from '../../../nodes/index';
 import type { Moment } from '../../../scenario/moment';
+import { builtIn } from '../../../scenario/parts';
 import { ENGINE_REVISION, labRevision } from '../../../scenario/revision';
 import type { Lab, Scenario } from '../../../scenario/types';
 import { linkOf } from '../link';
@@ -37,7 +38,7 @@ async function homeOf(id: string): Promise<Home> {
  */
 export async function openMoment(moment: Moment): Promise<{ stand: Stand; known: boolean }> {
   const { spec, at, known } = await startOf(moment, await homeOf(moment.lab));
-  const session = new Session(spec, { clockMs: () => 0, recorded: false });
+  const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.returnTo(at.events, at.us);
   return { stand: standOf(session), known };
 }
@@ -46,7 +47,7 @@ export async function openMoment(moment: Moment): Promise<{ stand: Stand; known:
 export function runScenario(scenario: Scenario, seconds: number): Stand {
   const { seed } = scenario;
   const spec = { scenario, knobs: {}, seed, invariants: [], log: createLog() };
-  const session = new Session(spec, { clockMs: () => 0, recorded: false });
+  const session = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
   session.advance(seconds * 1000 * US_PER_MS);
   return standOf(session);
 }
@@ -64,7 +65,7 @@ export async function makeSample(id: string, lab: Lab): Promise<{ lab: string; l
   const source = present.find(({ kind }) => kind === 'traffic-source');
   const victim = present.find(({ kind }) => nodeKinds.get(kind)?.isSource !== true) ?? present[0];
   const spec = { scenario, knobs: {}, seed: 4711, invariants };
-  const session = new Session({ ...spec, log: createLog() }, { clockMs: () => 0, recorded: false });
+  const session = new Session(builtIn, { ...spec, log: createLog() }, { clockMs: () => 0, recorded: false });
   const actAt = (ms: number, action: string, target: string, args: number[] = [], lastsMs?: number): void => {
     session.seek(ms * US_PER_MS);
     session.act({ action, target, args, ...(lastsMs ? { lastsUs: lastsMs * US_PER_MS } : {}) });

@@ -4,6 +4,7 @@ import type { ParamValue } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { ScenarioNode } from '../../../scenario/types';
 
 type Values = Readonly<Record<string, ParamValue>>;
@@ -35,7 +36,9 @@ function run(reader: Values, sink: Values): InvariantStanding[] {
     { between: ['reader', 'sink'] as const, latencyMs: 10 },
   ];
   const scenario = { version: 1 as const, title: '', seed: 7, pace: 1, nodes, links };
-  const sim = new Simulation(buildModel(scenario, {}, 7, ['bounded-buffer', 'no-more-than-requested']));
+  const sim = new Simulation(
+    buildModel(builtIn, scenario, {}, 7, ['bounded-buffer', 'no-more-than-requested']),
+  );
   sim.advance(10 * SEC);
   return standings(sim);
 }

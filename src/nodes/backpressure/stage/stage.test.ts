@@ -11,6 +11,7 @@ import { at, during, entriesOf, nodeIn, SEC } from '../../../kernel/testing/tiny
 import { createRecorder } from '../../../kernel/trace';
 import { buffered } from '../../../patterns/backpressure/index';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import type { StageState } from './state';
 
@@ -52,7 +53,7 @@ function pipeline({ source, stages, latencyMs = 0, inputs = [], seed = 7, lean =
     ],
   };
   const sim = new Simulation(
-    buildModel(scenario),
+    buildModel(builtIn, scenario),
     lean ? { without: ['windows', 'hash'] } : { recorder: createRecorder(4096) },
   );
   sim.setInputs(inputs);

@@ -7,6 +7,7 @@ import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { viewOf } from '../../../run/measuring/view';
 import type { KnobValues } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import type { BalancerNodeState } from './index';
 
@@ -49,7 +50,11 @@ const scenario: Scenario = {
 function run(seconds: number, knobs: KnobValues = {}, inputs: readonly string[] = []): Session {
   const log = createLog(inputsOf(inputs));
   const all = { 'scaler.on': false, ...knobs };
-  const session = new Session({ scenario, knobs: all, seed: 3, invariants: [], log }, { clockMs: () => 0 });
+  const session = new Session(
+    builtIn,
+    { scenario, knobs: all, seed: 3, invariants: [], log },
+    { clockMs: () => 0 },
+  );
   session.advance(seconds * US_PER_S);
   return session;
 }

@@ -11,6 +11,7 @@ import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { viewOf } from '../../../run/measuring/view';
 import type { KnobValues } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import type { BalancerNodeState } from './index';
 
@@ -45,7 +46,7 @@ const scenario: Scenario = {
 
 function sessionOf(inputs: readonly string[], knobs: KnobValues = {}): Session {
   const log = createLog(inputsOf(inputs));
-  return new Session({ scenario, knobs, seed: 3, invariants: [], log }, { clockMs: () => 0 });
+  return new Session(builtIn, { scenario, knobs, seed: 3, invariants: [], log }, { clockMs: () => 0 });
 }
 
 /** Open requests to a server, according to the kernel's own records. */

@@ -7,6 +7,7 @@ import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { viewOf } from '../../../run/measuring/view';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import type { CacheLevelState } from './index';
 
@@ -54,7 +55,11 @@ const scenario: Scenario = {
 
 function run(knobs: Readonly<Record<string, ParamValue>>, words: readonly string[] = []): Session {
   const log = createLog(inputsOf(words));
-  const session = new Session({ scenario, knobs, seed: 3, invariants: [], log }, { clockMs: () => 0 });
+  const session = new Session(
+    builtIn,
+    { scenario, knobs, seed: 3, invariants: [], log },
+    { clockMs: () => 0 },
+  );
   session.advance(10 * US_PER_S);
   return session;
 }

@@ -5,6 +5,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario, ScenarioNode } from '../../../scenario/types';
 import type { BrokerState } from '../log-broker/index';
 import type { LogConsumerState } from '../log-consumer/index';
@@ -62,7 +63,9 @@ export function clusterScenario({ consumers: count, partitions, params = {} }: C
 }
 
 export function runCluster(cluster: Cluster, untilSec: number): Simulation {
-  const sim = new Simulation(buildModel(clusterScenario(cluster)), { without: ['hash', 'invariants'] });
+  const sim = new Simulation(buildModel(builtIn, clusterScenario(cluster)), {
+    without: ['hash', 'invariants'],
+  });
   sim.setInputs(cluster.inputs ?? []);
   sim.advance(untilSec * US_PER_S);
   return sim;

@@ -12,6 +12,7 @@ import { nodeOf, type SimNode } from '../../../kernel/world';
 import { createPlacement, holdersOf } from '../../../patterns/consistent-hashing/index';
 import { glanceAt, showFace } from '../../../run/cards/faces';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/words';
 import { defaultParams } from '../../../kernel/params';
@@ -68,7 +69,7 @@ type Parts = {
 };
 
 function run({ router = {}, source = {}, kind = 'service', inputs = [], seconds = 10 }: Parts = {}) {
-  const model = buildModel(scenarioOf(router, source, kind), {});
+  const model = buildModel(builtIn, scenarioOf(router, source, kind), {});
   const sim = new Simulation(model, { recorder: createRecorder(200_000) });
   sim.setInputs(
     inputs.map((text, i) => {

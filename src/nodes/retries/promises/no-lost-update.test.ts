@@ -3,6 +3,7 @@ import { standings } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
 import { at, SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { ScenarioNode } from '../../../scenario/types';
 import { invariants } from '../../promises';
 
@@ -17,7 +18,7 @@ function run(ignoresVersions: boolean, inputs: readonly ReturnType<typeof at>[] 
     },
   ];
   const links = [{ between: ['updaters', 'store'] as const, latencyMs: 10 }];
-  const model = buildModel({ version: 1, title: '', seed, pace: 1, nodes, links }, {}, seed, [
+  const model = buildModel(builtIn, { version: 1, title: '', seed, pace: 1, nodes, links }, {}, seed, [
     'no-lost-update',
   ]);
   const sim = new Simulation(model);

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario, ScenarioNode } from '../../../scenario/types';
 
 /** Every message takes 10 ms, with a standard deviation of 2 ms, and may overtake others. */
@@ -43,7 +44,7 @@ function contest(updaters: number, backoff: string): Scenario {
 
 /** Mean time in ms and mean number of writes of several contests. */
 function measure(updaters: number, backoff: string, times: number): { timeMs: number; writes: number } {
-  const model = buildModel(contest(updaters, backoff));
+  const model = buildModel(builtIn, contest(updaters, backoff));
   let [timeMs, writes] = [0, 0];
   for (let seed = 1; seed <= times; seed++) {
     const sim = new Simulation(model, { seed, without: ['windows', 'hash', 'invariants'] });

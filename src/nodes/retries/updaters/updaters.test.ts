@@ -5,6 +5,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems, counted } from '../../../kernel/testing/conservation';
 import { at, during, nodeIn, SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { DatabaseState } from '../../serving/database/index';
 import { read, runPlan, write } from '../../testing/plan';
 import type { UpdatersState } from './index';
@@ -20,7 +21,7 @@ function run(
   }: { store?: Params; untilSec?: number; inputs?: readonly ReturnType<typeof at>[] } = {},
 ): { sim: Simulation; state: UpdatersState; value: number } {
   const sim = new Simulation(
-    buildModel({
+    buildModel(builtIn, {
       version: 1,
       title: '',
       seed: 7,

@@ -4,6 +4,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { inputsOf } from '../../../labs/testing/runs';
 import { buildModel, type KnobValues } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 
 type Run = {
@@ -19,7 +20,11 @@ export function watchTogether(
   invariants: readonly AnyInvariant[],
   { seconds, seed, knobs, inputs = [] }: Run,
 ): { brokenAtEvent: number; says: string }[] {
-  const model = { ...buildModel(scenario, knobs, seed), invariants, waiting: waitingFor(invariants) };
+  const model = {
+    ...buildModel(builtIn, scenario, knobs, seed),
+    invariants,
+    waiting: waitingFor(invariants),
+  };
   const sim = new Simulation(model);
   sim.setInputs(inputsOf(inputs));
   sim.advance(seconds * US_PER_S);

@@ -4,6 +4,7 @@ import { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import { parseInput } from '../../../scenario/words';
 import type { Scenario } from '../../../scenario/types';
 import type { BatchJobState } from './index';
@@ -38,7 +39,7 @@ function speedUpOf(count: number, serialRatio: number, exchangeRatio: number, in
     ],
     links: [{ between: ['job', 'lb'] }, ...servers.map((id) => ({ between: ['lb', id] as const }))],
   };
-  const sim = new Simulation(buildModel(scenario), { without: ['windows', 'hash', 'invariants'] });
+  const sim = new Simulation(buildModel(builtIn, scenario), { without: ['windows', 'hash', 'invariants'] });
   sim.setInputs(
     ['1s do job run', ...inputs].map((words, i) => {
       const parsed = parseInput(words, String(i));

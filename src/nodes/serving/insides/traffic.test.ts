@@ -7,6 +7,7 @@ import { showFace } from '../../../run/cards/faces';
 import { showInsides, type Instrument } from '../../../run/cards/insides';
 import { countOf } from '../../../run/measuring/metrics-of';
 import { beatsOf } from '../../../scenario/beats';
+import { builtIn } from '../../../scenario/parts';
 import { loadInsides } from '../../insides';
 
 const PRESS_SEC = 5;
@@ -22,7 +23,7 @@ async function cardAt(
   const [{ lab }, beats] = [await openLab(labId), await loadBeats(labId)];
   const run = beats && beatsOf(beats).find((one) => one.id === beat)?.now;
   if (!run) throw new Error(`${labId} has no such beat.`);
-  const { session } = play(lab, run, { seed: lab.scenario.seed, atSec: PRESS_SEC });
+  const { session } = play(builtIn, lab, run, { seed: lab.scenario.seed, atSec: PRESS_SEC });
   const nowUs = (PRESS_SEC + sec) * 1e6;
   session.seek(nowUs);
   const { sim, model } = session;

@@ -3,6 +3,7 @@ import { standings } from '../../../kernel/invariant';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { ScenarioNode } from '../../../scenario/types';
 
 /** Clients with one second per call, and a service that never answers in time. */
@@ -19,7 +20,7 @@ function run(deadlineRestarts: boolean): { brokenAtUs: number; says: string } {
   ];
   const links = [{ between: ['clients', 'api'] as const, latencyMs: 10 }];
   const scenario = { version: 1 as const, title: '', seed: 7, pace: 1, nodes, links };
-  const sim = new Simulation(buildModel(scenario, {}, 7, ['deadline-holds']));
+  const sim = new Simulation(buildModel(builtIn, scenario, {}, 7, ['deadline-holds']));
   sim.advance(10 * SEC);
   return standings(sim)[0];
 }

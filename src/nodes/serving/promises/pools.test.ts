@@ -5,6 +5,7 @@ import type { ParamValues } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { SEC } from '../../../kernel/testing/tiny';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 import { parseInput } from '../../../scenario/words';
 
@@ -54,7 +55,7 @@ const scenario: Scenario = {
 /** The result of a promise after ten seconds. In five of them the back is ten times slower. */
 function run(invariant: string, params: ParamValues = {}) {
   const knobs = Object.fromEntries(Object.entries(params).map(([name, value]) => [`front.${name}`, value]));
-  const sim = new Simulation(buildModel(scenario, knobs, 1, [invariant]));
+  const sim = new Simulation(buildModel(builtIn, scenario, knobs, 1, [invariant]));
   const input = parseInput('2s..7s slow back 10', 'i1');
   if (!input.ok) throw new Error(input.problem);
   sim.setInputs([input.value]);

@@ -8,6 +8,7 @@ import { inputsOf } from '../../../labs/testing/runs';
 import { createLog } from '../../../run/history/log';
 import { Session } from '../../../run/session';
 import { viewOf } from '../../../run/measuring/view';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
 
 const scenario: Scenario = {
@@ -31,6 +32,7 @@ const scenario: Scenario = {
 /** Ten seconds with these parameters. */
 function run(knobs: Readonly<Record<string, ParamValue>>, inputs: readonly string[] = []): Session {
   const session = new Session(
+    builtIn,
     { scenario, knobs, seed: 1, invariants: [], log: createLog(inputsOf(inputs)) },
     { clockMs: () => 0 },
   );

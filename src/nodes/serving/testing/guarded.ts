@@ -5,6 +5,7 @@ import { US_PER_S } from '../../../kernel/time';
 import { createRecorder, entryAt, entryCount } from '../../../kernel/trace';
 import type { Message } from '../../../kernel/message';
 import { Simulation } from '../../../kernel/simulation';
+import { builtIn } from '../../../scenario/parts';
 import { policyKinds } from '../../index';
 import type { BreakerPolicyState } from '../policies/circuit-breaker/index';
 import { buildModel } from '../../../scenario/build';
@@ -75,7 +76,7 @@ export function guardedRun(invariant: string, { inputs, params = {}, leaksWhile 
   const knobs = Object.fromEntries(
     Object.entries(params).map(([name, value]) => [`caller.breaker${name}`, value]),
   );
-  const model = buildModel(scenario, knobs, 1, [invariant]);
+  const model = buildModel(builtIn, scenario, knobs, 1, [invariant]);
   const policies = new Map(policyKinds);
   const sound = policies.get('circuit-breaker');
   if (sound && leaksWhile !== undefined) policies.set(sound.id, leaky(sound, leaksWhile));

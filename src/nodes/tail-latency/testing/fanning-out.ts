@@ -7,6 +7,7 @@ import type { ParamValues } from '../../../kernel/params';
 import { Simulation } from '../../../kernel/simulation';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
 import type { Scenario, ScenarioNode } from '../../../scenario/types';
 import { gaugeArea, placeIn, type Estimate } from '../../testing/queueing';
 
@@ -103,7 +104,9 @@ export type Fanned = {
 export function fanOut(tree: Tree): Fanned {
   const { requests, rate, unitMs = 10, leaves = 1, longerThan = 0 } = tree;
   const unitUs = unitMs * 1_000;
-  const sim = new Simulation(buildModel(scenarioOf(tree)), { without: ['windows', 'hash', 'invariants'] });
+  const sim = new Simulation(buildModel(builtIn, scenarioOf(tree)), {
+    without: ['windows', 'hash', 'invariants'],
+  });
   const batchUs = Math.round((requests / rate / BATCHES) * unitUs);
   const startUs = 2 * batchUs;
   const load = (us: number): number => {
