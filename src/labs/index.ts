@@ -1,9 +1,7 @@
 /** All labs, found by their folders. The cards are loaded at once, each lab when it is opened. */
 import type { Lab, LabCard, Scenario } from '../scenario/types';
 import { formerRevisions } from './former-revisions';
-
-/** The parts of a lab that runs of an earlier revision need. Every parameter has its value in the scenario. */
-export type ReleasedLab = Pick<Lab, 'scenario' | 'invariants'>;
+import type { ReleasedLab } from './released';
 
 const cards = import.meta.glob<LabCard>('./*/card.ts', { eager: true, import: 'card' });
 const labs = import.meta.glob<Lab>('./*/lab.ts', { import: 'lab' });

@@ -1,4 +1,7 @@
 /** The released revisions of all labs, by path. Only moments of an earlier revision need this list. */
-import type { ReleasedLab } from './index';
+import type { Lab } from '../scenario/types';
 
 export const released = import.meta.glob<ReleasedLab>('./*/released/*.json', { import: 'default' });
+
+/** The parts of a lab that runs of an earlier revision need. Every parameter has its value in the scenario. */
+export type ReleasedLab = Pick<Lab, 'scenario' | 'invariants'>;

@@ -5,7 +5,18 @@ import type { ShownInsides } from '../run/cards/insides';
 import type { Clip, InputLog } from '../run/history/log';
 import type { Mark } from '../run/history/marks';
 import type { Told } from '../run/telling/told';
-import type { Position, RunId } from './messages';
+
+/** The position of a run in its branch. */
+export interface Position {
+  branch: string;
+  /** The simulated time on screen. */
+  us: number;
+  /** Number of handled events. It distinguishes moments with the same time. */
+  events: number;
+}
+
+/** The number of a run: the one on screen, or a hidden one beside it. */
+export type RunId = number;
 
 /** The way to draw messages: one by one, in bundles, or as a flow. */
 export type Detail = 'single' | 'bundle' | 'flow';

@@ -27,24 +27,12 @@ import type { AskedQuestion } from '../run/judging/questions';
 import type { Fact, Guide } from '../scenario/guide';
 import type { GuideLab, Judged, Rights } from '../scenario/guide-goal';
 import type { ChartSpec, Scenario } from '../scenario/types';
-import type { Frame, Still } from './frame';
+import type { Frame, Position, RunId, Still } from './frame';
 import type { Opened } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
 import type { ChartStretch, StoryRequests } from './story';
 
 export const PROTOCOL_VERSION = 1;
-
-/** The number of a run: the one on screen, or a hidden one beside it. */
-export type RunId = number;
-
-/** The position of a run in its branch. */
-export interface Position {
-  branch: string;
-  /** The simulated time on screen. */
-  us: number;
-  /** Number of handled events. It distinguishes moments with the same time. */
-  events: number;
-}
 
 /** The result of one run of a sweep. */
 export interface SweptRun {
@@ -314,7 +302,7 @@ export type { Divergence, DifferingEvents } from '../run/steering/divergence';
 export type { LogEdit } from '../run/steering/edits';
 export type { Bookmark, Branch, Clip, InputLog } from '../run/history/log';
 export type { Inside, InsidesAsk, Instrument, Piece, Said, ShownInsides, Stress } from '../run/cards/insides';
-export type { Hop, HopEnd } from '../run/trace/hops';
+export type { Hop, HopEnd } from '../run/trace/hop';
 export type { EndedRequest, Journey, JourneyAsk, ShownJourneys } from '../run/trace/journeys';
 export type { AskedQuestion } from '../run/judging/questions';
 export type { Mark } from '../run/history/marks';

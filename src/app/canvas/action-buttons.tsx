@@ -14,11 +14,11 @@ import {
 import { useState, type MouseEvent } from 'react';
 import { Tip } from '../../ui/tip';
 import { classes } from '../../ui/classes';
-import { act } from '../commands/actions';
+import { act } from '../commands/action';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
 import { part } from '../loading/part';
 import { useLab, type Selection } from '../run/store';
-import { askWhy } from '../why/why-store';
+import { askWhy } from '../why/ask-why';
 import styles from './action-bar.module.css';
 import { openActionMenu } from './open-menu';
 import { showsState } from './shows-state';

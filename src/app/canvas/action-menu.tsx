@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { NodeDetails } from '../../protocol/messages';
-import { linkActions, messageActions, nodeActions, type ActionGroup } from '../commands/actions';
+import type { ActionGroup } from '../commands/action';
+import { linkActions, messageActions, nodeActions } from '../commands/actions';
 import { MenuAt } from '../loading/menus';
 import { controller } from '../run/controller';
 import { useLab, type Selection } from '../run/store';

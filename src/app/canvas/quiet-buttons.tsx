@@ -1,7 +1,8 @@
 import { HeartPulse, Scissors, TrendingUp } from 'lucide-react';
 import { Button } from '../../ui/button';
-import { healEverything, sourceIds, trafficActions } from '../commands/actions';
+import { healEverything, trafficActions } from '../commands/actions';
 import { openSides } from '../commands/dialogs';
+import { sourceIds } from '../run/nodes';
 import { healRefusal } from '../run/open-clips';
 import { useLab } from '../run/store';
 import { usePartitionTool } from './partition-tool';

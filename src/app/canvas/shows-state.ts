@@ -1,4 +1,4 @@
-import { isSource } from '../commands/actions';
+import { isSource } from '../run/nodes';
 import { hasProtocol } from '../run/steps';
 import type { LabState } from '../run/store';
 

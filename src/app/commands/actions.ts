@@ -3,38 +3,16 @@ import { labEntries } from '../../labs/index';
 import type { Act, NodeDetails, ShownFace } from '../../protocol/messages';
 import { CRASH_HELP, KILL_HELP } from '../down-words';
 import { controller } from '../run/controller';
+import { isSource } from '../run/nodes';
 import { healRefusal, openFaults } from '../run/open-clips';
 import { meddle } from '../run/steps';
-import { useLab, type LabState } from '../run/store';
+import { useLab } from '../run/store';
 import { openPart } from '../share/parts';
-
-export interface Action {
-  id: string;
-  title: string;
-  help?: string;
-  /** The text of the key that runs the action. */
-  shortcut?: string;
-  /** Other words by which a search finds the action. */
-  keywords?: readonly string[];
-  /** The reason why the action is impossible now. */
-  refusal?: string | null;
-  run: () => void;
-}
-
-/** A group of actions with a heading. */
-export interface ActionGroup {
-  title: string;
-  actions: Action[];
-}
+import { act, type Action, type ActionGroup } from './action';
 
 const US_PER_S = 1_000_000;
 const SPIKE_FACTOR = 10;
 const SPIKE_LASTS_US = 5 * US_PER_S;
-
-/** The handler of a button that gives an input to the run. */
-export function act(action: string, target: string, ...args: Act['args']): () => void {
-  return () => void controller.act({ action, target, args });
-}
 
 /** The faults of a node and the actions that end them. `details` adds the actions of the node's kind. */
 export function nodeActions(face: ShownFace, details: NodeDetails | null): ActionGroup[] {
@@ -114,16 +92,6 @@ function partActions(id: string): Action[] {
       help: 'That lab starts with the settings of this part. A button leads back.',
       run: () => void openPart(part),
     }));
-}
-
-export function isSource(state: LabState, id: string): boolean {
-  return state.opened?.nodes.find((node) => node.id === id)?.isSource === true;
-}
-
-/** Tells whether a node is part of the system now. A member of a group may join later. */
-export function isThere(state: LabState, id: string): boolean {
-  const node = state.opened?.nodes.find((one) => one.id === id);
-  return node !== undefined && (state.faces[id]?.life ?? (node.present ? 'up' : 'absent')) !== 'absent';
 }
 
 /** Spikes and stops of a traffic source. */
@@ -219,9 +187,4 @@ export function toggleCrash(id: string): void {
   const face = useLab.getState().faces[id];
   if (!face) return;
   act(face.life === 'down' ? 'restart' : 'crash', id)();
-}
-
-/** The ids of the present traffic sources. */
-export function sourceIds(state: LabState): string[] {
-  return (state.opened?.nodes ?? []).filter((node) => node.isSource && node.present).map((node) => node.id);
 }

@@ -5,7 +5,8 @@ import { NO_GUIDE, useGuide } from '../guide/store';
 import { usePrefs } from '../prefs';
 import { controller } from '../run/controller';
 import { useLab, type LabState } from '../run/store';
-import { allCommands, keyCommands, type Command } from './commands';
+import type { Command } from './action';
+import { allCommands, keyCommands } from './commands';
 import { findCommands } from './find';
 import { KEY_ROWS } from './keys';
 

@@ -12,6 +12,7 @@ import { openCardCommand } from '../inside/command';
 import { closeTool, themeInForce, toggleTheme, usePrefs } from '../prefs';
 import { startWith } from '../run/baseline';
 import { controller } from '../run/controller';
+import { isThere, isSource, sourceIds } from '../run/nodes';
 import { takeStep, type Grain } from '../run/steps';
 import { leaveExperiment, skipToVerdict, startExperiment, startOver } from '../run/experiments';
 import { notify, select, useLab, type LabState } from '../run/store';
@@ -19,18 +20,14 @@ import { enterStage } from '../stage/state';
 import { shareCommands } from '../share/actions';
 import { showCanvas, showPanel, type SheetId } from '../shell/sheet';
 import { nextStop, SPEED_STOPS } from '../timeline/speed';
+import type { ActionGroup, Command } from './action';
 import {
   healEverything,
-  isThere,
-  isSource,
   linkActions,
   messageActions,
   nodeActions,
-  sourceIds,
   toggleCrash,
   trafficActions,
-  type Action,
-  type ActionGroup,
 } from './actions';
 import { exportCommands } from '../export/export-commands';
 import { whyCommands } from '../why/why-commands';
@@ -41,15 +38,6 @@ import { shortcutOf } from './keys';
 import { pickScenarioFile } from './pick-file';
 import { timeToolCommands } from './time-commands';
 import { troubleCommands } from './trouble-commands';
-
-/** A command as the palette shows it. */
-export interface Command extends Action {
-  group: string;
-  /** The target of the command, shown beside the title. */
-  context?: string;
-  /** Further words by which a search finds the command. */
-  keywords?: readonly string[];
-}
 
 type Rest = Omit<Command, 'id' | 'group' | 'title' | 'run'>;
 

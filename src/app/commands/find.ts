@@ -1,7 +1,8 @@
 /** Finds commands by the text that the user types. */
 import { defaultFilter } from 'cmdk';
 import { searchLabs } from '../search/search';
-import { FOUND_ONLY, type Command } from './commands';
+import type { Command } from './action';
+import { FOUND_ONLY } from './commands';
 
 /** The number of results that are shown. */
 const SHOWN = 60;

@@ -2,8 +2,9 @@ import { useState } from 'react';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { GlyphMark } from '../../ui/glyph';
+import { isThere } from '../run/nodes';
 import { NONE, useLab } from '../run/store';
-import { isThere, partition } from './actions';
+import { partition } from './actions';
 import { closeDialogs } from './dialogs';
 import styles from './sides.module.css';
 

@@ -8,7 +8,7 @@ import { runUntil } from '../run/run-until';
 import { useLab, type LabState } from '../run/store';
 import { addBookmark } from '../timeline/bookmark-actions';
 import { openTool } from '../timeline/tools';
-import type { Command } from './commands';
+import type { Command } from './action';
 import { shortcutOf } from './keys';
 
 type Rest = Omit<Command, 'id' | 'group' | 'title' | 'run'>;

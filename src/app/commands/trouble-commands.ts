@@ -1,7 +1,7 @@
 /** *Find a failure* in the palette: the dialog, and each outcome by its name. */
 import { outcomesOf } from '../../scenario/outcome';
 import { NONE, type LabState } from '../run/store';
-import type { Command } from './commands';
+import type { Command } from './action';
 import { openTrouble } from './dialogs';
 
 /** One command for the dialog, and one for each outcome of the lab. */

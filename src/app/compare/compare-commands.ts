@@ -1,5 +1,5 @@
 /** Commands that compare runs: for the menu, the palette and the keys. */
-import type { Command } from '../commands/commands';
+import type { Command } from '../commands/action';
 import { shortcutOf } from '../commands/keys';
 import { goToDivergence, swapWithBaseline, unpinBaseline } from '../run/baseline';
 import { divergenceUs } from '../run/divergence';

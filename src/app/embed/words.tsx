@@ -1,8 +1,9 @@
 import { useEffect } from 'react';
 import { useInvitation } from '../beats/store';
-import { Asking, VerdictLine, type AtStop } from '../guide/asking';
+import { Asking } from '../guide/asking';
 import { scoreOf, verdictOf } from '../guide/result';
-import { useGuide } from '../guide/store';
+import { useGuide, type AtStop } from '../guide/store';
+import { VerdictLine } from '../guide/verdict-line';
 import { followLine, useHeldLine } from '../line/held-line';
 import { textOf } from '../line/hold';
 import { useLab } from '../run/store';

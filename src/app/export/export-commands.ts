@@ -1,5 +1,5 @@
 /** The exports as commands of the palette. */
-import type { Command } from '../commands/commands';
+import type { Command } from '../commands/action';
 import type { LabState } from '../run/store';
 import { EXPORTS, isOffered } from './export-list';
 

@@ -1,33 +1,14 @@
 /** What a stop asks of the visitor, and the verdict on it: for the card of a guide, and wherever else a guide is shown. */
-import { Check, Minus, X, Zap } from 'lucide-react';
-import { taskInput, type Guide, type Stop } from '../../scenario/guide';
+import { Zap } from 'lucide-react';
+import { taskInput } from '../../scenario/guide';
 import { Button } from '../../ui/button';
-import { classes } from '../../ui/classes';
 import { useAimAt } from '../canvas/aimed';
 import { part } from '../loading/part';
 import styles from './guide-card.module.css';
 import { doTask, guess } from './player';
-import type { Verdict } from './result';
-import { useGuide } from './store';
+import { useGuide, type AtStop } from './store';
 
 const GoalAsking = part('The task', async () => (await import('./goal')).GoalAsking);
-
-export interface AtStop {
-  guide: Guide;
-  index: number;
-  stop: Stop;
-}
-
-const ICONS = { good: Check, bad: X, skipped: Minus };
-
-export function VerdictLine({ verdict: { outcome, says } }: { verdict: Verdict }) {
-  const Icon = ICONS[outcome];
-  return (
-    <p className={classes(styles.verdict, styles[outcome])}>
-      <Icon size={18} aria-hidden="true" /> {says}
-    </p>
-  );
-}
 
 /** The question of a stop with its answers, and its task or goal. */
 export function Asking(at: AtStop) {

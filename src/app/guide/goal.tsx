@@ -8,11 +8,11 @@ import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
-import { VerdictLine, type AtStop } from './asking';
 import { GoalKnobs } from './goal-knobs';
 import styles from './guide-card.module.css';
 import { guideLab } from './player';
-import { useGuide } from './store';
+import { useGuide, type AtStop } from './store';
+import { VerdictLine } from './verdict-line';
 
 export function GoalAsking({ guide, index, stop, goal }: AtStop & { goal: Goal }) {
   const attempt = useGuide((state) => state.attempt);

@@ -15,13 +15,14 @@ import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { WIDE } from '../shell/sheet';
 import { speedWords } from '../timeline/speed';
-import { Asking, VerdictLine, type AtStop } from './asking';
+import { Asking } from './asking';
 import styles from './guide-card.module.css';
 import { goToStop, leaveGuide, nextStop, previousStop, restartGuide } from './player';
 import { offersStep } from './steps';
 import { scoreOf, verdictOf } from './result';
 import { ResultDialog } from './result-dialog';
-import { awaitsGuess, useGuide } from './store';
+import { awaitsGuess, useGuide, type AtStop } from './store';
+import { VerdictLine } from './verdict-line';
 
 const GuideChart = part('The chart', async () => (await import('./guide-chart')).GuideChart);
 

@@ -1,7 +1,7 @@
 /** The commands of guides, for the palette and the keys. */
 import { navigate } from 'wouter/use-hash-location';
 import { guideIds } from '../../labs/guides';
-import type { Command } from '../commands/commands';
+import type { Command } from '../commands/action';
 import { openGuideMaker } from '../commands/dialogs';
 import { shortcutOf } from '../commands/keys';
 import type { LabState } from '../run/store';

@@ -21,7 +21,7 @@ import styles from './dialogs.module.css';
 import { specsOf, startedWith, troubleOf, type SpecKnob } from './fair-knobs';
 import { aimsOf, goalWords, offersOf, solve, type Solution } from './goals';
 import type { Choice } from './make';
-import type { RowProps } from './maker-stop';
+import type { RowProps } from './maker-row';
 import { guideLab } from './player';
 import type { Knobs } from './store';
 

@@ -1,31 +1,15 @@
 /** One place of a guide in the maker: its caption, and what it asks. */
 import { Plus, X } from 'lucide-react';
-import type { AskedQuestion } from '../../protocol/messages';
-import type { Guide, GuideAnswer } from '../../scenario/guide';
+import type { GuideAnswer } from '../../scenario/guide';
 import { GUIDE_LIMITS } from '../../scenario/guide-file';
-import type { Lab } from '../../scenario/types';
 import { Button, IconButton } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { formatMoment } from '../format';
 import { renameBookmark } from '../timeline/bookmark-actions';
 import styles from './dialogs.module.css';
-import { isOwnQuestion, orderOf, subjectOf, type Choice, type Place, type Question } from './make';
+import { isOwnQuestion, orderOf, subjectOf, type Question } from './make';
 import { GoalForm } from './maker-goal';
-
-export interface RowProps {
-  place: Place;
-  /** Of the stop; −1 for an input that the guide does by itself. */
-  index: number;
-  lab: Lab;
-  /** The guide without its words, questions and goals. */
-  bare: Guide;
-  /** The time from which a goal of this stop counts. */
-  fromUs: number;
-  offered: readonly AskedQuestion[] | undefined;
-  choice: Choice;
-  choose: (change: Choice) => void;
-  setTask: (task: string | undefined) => void;
-}
+import type { RowProps } from './maker-row';
 
 export function Row(props: RowProps) {
   const { place, index, bare, fromUs, choice, choose, setTask } = props;

@@ -3,13 +3,13 @@ import type { Guide } from '../../scenario/guide';
 import { dateWords, NAME_LENGTH, oneLine, resultCode, workCode } from '../../scenario/guide-result';
 import { Dialog } from '../../ui/dialog';
 import { useLab } from '../run/store';
-import { VerdictLine } from './asking';
 import { CopyButton } from './copy-button';
 import styles from './dialogs.module.css';
 import { linkTo } from './link';
 import { markTo, pathTo } from './open';
 import { resultText, scoreOf, verdictsOf } from './result';
 import { useGuide } from './store';
+import { VerdictLine } from './verdict-line';
 import { keepName, keptName } from './walks';
 
 /** What was predicted and done: the visitor's own result, to be sent back, or one that somebody has sent. */

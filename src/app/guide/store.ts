@@ -61,3 +61,9 @@ export function isStepped({ guide, index, phase }: GuideState): boolean {
   const first = guide?.stops.findLast(({ run }, i) => i <= index && (i === 0 || run !== undefined));
   return phase !== 'astray' && first?.step !== undefined;
 }
+
+export interface AtStop {
+  guide: Guide;
+  index: number;
+  stop: Stop;
+}

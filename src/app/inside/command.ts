@@ -1,4 +1,4 @@
-import type { Command } from '../commands/commands';
+import type { Command } from '../commands/action';
 import { shortcutOf } from '../commands/keys';
 import type { LabState } from '../run/store';
 import { toggleCard } from './open-cards';

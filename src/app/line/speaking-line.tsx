@@ -15,7 +15,7 @@ import { undo } from '../run/log-changes';
 import { healRefusal } from '../run/open-clips';
 import { useLab } from '../run/store';
 import { useShare } from '../share/state';
-import { askWhy } from '../why/why-store';
+import { askWhy } from '../why/ask-why';
 import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
 import { followLine, useHeldLine } from './held-line';

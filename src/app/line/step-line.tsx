@@ -4,7 +4,7 @@ import { formatSpan } from '../format';
 import { controller } from '../run/controller';
 import { takeStep } from '../run/steps';
 import type { Step } from '../run/store';
-import { askWhy } from '../why/why-store';
+import { askWhy } from '../why/ask-why';
 import line from './speaking-line.module.css';
 import styles from './step-line.module.css';
 import { Words } from './words';

@@ -1,7 +1,7 @@
 import type { ToldPart } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
 import { select, useLab } from '../run/store';
-import { askWhy } from '../why/why-store';
+import { askWhy } from '../why/ask-why';
 import { withKeyNames } from './key-names';
 import { lossesIn, pointing } from './pointed';
 import styles from './speaking-line.module.css';

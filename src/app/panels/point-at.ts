@@ -1,6 +1,6 @@
 /** The action of a live link in a story: it shows its target and highlights it for a moment. */
 import { flash } from '../../ui/flash';
-import { isThere } from '../commands/actions';
+import { isThere } from '../run/nodes';
 import { select, notify, useLab } from '../run/store';
 import { showCanvas, showPanel } from '../shell/sheet';
 import { mainKnobs } from '../../scenario/main-knobs';

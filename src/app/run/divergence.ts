@@ -1,15 +1,7 @@
 /** The first difference between the current run and the compared run. */
 import type { Divergence, DifferingEvents } from '../../protocol/messages';
 import { formatMoment } from '../format';
-import { useLab, type LabState } from './store';
-
-/** The part of two runs that has been compared so far. */
-export interface Looked {
-  /** Null while the search is in progress. */
-  divergence: Divergence | null;
-  /** The end of the current run at the time of the search. */
-  lookedUs: number;
-}
+import { useLab, type LabState, type Looked } from './store';
 
 /** The search is repeated only when the run has advanced by more than this. */
 const LEAST_NEWS_US = 500_000;

@@ -14,10 +14,10 @@ import type {
   ShownFace,
   Told,
   ToldStep,
+  Divergence,
 } from '../../protocol/messages';
 import type { Experiment, Lab } from '../../scenario/types';
 import type { Life } from './life';
-import type { Looked } from './divergence';
 
 /** The selection on the canvas. */
 export type Selection =
@@ -266,3 +266,11 @@ export function besideOf({ trial, overlay, baseline }: LabState): Trial['beside'
 
 /** An empty list that is always the same object, so that React sees no change. */
 export const NONE: readonly never[] = [];
+
+/** The part of two runs that has been compared so far. */
+export interface Looked {
+  /** Null while the search is in progress. */
+  divergence: Divergence | null;
+  /** The end of the current run at the time of the search. */
+  lookedUs: number;
+}

@@ -1,6 +1,6 @@
 /** The user's actions for sharing: the dialog, the clipboard, and files. */
+import type { Command } from '../commands/action';
 import { closeDialogs, openKeptRuns, openShareDialog } from '../commands/dialogs';
-import type { Command } from '../commands/commands';
 import { recordingName, recordingText } from '../../scenario/recording';
 import { saveBlob } from '../export/save';
 import { controller } from '../run/controller';

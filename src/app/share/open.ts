@@ -18,7 +18,7 @@ import type { Placed } from '../run/place';
 import { notify, select, useLab } from '../run/store';
 import { untilThere } from '../run/until-there';
 import { setOpenViews } from '../views/open-views';
-import { replayRequest } from '../why/why-store';
+import { replayRequest } from '../why/ask-why';
 import { formOf, pathOf } from './address';
 import { codeOf, readLink } from './link';
 import { startOf, type MomentStart } from './start';

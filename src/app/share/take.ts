@@ -7,7 +7,8 @@ import { beatNumber } from '../beats/store';
 import { controller } from '../run/controller';
 import { useLab, type RunPlace } from '../run/store';
 import { openViews } from '../views/open-views';
-import { replayRequest, useWhy } from '../why/why-store';
+import { replayRequest } from '../why/ask-why';
+import { useWhy } from '../why/why-store';
 import { useShare } from './state';
 
 /** The moment for a position of a run; null before a lab is open. */

@@ -1,6 +1,6 @@
 /** The two places of a replay on the page. Their code is loaded with the first replay. */
 import { useEffect } from 'react';
-import type { LetterProps } from '../canvas/letter';
+import type { LetterProps } from '../canvas/letter/props';
 import { part } from '../loading/part';
 import { controller } from '../run/controller';
 import { useWhy } from './why-store';

@@ -1,6 +1,7 @@
 import type { WhyAsk } from '../../protocol/messages';
 import { Button } from '../../ui/button';
-import { replayRequest, showChain } from './why-store';
+import { replayRequest } from './ask-why';
+import { showChain } from './why-store';
 
 /** The button *Why?*, which shows the causes of an event or a state. */
 export function WhyButton({

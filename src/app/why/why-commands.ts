@@ -1,8 +1,9 @@
 /** The commands for *Why?* in the palette. */
-import type { Command } from '../commands/commands';
+import type { Command } from '../commands/action';
 import { shortcutOf } from '../commands/keys';
 import type { LabState } from '../run/store';
-import { askWhy, leaveWhy, showChain, useWhy } from './why-store';
+import { askWhy } from './ask-why';
+import { leaveWhy, showChain, useWhy } from './why-store';
 
 export function whyCommands({ selection, position }: Pick<LabState, 'selection' | 'position'>): Command[] {
   const group = 'Why';

@@ -1,7 +1,6 @@
 /** *Why?* replays one request, or highlights the chain of causes of an event until the user closes it. */
 import { create } from 'zustand';
 import type { Replay, Why, WhyAsk } from '../../protocol/messages';
-import { withCode } from '../loading/on-demand';
 import { usePrefs } from '../prefs';
 import { controller } from '../run/controller';
 import { notify, useLab } from '../run/store';
@@ -28,30 +27,6 @@ export const useWhy = create<WhyState>(() => ({
   request: null,
   canReplay: false,
 }));
-
-/**
- * Replays the request that answers a question best. Where nothing can be replayed, the chain of causes is shown.
- * @param about null for the latest harm
- * @param isPaused the replay stands at its end, with all captions
- */
-export async function askWhy(about: WhyAsk | null, isPaused = false): Promise<void> {
-  const { step, position } = useLab.getState();
-  // Who steps through a run asks about that very step.
-  if (step || !useWhy.getState().canReplay)
-    return showChain(about ?? { about: 'event', event: position.events });
-  const load = () => import('./replay/player');
-  await withCode(
-    'The replay',
-    load,
-    ({ begin }) => begin(about, isPaused),
-    'The request could not be replayed.',
-  );
-}
-
-/** Replays one request, by its number. */
-export function replayRequest(request: number, isPaused = false): Promise<void> {
-  return askWhy({ about: 'request', request }, isPaused);
-}
 
 /** Loads the causes. The run pauses, so that the highlighted elements do not change. */
 export async function showChain(ask: WhyAsk): Promise<void> {

@@ -4,7 +4,7 @@ import { defaultParams, type ParamSpec, type ParamSpecs } from '../../kernel/par
 import { invariantIds } from '../../nodes/promises';
 import { nodeKinds, policyKinds } from '../../nodes/index';
 import type { Lab } from '../../scenario/types';
-import type { ReleasedLab } from '../index';
+import type { ReleasedLab } from '../released';
 
 /** The data on which the runs of a lab depend. Every parameter of its nodes has an explicit value. */
 export function releasedLab({ scenario, invariants }: Lab): ReleasedLab {

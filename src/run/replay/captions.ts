@@ -1,35 +1,15 @@
 /** Tells one request: what it wanted, where it waited or turned, the cause, and how it ended. */
 import type { Model } from '../../kernel/model';
 import { withArticle } from '../../scenario/wording';
-import type { Hop } from '../trace/hops';
-import type { Clip } from '../history/log';
+import type { Hop } from '../trace/hop';
 import { countWords } from '../telling/quantities';
 import { spell } from '../words';
+import type { Case } from './case';
 import { causeOf, type Cause } from './cause';
-import type { Crowd } from './crowd';
-import type { Followed, Scan } from './scan';
-import type { Caption, Fate } from './story';
+import type { Caption } from './story';
 import { wentWell, type Trouble } from './trouble';
 import { caption, inOrder, senderWords, tookWords } from './wording';
 import { isStale, WRONGS } from './wrongs';
-
-/** All that is known of the request. */
-export interface Case {
-  model: Model;
-  scan: Scan;
-  acts: readonly Clip[];
-  one: Followed;
-  fate: Fate;
-  endUs: number;
-  trouble: Trouble;
-  crowd: Crowd | null;
-  /** The cache that had no copy for it. */
-  missed: string | null;
-  /** The median time of an answer before the user's acts; null when that is unknown. */
-  usualUs: number | null;
-  /** Tells whether requests were seen before a time, and none of them had this fate. */
-  isNewSince: (us: number) => boolean;
-}
 
 export function captionsOf(told: Case): { captions: Caption[]; act: Cause['act'] } {
   const cause = told.fate === 'answered' ? null : causeOf(told);

@@ -3,7 +3,7 @@ import { parseLinkTarget } from '../../kernel/input';
 import type { Clip } from '../history/log';
 import { countWords, numberWord } from '../telling/quantities';
 import { actWords, hits, overlaps } from './acts';
-import type { Case } from './captions';
+import type { Case } from './case';
 import type { Caption } from './story';
 import type { Blame } from './trouble';
 import { caption, namesWords } from './wording';

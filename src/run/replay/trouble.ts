@@ -2,7 +2,8 @@
 import { isGood, type Message } from '../../kernel/message';
 import { US_PER_S } from '../../kernel/time';
 import { createRecorder, ENTRY, writeEntry } from '../../kernel/trace';
-import { hopsOf, type Hop } from '../trace/hops';
+import type { Hop } from '../trace/hop';
+import { hopsOf } from '../trace/hops';
 import type { Clip } from '../history/log';
 import { touchesLink } from '../trace/reasons';
 import { actOfLoss, hits, overlaps } from './acts';

@@ -2,7 +2,7 @@
  * The critical path of a request: at every moment the request waits for exactly one thing. The path is followed back
  * from the end. An answer waits for the part that arrived last, and that part waits for the work done for it.
  */
-import type { Hop } from './hops';
+import type { Hop } from './hop';
 
 /**
  * Marks in each hop the times during which the whole request waited for it. Nothing is marked while the request is

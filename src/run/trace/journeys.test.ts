@@ -4,7 +4,7 @@ import { lab as balancing } from '../../labs/load-balancing/lab';
 import { lab as tail } from '../../labs/tail-latency/lab';
 import { runFor, sessionOf } from '../../labs/testing/runs';
 import type { Lab } from '../../scenario/types';
-import type { Hop } from './hops';
+import type { Hop } from './hop';
 import { showJourneys, type Journey } from './journeys';
 import type { Session } from '../session';
 import { chain, openSession } from '../testing/sessions';

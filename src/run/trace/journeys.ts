@@ -7,7 +7,8 @@ import type { Message, Status } from '../../kernel/message';
 import { isGood } from '../../kernel/message';
 import type { Recorder } from '../../kernel/trace';
 import { ENTRY } from '../../kernel/trace';
-import { hopsOf, type Hop } from './hops';
+import type { Hop } from './hop';
+import { hopsOf } from './hops';
 import type { Traced } from '../history/past';
 import type { Session } from '../session';
 

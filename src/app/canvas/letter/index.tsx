@@ -1,18 +1,8 @@
 import { useLab } from '../../run/store';
 import { ReplayOnPicture } from '../../why/replay-places';
-import type { Box } from '../geometry';
-import type { Scene } from '../scene';
 import { useChosen } from './choose';
 import { MessageBar, OnWire } from './parts';
-
-export interface LetterProps {
-  scene: Pick<Scene, 'tracks'>;
-  /** The place of each node that is drawn. */
-  boxes: ReadonlyMap<string, Box>;
-  /** What else the letter should not cover. */
-  avoid?: readonly Box[];
-  transform?: readonly [x: number, y: number, zoom: number];
-}
+import type { LetterProps } from './props';
 
 /**
  * While one steps, the next message as a letter on its wire; during *Why?*, its captions. Both lie over the whole of

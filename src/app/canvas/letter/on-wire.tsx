@@ -3,9 +3,9 @@ import type { ShownLetter } from '../../../protocol/messages';
 import { useSize } from '../../charts/use-size';
 import { placeOnTrack, type Box, type Point } from '../geometry';
 import { chooseMessage } from './choose';
-import type { LetterProps } from './index';
 import styles from './letter.module.css';
 import { centreOf, placeCard } from '../place-card';
+import type { LetterProps } from './props';
 import { Sheet } from './sheet';
 
 const SHARES = Array.from({ length: 41 }, (_, i) => i / 40);

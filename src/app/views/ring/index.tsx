@@ -7,7 +7,7 @@ import { chooseMessage } from '../../canvas/letter/choose';
 import { openActionMenu } from '../../canvas/open-menu';
 import { useLongPress } from '../../canvas/use-long-press';
 import { useSize } from '../../charts/use-size';
-import { isThere } from '../../commands/actions';
+import { isThere } from '../../run/nodes';
 import { NONE, select, useLab } from '../../run/store';
 import { epochColour, epochToken } from '../cluster/epochs';
 import { groupOf, largestGroup, memberOf, sayLeaders, type Member } from '../cluster/members';

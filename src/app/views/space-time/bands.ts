@@ -3,8 +3,8 @@
  */
 import type { Clip } from '../../../protocol/messages';
 import type { Pen } from '../../export/pen';
-import type { Picture } from './draw';
 import { GUTTER_PX, HEAD_PX, sight, timeToY, type Lens } from './geometry';
+import type { Picture } from './picture';
 
 /** The horizontal range of a clip's band; null when its nodes are not shown. */
 export function bandOf(

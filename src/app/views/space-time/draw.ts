@@ -1,42 +1,14 @@
 /** Draws a space-time diagram, on the screen and into a file. */
 import { FATE, type SpaceTimeData } from '../../../protocol/space-time';
-import type { Clip } from '../../../protocol/messages';
 import type { Pen } from '../../export/pen';
 import { formatMoment } from '../../format';
-import { flightKey, type Lit } from '../../why/lit';
+import { flightKey } from '../../why/lit';
 import { drawBands } from './bands';
-import type { Ink } from './colours';
 import { drawFlight, flightColour, segmentOf } from './flights';
 import { GUTTER_PX, HEAD_PX, sight, tickWords, ticksOf, timeToY, type Lens } from './geometry';
+import type { Picture } from './picture';
 import { drawPoints, fitted } from './points';
-import {
-  flightAt,
-  flightsIn,
-  showsFlight,
-  type Filter,
-  type LifeSpan,
-  type ModeSpan,
-  type Stop,
-} from './rows';
-
-/** The content of the diagram. */
-export interface Picture {
-  data: SpaceTimeData | null;
-  longestUs: number;
-  nowUs: number;
-  nodes: readonly { id: string }[];
-  /** The times at which each node was down or paused, by the index of the node. */
-  lives: readonly (readonly LifeSpan[])[];
-  modes: readonly (readonly ModeSpan[])[];
-  clips: readonly Clip[];
-  filter: Filter;
-  lit: Lit | null;
-  /** The index of the selected node, or −1. */
-  focus: number;
-  hover: Stop | null;
-  chosen: Stop | null;
-  palette: Ink;
-}
+import { flightAt, flightsIn, showsFlight, type Stop } from './rows';
 
 /** Above this number, messages are drawn as lines without heads, and overlapping ones as one. */
 const DENSE = 2_500;

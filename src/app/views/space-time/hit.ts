@@ -2,7 +2,7 @@
 import { POINT_KIND } from '../../../protocol/space-time';
 import { segmentOf } from './flights';
 import { nearLine, timeToY, yToTime, type Lens } from './geometry';
-import type { Picture } from './draw';
+import type { Picture } from './picture';
 import {
   flightAt,
   flightsIn,

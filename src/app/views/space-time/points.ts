@@ -2,8 +2,8 @@
 import { POINT_KIND, type SpaceTimeData } from '../../../protocol/space-time';
 import type { Tone } from '../../../protocol/messages';
 import type { Pen } from '../../export/pen';
-import type { Picture } from './draw';
 import { GUTTER_PX, HEAD_PX, sight, timeToY, type Lens } from './geometry';
+import type { Picture } from './picture';
 import { breaksOf, flightsIn, localRuns, pointAt, pointsIn, toneAt } from './rows';
 
 const COLOURS = {

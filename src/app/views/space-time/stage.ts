@@ -2,11 +2,10 @@
 import { create } from 'zustand';
 import type { SpaceTimeData } from '../../../protocol/space-time';
 import type { Mark } from '../../../protocol/messages';
-import { isThere } from '../../commands/actions';
 import { controller } from '../../run/controller';
+import { isThere } from '../../run/nodes';
 import { NONE, useLab, type LabState } from '../../run/store';
 import { useWhy } from '../../why/why-store';
-import type { Picture } from './draw';
 import { readInk } from './colours';
 import {
   clampTopUs,
@@ -19,6 +18,7 @@ import {
   zoomedTopUs,
   type Lens,
 } from './geometry';
+import type { Picture } from './picture';
 import { lifeOf, longestFlightUs, modesOf, type LifeSpan, type ModeSpan, type Stop } from './rows';
 
 interface Stage {

@@ -2,7 +2,7 @@ import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 're
 import type { Leg, Replay } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { placeOnTrack, type Box, type Point } from '../../canvas/geometry';
-import type { LetterProps } from '../../canvas/letter';
+import type { LetterProps } from '../../canvas/letter/props';
 import { centreOf, nearestIn } from '../../canvas/place-card';
 import { useSize } from '../../charts/use-size';
 import { WIDE } from '../../shell/sheet';

@@ -3,7 +3,8 @@
  * chooses.
  */
 import type { KeyColumns } from '../shown';
-import { firstOf, isMark, usual, type Form, type Row } from './key-rows';
+import type { Form, Row } from './form';
+import { firstOf, isMark, usual } from './key-rows';
 import { isShort } from './key-sequence';
 
 /** Value instead of a column: the whole line is the key. */

@@ -3,7 +3,7 @@
  * line.
  */
 import { readJson } from '../../../patterns/reading/json';
-import type { Form } from './key-rows';
+import type { Form } from './form';
 
 /** The depth to which objects within objects are read. */
 const DEPTH = 3;

@@ -4,8 +4,9 @@ import type { DrawnStream, KeyColumns } from '../shown';
 import { createStreams, streamOffset } from '../../../kernel/random';
 import { createKeyReader, nextKey } from '../../../patterns/key-order/index';
 import { readText } from '../../../patterns/reading/text';
+import type { Form, Row } from './form';
 import { EVERY_CELL, findKeys, WHOLE_LINE, type Found } from './key-columns';
-import { formOf, isMark, type Form, type Row } from './key-rows';
+import { formOf, isMark } from './key-rows';
 import { ListWriter, MOST_READS, type Reason } from './list-writer';
 import { keysOfCommand, MONITOR_KEY } from './redis-monitor';
 

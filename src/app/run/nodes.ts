@@ -1,0 +1,17 @@
+/** Questions about the nodes of the open run. */
+import type { LabState } from './store';
+
+export function isSource(state: LabState, id: string): boolean {
+  return state.opened?.nodes.find((node) => node.id === id)?.isSource === true;
+}
+
+/** Tells whether a node is part of the system now. A member of a group may join later. */
+export function isThere(state: LabState, id: string): boolean {
+  const node = state.opened?.nodes.find((one) => one.id === id);
+  return node !== undefined && (state.faces[id]?.life ?? (node.present ? 'up' : 'absent')) !== 'absent';
+}
+
+/** The ids of the present traffic sources. */
+export function sourceIds(state: LabState): string[] {
+  return (state.opened?.nodes ?? []).filter((node) => node.isSource && node.present).map((node) => node.id);
+}

@@ -1,0 +1,24 @@
+import type { Clip } from '../../../protocol/messages';
+import type { SpaceTimeData } from '../../../protocol/space-time';
+import type { Lit } from '../../why/lit';
+import type { Ink } from './colours';
+import type { Filter, LifeSpan, ModeSpan, Stop } from './rows';
+
+/** The content of the diagram. */
+export interface Picture {
+  data: SpaceTimeData | null;
+  longestUs: number;
+  nowUs: number;
+  nodes: readonly { id: string }[];
+  /** The times at which each node was down or paused, by the index of the node. */
+  lives: readonly (readonly LifeSpan[])[];
+  modes: readonly (readonly ModeSpan[])[];
+  clips: readonly Clip[];
+  filter: Filter;
+  lit: Lit | null;
+  /** The index of the selected node, or −1. */
+  focus: number;
+  hover: Stop | null;
+  chosen: Stop | null;
+  palette: Ink;
+}
