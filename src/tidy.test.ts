@@ -295,7 +295,7 @@ describe('layers', () => {
   it('promises see nodes from outside, and ask for a state by the name of the kind', () => {
     const wrong = sources
       .filter(({ isTest, path }) => !isTest && /^nodes\/[^/]+\/promises\//.test(path))
-      .filter(({ text }) => /\b(SimNode|World)\b[^;]*\} from '[./]+kernel\/world'/.test(text))
+      .filter(({ text }) => /\b(SimNode|World)\b[^;]*\} from '[./]+kernel\/index'/.test(text))
       .map(({ path }) => `${path} takes SimNode or World: take SeenNode or SeenWorld of kernel/kinds`);
     expect(wrong).toEqual([]);
   });

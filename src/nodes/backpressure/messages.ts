@@ -1,6 +1,5 @@
 /** Messages between the stages of a pipeline, and from clients to the first stage. */
-import type { OtherType } from '../../kernel/exchange';
-import type { Message } from '../../kernel/message';
+import type { Message, OtherType } from '../../kernel/index';
 import type { Demand } from '../../patterns/backpressure/index';
 
 export type StageMessages = ClientMessages & {

@@ -1,6 +1,5 @@
 /** Copies as slots, for the insides of caches and their levels. */
-import { diskOf, stateOf, type SeenNode } from '../../kernel/kinds';
-import { US_PER_S } from '../../kernel/time';
+import { diskOf, stateOf, US_PER_S, type SeenNode } from '../../kernel/index';
 import type { CacheEntry } from '../../patterns/cache/index';
 import type { Versioned } from '../../patterns/caching-strategies/index';
 import { versionsAt } from '../serving/acknowledged';

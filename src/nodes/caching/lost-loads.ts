@@ -1,5 +1,4 @@
-import type { SeenNode } from '../../kernel/kinds';
-import type { LostMessage } from '../../kernel/message';
+import type { LostMessage, SeenNode } from '../../kernel/index';
 import type { Watched } from '../serving/insides/contract';
 
 /** The loads that an application still waits for, although a link has lost their question or their answer. */

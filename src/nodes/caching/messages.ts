@@ -1,6 +1,5 @@
 /** Messages between clients, applications, caches and databases. */
-import type { Asked, OtherType, Received } from '../../kernel/exchange';
-import type { Message } from '../../kernel/message';
+import type { Asked, Message, OtherType, Received } from '../../kernel/index';
 import type { Leaver } from '../../patterns/cache-levels/index';
 import type { FillRule, Versioned } from '../../patterns/caching-strategies/index';
 import type { Keyed, RequestBody, StoreMessages } from '../serving/messages';

@@ -1,5 +1,5 @@
 /** Where the gateways send the rooms, as an observer sees it. */
-import { stateOf, type SeenNode } from '../../kernel/kinds';
+import { stateOf, type SeenNode } from '../../kernel/index';
 import { CHAT_GATEWAY } from './kinds';
 
 /** The rooms whose messages a gateway sends to this server. */

@@ -1,5 +1,5 @@
 /** How long each node waits for an answer. A caller waits longer than those behind it, so it learns why they failed. */
-import type { Context } from '../../kernel/contract';
+import type { Context } from '../../kernel/index';
 
 const TIMEOUTS_MS = { store: 500, server: 800, gateway: 1200, handshake: 4000 };
 

@@ -1,6 +1,5 @@
 /** The words of the line about transactions while a node is gone. */
-import { stateOf } from '../../kernel/kinds';
-import type { Absence } from '../../kernel/tells';
+import { stateOf, type Absence } from '../../kernel/index';
 import { counted, linked } from '../serving/phrases';
 import { countsOf } from './commit-participant/face';
 import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from './kinds';

@@ -1,16 +1,17 @@
 /** The common parts of coordinators and participants of transactions: notes, a write-ahead log, and crash points. */
+import { appendToLog, choice, createLog, int, real, US_PER_MS, US_PER_S } from '../../kernel/index';
 import type {
+  AppendLog,
   Context,
   MachineView,
   MetricSpec,
   ModeChange,
   ModeChart,
   NoteMeaning,
-} from '../../kernel/contract';
-import type { Received, Told } from '../../kernel/exchange';
-import { choice, int, real } from '../../kernel/params';
-import { appendToLog, createLog, type AppendLog, type Shared } from '../../kernel/plain';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+  Received,
+  Shared,
+  Told,
+} from '../../kernel/index';
 import { changeOf } from '../../patterns/machine/index';
 import type {
   CommitEffect,
@@ -44,7 +45,7 @@ export function counter(
   help: string,
   better: MetricSpec['better'] = 'neither',
 ): { type: 'counter'; unit: string; help: string; better: MetricSpec['better'] } {
-  return { type: 'counter', unit, help, better };
+  return counter(unit, help, better);
 }
 
 /** A transaction that has ended at a node. */

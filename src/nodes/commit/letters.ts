@@ -1,6 +1,5 @@
 /** The messages and timers of coordinators and participants in words. */
-import type { Sent } from '../../kernel/exchange';
-import type { Letter, StepWords } from '../../kernel/steps';
+import type { Letter, Sent, StepWords } from '../../kernel/index';
 import type { CommitMessage } from '../../patterns/two-phase-commit/index';
 import { isCommitNote } from './committing';
 import type { CommitMessages, CommitNote } from './messages';

@@ -1,6 +1,5 @@
 /** The messages between clients, coordinators and participants of transactions. */
-import type { Asked } from '../../kernel/exchange';
-import type { Shared } from '../../kernel/plain';
+import type { Asked, Shared } from '../../kernel/index';
 import type { CommitMessage } from '../../patterns/two-phase-commit/index';
 import type { SparseBody } from '../serving/messages';
 

@@ -1,8 +1,5 @@
 /** What the steps of coordinators and participants have in common: a transaction is a trip, and a case of its own. */
-import { diskOf, stateOf, type SeenNode } from '../../kernel/kinds';
-import type { NodeId } from '../../kernel/message';
-import type { Step } from '../../kernel/steps';
-import { US_PER_S } from '../../kernel/time';
+import { diskOf, stateOf, US_PER_S, type NodeId, type SeenNode, type Step } from '../../kernel/index';
 import type { CommitEffect, CommitMessage } from '../../patterns/two-phase-commit/index';
 import { linked } from '../serving/phrases';
 import { effectsBefore, lastEntries, type CrashPoint } from './committing';

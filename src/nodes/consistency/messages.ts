@@ -1,5 +1,5 @@
 /** The messages between replicas that accept writes themselves, and their clients. */
-import type { Asked } from '../../kernel/exchange';
+import type { Asked } from '../../kernel/index';
 import type { Place, Reach, Write } from '../../patterns/consistency/index';
 
 export type ClientMessages = {

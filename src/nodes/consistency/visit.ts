@@ -1,6 +1,5 @@
 /** The user whom the cards follow: one who has written or read a key, and then reads it. */
-import { diskOf, type SeenWorld } from '../../kernel/kinds';
-import type { Message } from '../../kernel/message';
+import { diskOf, type Message, type SeenWorld } from '../../kernel/index';
 import { isNewer, type Write } from '../../patterns/consistency/index';
 import type { Watched } from '../serving/insides/contract';
 import { PEER_REPLICA, ROAMING_CLIENT } from './kinds';

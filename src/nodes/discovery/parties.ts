@@ -1,5 +1,5 @@
 /** The instances and callers of a registry, as an observer sees them. */
-import { stateOf, type SeenNode } from '../../kernel/kinds';
+import { stateOf, type SeenNode } from '../../kernel/index';
 import { BALANCER } from '../balancing/kinds';
 import { SERVICE } from '../serving/kinds';
 import type { Lookup } from '../serving/looking-up';

@@ -1,5 +1,5 @@
 /** What an observer knows of a token. */
-import { diskOf, type SeenWorld } from '../../kernel/kinds';
+import { diskOf, type SeenWorld } from '../../kernel/index';
 import { ALL_CHECKS, verifyToken } from '../../patterns/tokens/index';
 import { AUTH_SERVICE } from './kinds';
 import { AUDIENCE, ISSUER } from './site';

@@ -1,5 +1,5 @@
 /** The messages of a gateway to the nodes that help it decide. Clients and services speak HTTP with it. */
-import type { Shared } from '../../kernel/plain';
+import type { Shared } from '../../kernel/index';
 import type { Access, Verdict } from '../../patterns/access/index';
 import type { Cause } from '../../patterns/edge/index';
 import type { Claims, TokenProblem } from '../../patterns/tokens/index';

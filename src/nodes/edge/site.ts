@@ -1,5 +1,5 @@
 /** What clients, gateways and the auth service agree on. */
-import type { Message } from '../../kernel/message';
+import type { Message } from '../../kernel/index';
 import { headerOf, jsonObjectOf, type HttpRequest, type HttpResponse } from '../../patterns/edge/index';
 import { readToken } from '../../patterns/tokens/index';
 

@@ -1,6 +1,5 @@
 /** The words of the line about events while a node is gone. */
-import { diskOf } from '../../kernel/kinds';
-import type { Absence } from '../../kernel/tells';
+import { diskOf, type Absence } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { storedIn } from './behind';
 import { READ_MODEL } from './kinds';

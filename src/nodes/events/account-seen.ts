@@ -1,7 +1,5 @@
 /** The command that the cards follow, with the replay that its account needed, and the events of that account. */
-import type { Sent } from '../../kernel/exchange';
-import { diskOf } from '../../kernel/kinds';
-import { US_PER_MS } from '../../kernel/time';
+import { diskOf, US_PER_MS, type Sent } from '../../kernel/index';
 import {
   movementCents,
   upcast,

@@ -1,9 +1,6 @@
 /** The distance between a read model and the store, seen from outside. The read model itself cannot know it. */
-import type { Face } from '../../kernel/contract';
-import type { Sampling } from '../../kernel/gauges';
-import { diskOf, type SeenNode } from '../../kernel/kinds';
-import type { AppendLog } from '../../kernel/plain';
-import { US_PER_S } from '../../kernel/time';
+import { diskOf, US_PER_S } from '../../kernel/index';
+import type { AppendLog, Face, Sampling, SeenNode } from '../../kernel/index';
 import { EVENT_STORE } from './kinds';
 
 /** The events in the store; none unless the system has exactly one. */

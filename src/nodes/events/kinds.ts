@@ -1,5 +1,5 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
-import { kindName } from '../../kernel/kinds';
+import { kindName } from '../../kernel/index';
 import type { AggregateServiceState } from './aggregate-service/state';
 import type { EventBusState } from './event-bus/index';
 import type { EventStoreState } from './event-store/show';

@@ -1,5 +1,5 @@
 /** The messages between users, services, event stores, buses and read models. */
-import type { Shared } from '../../kernel/plain';
+import type { Shared } from '../../kernel/index';
 import type { Value } from '../../patterns/cqrs/index';
 import type {
   AccountCommand,

@@ -1,6 +1,5 @@
 /** The user whom the cards follow: one who has moved money, and then asks a read model for the balance. */
-import type { Sent } from '../../kernel/exchange';
-import { diskOf } from '../../kernel/kinds';
+import { diskOf, type Sent } from '../../kernel/index';
 import { movementCents, type DomainEvent, type StoredEvent } from '../../patterns/event-sourcing/index';
 import type { Watched } from '../serving/insides/contract';
 import { isGone } from '../serving/insides/pieces';

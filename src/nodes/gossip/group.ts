@@ -1,5 +1,5 @@
 /** A group that gossips, as an observer sees it. */
-import { stateOf, type SeenNode } from '../../kernel/kinds';
+import { stateOf, type SeenNode } from '../../kernel/index';
 import type { MemberState } from './gossip-member/state';
 import { GOSSIP_MEMBER } from './kinds';
 

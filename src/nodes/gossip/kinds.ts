@@ -1,4 +1,4 @@
-import { kindName } from '../../kernel/kinds';
+import { kindName } from '../../kernel/index';
 import type { MemberState } from './gossip-member/state';
 
 export const GOSSIP_MEMBER = kindName<MemberState>('gossip-member');

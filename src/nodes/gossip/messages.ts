@@ -1,5 +1,5 @@
 /** The messages of a group that gossips. */
-import type { OtherType } from '../../kernel/exchange';
+import type { OtherType } from '../../kernel/index';
 import type { Gossip } from '../../patterns/gossip/index';
 import type { SparseBody } from '../serving/messages';
 

@@ -1,4 +1,4 @@
-import type { Between, OtherType } from '../../kernel/exchange';
+import type { Between, OtherType } from '../../kernel/index';
 import type { Keyed, SparseBody } from '../serving/messages';
 
 /** Clients name a prepared query by their key. The answer is the result of GraphQL as text. */

@@ -1,4 +1,4 @@
-import type { Between } from '../../kernel/exchange';
+import type { Between } from '../../kernel/index';
 import type { HttpMessages } from '../serving/http';
 import type { Keyed } from '../serving/messages';
 

@@ -1,5 +1,5 @@
 /** Parameters of every node that holds leases. */
-import { onOff, real, ref } from '../../kernel/params';
+import { onOff, real, ref } from '../../kernel/index';
 import type { LeaseTerms } from './leasing';
 
 export const leaseParams = {

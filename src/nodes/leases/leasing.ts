@@ -3,12 +3,16 @@
  * the only one to do something can use this. The node passes its timers to `onLeaseTimer` and the ends of its calls
  * to `onLeaseOutcome`.
  */
-import type { Context, MachineView, MetricSpec, ModeChange } from '../../kernel/contract';
-import type { Ended } from '../../kernel/exchange';
-import { isAnswered, type Timer } from '../../kernel/message';
-import type { ParamSpecs } from '../../kernel/params';
-import { NO_EVENT, type EventHandle } from '../../kernel/queue-layout';
-import { US_PER_MS } from '../../kernel/time';
+import { counter, gauge, isAnswered, NO_EVENT, US_PER_MS } from '../../kernel/index';
+import type {
+  Context,
+  Ended,
+  EventHandle,
+  MachineView,
+  ModeChange,
+  ParamSpecs,
+  Timer,
+} from '../../kernel/index';
 import {
   answerLease,
   askServers,
@@ -242,22 +246,11 @@ export function inspectLease({ lease }: Leasing, clockUs: number) {
 
 /** Metrics of every node that holds leases. */
 export const leaseMetrics = {
-  holding: {
-    type: 'gauge',
-    of: 'memory',
-    unit: '',
-    help: '1 while the node believes that it has the lease',
-    better: 'neither',
-  },
-  leasesGot: { type: 'counter', unit: 'times', help: 'times the node got the lease', better: 'neither' },
-  leasesRenewed: { type: 'counter', unit: 'times', help: 'renewals of the lease', better: 'neither' },
-  leasesLost: {
-    type: 'counter',
-    unit: 'times',
-    help: 'leases that ended before the work was done',
-    better: 'less',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  holding: gauge('', '1 while the node believes that it has the lease', 'neither', 'memory'),
+  leasesGot: counter('times', 'times the node got the lease'),
+  leasesRenewed: counter('times', 'renewals of the lease'),
+  leasesLost: counter('times', 'leases that ended before the work was done', 'less'),
+};
 
 /** The timers of a lease in words, for `steps.events` of a kind. */
 export const LEASE_EVENTS = {

@@ -1,5 +1,5 @@
 /** The messages of lease holders to lock services and the storage. */
-import type { Ended } from '../../kernel/exchange';
+import type { Ended } from '../../kernel/index';
 import type { Grant } from '../../patterns/lease/index';
 
 /** Messages to lock services. */

@@ -1,9 +1,6 @@
 /** What an observer knows of leases: those that a lock service has granted, and those that a holder believes in. */
-import type { ModeChange } from '../../kernel/contract';
-import { diskOf, type SeenNode } from '../../kernel/kinds';
-import type { LifeEntry } from '../../kernel/lifecycle';
-import type { Message } from '../../kernel/message';
-import { US_PER_MS } from '../../kernel/time';
+import { diskOf, US_PER_MS } from '../../kernel/index';
+import type { LifeEntry, Message, ModeChange, SeenNode } from '../../kernel/index';
 import { majorityOf, type Grant, type Lease as Believed } from '../../patterns/lease/index';
 import type { Watched } from '../serving/insides/contract';
 import type { Lease, LeaseSpan } from '../serving/insides/lease';

@@ -1,7 +1,5 @@
 /** The verdicts of gateways and counter stores, for the page and for promises. */
-import type { Face, Tone } from '../../kernel/contract';
-import type { SeenNode } from '../../kernel/kinds';
-import type { Plain, Shared } from '../../kernel/plain';
+import type { Face, Plain, SeenNode, Shared, Tone } from '../../kernel/index';
 import type { Decision, LimiterSettings } from '../../patterns/rate-limiting/index';
 import { senderOf } from '../serving/senders';
 

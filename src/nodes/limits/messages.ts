@@ -1,6 +1,5 @@
 /** Messages between clients, gateways and the counter store that the gateways share. */
-import type { Asked, OtherType } from '../../kernel/exchange';
-import type { Message } from '../../kernel/message';
+import type { Asked, Message, OtherType } from '../../kernel/index';
 import type {
   Decision,
   Limiter,

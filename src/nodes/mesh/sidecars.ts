@@ -1,5 +1,5 @@
 /** Sidecars, as an observer sees them. */
-import { stateOf, type SeenNode } from '../../kernel/kinds';
+import { stateOf, type SeenNode } from '../../kernel/index';
 import { SERVICE } from '../serving/kinds';
 import type { Sidecar } from '../serving/service/sidecar';
 

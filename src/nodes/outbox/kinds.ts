@@ -1,5 +1,5 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
-import { kindName } from '../../kernel/kinds';
+import { kindName } from '../../kernel/index';
 import type { OutboxDatabaseState } from './outbox-database/index';
 import type { PublishingState } from './publishing-service/index';
 import type { RelayState } from './relay/state';

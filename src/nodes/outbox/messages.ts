@@ -1,5 +1,5 @@
 /** The messages of services and relays to a database with an outbox, and to the broker. */
-import type { Plain } from '../../kernel/plain';
+import type { Plain } from '../../kernel/index';
 import type { Change, OutboxRow, Ticks } from '../../patterns/outbox/index';
 
 export type OutboxMessages = {

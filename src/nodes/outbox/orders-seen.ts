@@ -1,7 +1,5 @@
 /** What has become of the recent orders and their events, as an observer sees it. */
-import type { Sent } from '../../kernel/exchange';
-import { diskOf, stateOf } from '../../kernel/kinds';
-import { isGood, type Message } from '../../kernel/message';
+import { diskOf, isGood, stateOf, type Message, type Sent } from '../../kernel/index';
 import type { Watched } from '../serving/insides/contract';
 import { LEDGER } from '../work-queue/kinds';
 import type { QueueMessages } from '../work-queue/messages';

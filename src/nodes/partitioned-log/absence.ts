@@ -1,6 +1,5 @@
 /** The words of the line about partitions while a consumer or a broker is gone. */
-import { diskOf } from '../../kernel/kinds';
-import type { Absence } from '../../kernel/tells';
+import { diskOf, type Absence } from '../../kernel/index';
 import { ownedBy } from '../../patterns/partitioned-log/index';
 import { counted, linked, listed } from '../serving/phrases';
 import { GROUP_COORDINATOR, LOG_CONTROLLER, RESULTS } from './kinds';

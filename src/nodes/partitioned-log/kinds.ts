@@ -1,5 +1,5 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
-import { kindName } from '../../kernel/kinds';
+import { kindName } from '../../kernel/index';
 import type { CoordinatorState } from './group-coordinator/state';
 import type { BrokerState } from './log-broker/state';
 import type { LogConsumerState } from './log-consumer/state';

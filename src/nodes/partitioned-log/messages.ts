@@ -1,5 +1,5 @@
 /** The messages between the nodes of a partitioned log. */
-import type { Asked, Told } from '../../kernel/exchange';
+import type { Asked, Told } from '../../kernel/index';
 import type { ClusterMap, RecordBatch, StoredBatch } from '../../patterns/partitioned-log/index';
 
 export type LogMessages = {

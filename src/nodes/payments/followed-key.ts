@@ -2,7 +2,7 @@
  * The idempotency key whose machine the statechart shows. It is the last changed one; a key with repeated requests
  * stays longer.
  */
-import type { MachineView, ModeChange } from '../../kernel/contract';
+import type { MachineView, ModeChange } from '../../kernel/index';
 import { keyChart, type KeyMode, type KeyStore } from '../../patterns/idempotency/index';
 
 export type FollowedKey = {

@@ -1,6 +1,5 @@
 /** The messages between clients, payment services and account ledgers. */
-import type { Asked } from '../../kernel/exchange';
-import type { Shared } from '../../kernel/plain';
+import type { Asked, Shared } from '../../kernel/index';
 import type { KeyRules } from '../../patterns/idempotency/index';
 
 export type PaymentMessages = {

@@ -1,5 +1,5 @@
 /** The common functions of payment services and account ledgers. */
-import { murmur3 } from '../../kernel/hash';
+import { murmur3 } from '../../kernel/index';
 import type { Payment } from './messages';
 
 /** A hash of the content of a payment. */

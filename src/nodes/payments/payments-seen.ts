@@ -1,5 +1,5 @@
 /** The recent payments as an observer sees them, and the one that the cards follow. */
-import type { Sent } from '../../kernel/exchange';
+import type { Sent } from '../../kernel/index';
 import type { Watched } from '../serving/insides/contract';
 import type { Payment, PaymentMessages } from './messages';
 

@@ -1,5 +1,5 @@
 /** The names of the node kinds with the types of their states, for other code that reads the nodes. */
-import { kindName } from '../../kernel/kinds';
+import { kindName } from '../../kernel/index';
 import type { ClientState } from './pbft-client/index';
 import type { ReplicaState } from './pbft-replica/state';
 

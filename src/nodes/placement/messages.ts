@@ -1,5 +1,5 @@
 /** Messages that a hash router forwards to the nodes that store its keys. */
-import type { OtherType, Received } from '../../kernel/exchange';
+import type { OtherType, Received } from '../../kernel/index';
 import type { CacheMessages, ReadAnswer } from '../caching/messages';
 import type { RequestBody, SparseBody } from '../serving/messages';
 

@@ -1,7 +1,5 @@
 /** What has become of the copies of the last messages for one subscriber, as an observer sees it. */
-import type { Sent } from '../../kernel/exchange';
-import { diskOf, type SeenNode } from '../../kernel/kinds';
-import { isGood } from '../../kernel/message';
+import { diskOf, isGood, type SeenNode, type Sent } from '../../kernel/index';
 import { countPassing } from '../../patterns/pub-sub/index';
 import type { Watched } from '../serving/insides/contract';
 import type { LogEntry } from '../serving/insides/log';

@@ -1,5 +1,5 @@
 /** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
-import { kindName } from '../../kernel/kinds';
+import { kindName } from '../../kernel/index';
 import type { BrokerState } from './broker/index';
 import type { SubscriberState } from './subscriber/index';
 

@@ -1,5 +1,5 @@
 /** The messages between the nodes of a quorum store and their clients. */
-import type { Asked } from '../../kernel/exchange';
+import type { Asked } from '../../kernel/index';
 import type { Digests } from '../../patterns/merkle/index';
 import type { Report } from '../../patterns/partition-detector/index';
 import type { Clock, Version } from '../../patterns/quorum/index';

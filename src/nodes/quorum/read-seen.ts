@@ -1,7 +1,5 @@
 /** The read that the cards follow, with the write before it and the replicas that took part in each. */
-import type { Sent } from '../../kernel/exchange';
-import { diskOf, type SeenNode } from '../../kernel/kinds';
-import { isGood } from '../../kernel/message';
+import { diskOf, isGood, type SeenNode, type Sent } from '../../kernel/index';
 import type { Version } from '../../patterns/quorum/index';
 import type { Names, Watched } from '../serving/insides/contract';
 import { valueWords } from '../serving/insides/screen';

@@ -1,5 +1,5 @@
 /** What the users on each side of a store were last told about one key. For stores that detect partitions. */
-import { diskOf, stateOf, type SeenNode } from '../../kernel/kinds';
+import { diskOf, stateOf, type SeenNode } from '../../kernel/index';
 import type { OperationRecord } from '../serving/client-history';
 import type { Watched } from '../serving/insides/contract';
 import { QUORUM_NODE, STORE_CLIENT } from './kinds';

@@ -1,5 +1,5 @@
 /** The logs of a group of replicas as an observer sees them: which one counts, and where another has left it. */
-import { diskOf, type SeenWorld } from '../../kernel/kinds';
+import { diskOf, type SeenWorld } from '../../kernel/index';
 import { entryAt, lastIndex, meetingPoint, type Entry } from '../../patterns/replication/index';
 import { REPLICA } from './kinds';
 import type { ReplicaDisk } from './replica/state';

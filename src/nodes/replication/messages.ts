@@ -1,6 +1,5 @@
 /** Messages between clients, routers, replicas and their witness. A replica names the primary when it refuses. */
-import type { Asked, Between, Ended, OtherType, Received, Told } from '../../kernel/exchange';
-import type { Plain } from '../../kernel/plain';
+import type { Asked, Between, Ended, OtherType, Plain, Received, Told } from '../../kernel/index';
 import type { Write } from '../../patterns/consistency/index';
 import type { Readiness } from '../../patterns/regions/index';
 import type { History, Position, Shipment } from '../../patterns/replication/index';

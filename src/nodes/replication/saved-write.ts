@@ -1,5 +1,5 @@
 /** The write that the cards of replicas and routers follow: one whose user was told that it is saved. */
-import { isGood, type Message } from '../../kernel/message';
+import { isGood, type Message } from '../../kernel/index';
 import type { Entry } from '../../patterns/replication/index';
 import type { Watched } from '../serving/insides/contract';
 import { entriesOf, type Copies, type Copy } from './copies-seen';

@@ -1,6 +1,5 @@
 /** The words of the line about orders while a node is gone. */
-import { diskOf, stateOf } from '../../kernel/kinds';
-import type { Absence } from '../../kernel/tells';
+import { diskOf, stateOf, type Absence } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from './kinds';
 import { createState } from './saga-orchestrator/state';

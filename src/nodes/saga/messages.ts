@@ -1,6 +1,5 @@
 /** The messages between clients, orchestrators and participants of an order. */
-import type { Asked } from '../../kernel/exchange';
-import type { Shared } from '../../kernel/plain';
+import type { Asked, Shared } from '../../kernel/index';
 import type { Reading, SagaNews } from '../../patterns/saga/index';
 import type { SparseBody } from '../serving/messages';
 

@@ -1,5 +1,5 @@
 /** The order that the cards follow, as its orchestrator knows it. */
-import { diskOf, stateOf } from '../../kernel/kinds';
+import { diskOf, stateOf } from '../../kernel/index';
 import type { Saga } from '../../patterns/saga/index';
 import type { Watched } from '../serving/insides/contract';
 import { SAGA_ORCHESTRATOR } from './kinds';

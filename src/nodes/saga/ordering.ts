@@ -1,6 +1,5 @@
 /** The common parts of orchestrators and participants of an order: the order, and the places of the participants. */
-import { real, int, onOff, ref } from '../../kernel/params';
-import { US_PER_MS } from '../../kernel/time';
+import { int, onOff, real, ref, US_PER_MS } from '../../kernel/index';
 import type { Order, OrderRequest } from './messages';
 
 /** The order of a client's request. */

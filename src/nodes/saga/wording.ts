@@ -1,8 +1,6 @@
 /** The steps and messages of an order in words. Each order is a case of its own. */
-import type { Sent } from '../../kernel/exchange';
-import type { SeenNode } from '../../kernel/kinds';
-import { isClosed, isGood, type CallEnd, type NodeId } from '../../kernel/message';
-import type { Letter } from '../../kernel/steps';
+import { isClosed, isGood } from '../../kernel/index';
+import type { CallEnd, Letter, NodeId, SeenNode, Sent } from '../../kernel/index';
 import { ORDER_SAGA, type Ask } from '../../patterns/saga/index';
 import { downAmong } from '../serving/phrases';
 import type { SagaMessages } from './messages';

@@ -1,5 +1,5 @@
 /** Messages that clients with sessions, batch jobs and autoscalers send to servers and balancers. */
-import type { Between, Ended, OtherType, Received } from '../../kernel/exchange';
+import type { Between, Ended, OtherType, Received } from '../../kernel/index';
 import type { FleetMessages, StoreMessages } from '../serving/messages';
 
 export type SessionMessages = {

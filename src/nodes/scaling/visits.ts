@@ -1,5 +1,5 @@
 /** The last requests of clients with sessions, as an observer sees them. */
-import type { Message } from '../../kernel/message';
+import type { Message } from '../../kernel/index';
 import { clientFields } from '../serving/client-fields';
 import type { Bar } from '../serving/insides/attempts';
 import type { Watched } from '../serving/insides/contract';

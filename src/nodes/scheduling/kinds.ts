@@ -1,5 +1,5 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
-import { kindName } from '../../kernel/kinds';
+import { kindName } from '../../kernel/index';
 import type { JobStoreState } from './job-store/index';
 import type { ResultStorageState } from './result-storage/index';
 import type { SchedulerState } from './scheduler/state';

@@ -1,6 +1,5 @@
 /** The messages of schedulers to the job store, the queue and the storage. */
-import type { OtherType } from '../../kernel/exchange';
-import type { Shared } from '../../kernel/plain';
+import type { OtherType, Shared } from '../../kernel/index';
 import type { Job, JobNotes, Step } from '../../patterns/scheduling/index';
 import type { LockMessages } from '../leases/messages';
 import type { SparseBody } from '../serving/messages';

@@ -1,6 +1,5 @@
 /** The acknowledged writes of each store, whoever has made them. Reads are judged against them. */
-import type { SeenWorld } from '../../kernel/kinds';
-import type { Observer, Operation } from '../../kernel/observer';
+import type { Observer, Operation, SeenWorld } from '../../kernel/index';
 
 /** For each key, the last acknowledged versions, the newest last. A version is the time at which its write took effect. */
 type Versions = Map<number, readonly number[]>;

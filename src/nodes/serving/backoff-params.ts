@@ -1,5 +1,4 @@
-import { choice, real, type ParamsOf } from '../../kernel/params';
-import { US_PER_MS } from '../../kernel/time';
+import { choice, real, US_PER_MS, type ParamsOf } from '../../kernel/index';
 import type { BackoffSettings } from '../../patterns/retrying/index';
 
 const waits = ['fixed', 'exponential', 'fullJitter', 'equalJitter', 'decorrelatedJitter'];

@@ -1,9 +1,7 @@
 /**
  * Policies for the calls of any source or service. They are parameters of the node, with the same names everywhere.
  */
-import type { PolicyUse } from '../../kernel/contract';
-import type { ParamValue, SwitchSpec } from '../../kernel/params';
-import type { AnyPolicyKind } from '../../kernel/policy';
+import type { AnyPolicyKind, ParamValue, PolicyUse, SwitchSpec } from '../../kernel/index';
 import { policy as deadlinePolicy } from './policies/deadline/index';
 import { deadlineParams } from './policies/deadline/params';
 import { policyParams, policyUse } from './policies/flatten';

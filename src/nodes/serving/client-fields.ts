@@ -1,4 +1,4 @@
-import type { Message } from '../../kernel/message';
+import type { Message } from '../../kernel/index';
 import type { RequestBody } from './messages';
 
 /**

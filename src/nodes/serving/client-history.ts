@@ -1,5 +1,5 @@
 /** The recorded operations of clients, with their results. Checkers of histories and views read them. */
-import { appendToLog, createLog, type AppendLog, type Shared } from '../../kernel/plain';
+import { appendToLog, createLog, type AppendLog, type Shared } from '../../kernel/index';
 
 /** An operation of a client on a store with keys and values. */
 export type ClientOperation = Shared &

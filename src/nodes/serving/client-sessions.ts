@@ -1,10 +1,8 @@
 /**
  * Users of a client. Each has a session, thinks, starts one operation, and waits for its end before it thinks again.
  */
-import type { Context } from '../../kernel/contract';
-import { isUnanswered, type CallEnd } from '../../kernel/message';
-import { int, real, type ParamsOf } from '../../kernel/params';
-import { US_PER_MS } from '../../kernel/time';
+import { int, isUnanswered, real, US_PER_MS } from '../../kernel/index';
+import type { CallEnd, Context, ParamsOf } from '../../kernel/index';
 import { closeOperation, type ClientHistory, type ClientOperation } from './client-history';
 import { shapeParam, timeUs } from './distribution-params';
 

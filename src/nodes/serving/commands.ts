@@ -1,9 +1,6 @@
 /** The commands that a `raft-client` sends to a cluster with a leader, and how a server of any protocol answers them. */
-import type { Context, MetricSpec } from '../../kernel/contract';
-import type { Asked, OtherType, Sent } from '../../kernel/exchange';
-import type { Shared } from '../../kernel/plain';
-import type { Letter } from '../../kernel/steps';
-import { US_PER_MS } from '../../kernel/time';
+import { counter, histogram, US_PER_MS } from '../../kernel/index';
+import type { Asked, Context, Letter, MetricSpec, OtherType, Sent, Shared } from '../../kernel/index';
 import type { Answer, Operation } from '../../patterns/raft/index';
 
 type Command = { question: CommandBody; answer: CommandAnswer; refusal: CommandAnswer };
@@ -39,28 +36,25 @@ export type OpenCommands = {
 export const COMMAND_FIELDS = { read: 'operation', write: 'operation', cas: 'operation' } as const;
 
 /** A metric of each server. */
-export const redirects: MetricSpec = {
-  type: 'counter',
-  unit: 'requests',
-  help: 'client requests redirected to another server',
-  better: 'less',
-};
+export const redirects: MetricSpec = counter(
+  'requests',
+  'client requests redirected to another server',
+  'less',
+);
 
 /** A metric of the run. */
-export const commitLatencyMs: MetricSpec = {
-  type: 'histogram',
-  unit: 'ms',
-  help: 'time from a command to its answer, measured at the leader',
-  better: 'less',
-};
+export const commitLatencyMs: MetricSpec = histogram(
+  'ms',
+  'time from a command to its answer, measured at the leader',
+  'less',
+);
 
 /** A metric of the run. */
-export const serverMessages: MetricSpec = {
-  type: 'counter',
-  unit: 'messages',
-  help: 'messages of the protocol that servers have sent to each other',
-  better: 'less',
-};
+export const serverMessages: MetricSpec = counter(
+  'messages',
+  'messages of the protocol that servers have sent to each other',
+  'less',
+);
 
 /** Keeps a command until it is answered. @returns the command with its token */
 export function keepCommand(

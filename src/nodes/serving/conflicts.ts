@@ -1,13 +1,12 @@
 /** Counts the places of a replicated log at which two servers have different entries. Only an observer knows that. */
-import type { Context, MetricSpec } from '../../kernel/contract';
+import { counter, type Context, type MetricSpec } from '../../kernel/index';
 
 /** A metric of the run. */
-export const conflicts: MetricSpec = {
-  type: 'counter',
-  unit: 'entries',
-  help: 'places of the log at which two servers hold different entries that must be equal',
-  better: 'less',
-};
+export const conflicts: MetricSpec = counter(
+  'entries',
+  'places of the log at which two servers hold different entries that must be equal',
+  'less',
+);
 
 type Place = { index: number; scope: number; entry: number | string; isCounted: boolean };
 

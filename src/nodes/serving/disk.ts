@@ -2,9 +2,7 @@
  * A disk with one write at a time. Data that arrive during a write are written together in the next one. While it
  * writes, the node holds back the effects that others could see.
  */
-import type { Context } from '../../kernel/contract';
-import { real } from '../../kernel/params';
-import { US_PER_MS } from '../../kernel/time';
+import { real, US_PER_MS, type Context } from '../../kernel/index';
 
 export const diskParam = real({
   title: 'Disk time',

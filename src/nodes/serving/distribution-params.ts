@@ -1,6 +1,4 @@
-import type { Distribution, DistributionName } from '../../kernel/distributions';
-import { choice, real } from '../../kernel/params';
-import { US_PER_MS } from '../../kernel/time';
+import { choice, real, US_PER_MS, type Distribution, type DistributionName } from '../../kernel/index';
 
 /** Options of a parameter for the shape of a random time. */
 export const distributionOptions = [

@@ -1,6 +1,5 @@
 /** What an observer knows of the elections of a cluster, and the words that all protocols share for it. */
-import type { Context } from '../../kernel/contract';
-import type { SeenWorld } from '../../kernel/kinds';
+import type { Context, SeenWorld } from '../../kernel/index';
 import { counted } from './phrases';
 import type { VoteSeats } from './shown';
 

@@ -1,8 +1,5 @@
 /** What a client of HTTP gives to the view `exchange`: its newest exchanges, examples, and the action that sends. */
-import type { Context, NodeAction } from '../../kernel/contract';
-import type { Messages } from '../../kernel/exchange';
-import type { ParamSpecs } from '../../kernel/params';
-import type { Shared } from '../../kernel/plain';
+import type { Context, Messages, NodeAction, ParamSpecs, Shared } from '../../kernel/index';
 import {
   draftOf,
   formatRequest,

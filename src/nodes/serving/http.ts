@@ -1,6 +1,5 @@
 /** HTTP between nodes: one type of message, whose question is a request and whose answer is a response. */
-import type { Message, Status } from '../../kernel/message';
-import type { Plain } from '../../kernel/plain';
+import type { Message, Plain, Status } from '../../kernel/index';
 import type { HttpRequest, HttpResponse } from '../../patterns/edge/index';
 
 /** A request, and what its connection tells. */

@@ -1,5 +1,5 @@
 /** Names of the node kinds and policies with the types of their state, for other code that reads the nodes. */
-import { kindName, policyName } from '../../kernel/kinds';
+import { kindName, policyName } from '../../kernel/index';
 import type { DatabaseState } from './database/index';
 import type { ServiceState } from './service/state';
 import type { SourceState } from './traffic-source/index';

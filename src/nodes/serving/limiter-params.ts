@@ -1,6 +1,5 @@
 /** Parameters of a rate limiter, for gateways and for the policy for calls. */
-import { choice, int, onOff, type ParamsOf } from '../../kernel/params';
-import { US_PER_MS } from '../../kernel/time';
+import { choice, int, onOff, US_PER_MS, type ParamsOf } from '../../kernel/index';
 import type { LimiterSettings } from '../../patterns/rate-limiting/index';
 
 export const limiterParams = {

@@ -1,4 +1,4 @@
-import type { Context } from '../../kernel/contract';
+import type { Context } from '../../kernel/index';
 
 /** Records that an instance has entered or left a list of this node, for the timeline and the line under the picture. */
 export function noteListing(

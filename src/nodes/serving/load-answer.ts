@@ -1,5 +1,5 @@
 /** The utilisation of servers, computed from their answers to probes. */
-import type { ProbeAnswer, ProbeQuestion, SelfReport } from '../../kernel/probe';
+import type { ProbeAnswer, ProbeQuestion, SelfReport } from '../../kernel/index';
 
 /** What the answers of one server have told of its work. */
 export type Watched = {

@@ -1,12 +1,15 @@
 /** The part of a node that finds the members of a group through a registry: its copy of the list, fetched regularly. */
-import type { Context, Face, MetricSpec } from '../../kernel/contract';
-import type { Ended } from '../../kernel/exchange';
-import type { SeenNode } from '../../kernel/kinds';
-import { isAnswered, type CallEnd, type Timer } from '../../kernel/message';
-import { onOff, real, ref } from '../../kernel/params';
-import { NO_EVENT, type EventHandle } from '../../kernel/queue';
-import type { Answers } from '../../kernel/tells';
-import { US_PER_MS } from '../../kernel/time';
+import { gauge, isAnswered, NO_EVENT, onOff, real, ref, US_PER_MS } from '../../kernel/index';
+import type {
+  Answers,
+  CallEnd,
+  Context,
+  Ended,
+  EventHandle,
+  Face,
+  SeenNode,
+  Timer,
+} from '../../kernel/index';
 import { noteListing } from './listed';
 import type { RegistryMessages } from './messages';
 
@@ -33,14 +36,8 @@ export const lookupParams = {
 };
 
 export const lookupMetrics = {
-  listed: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'instances',
-    help: 'instances in its copy of the list',
-    better: 'neither',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  listed: gauge('instances', 'instances in its copy of the list', 'neither', 'memory'),
+};
 
 type LookupContext = Pick<
   Context<typeof lookupParams, RegistryMessages>,

@@ -1,7 +1,5 @@
 /** The messages that all systems share: requests of clients, answers of databases, and reports of servers. */
-import type { ParamValues } from '../../kernel/params';
-import type { Plain, Shared } from '../../kernel/plain';
-import type { ProbeAnswer, ProbeQuestion } from '../../kernel/probe';
+import type { ParamValues, Plain, ProbeAnswer, ProbeQuestion, Shared } from '../../kernel/index';
 import type { Certificate } from '../../patterns/certificates/index';
 import type { Priority } from '../../patterns/load-shedding/index';
 import type { Lifetime, Numbers } from '../../patterns/pub-sub/index';

@@ -1,6 +1,5 @@
 /** Parts of the sentences that node kinds give to the line under the picture. */
-import type { SeenNode } from '../../kernel/kinds';
-import { US_PER_MS, US_PER_S } from '../../kernel/time';
+import { US_PER_MS, US_PER_S, type SeenNode } from '../../kernel/index';
 
 /** `1 order`, `3 orders`. */
 export function counted(count: number, one: string, many = `${one}s`): string {

@@ -1,9 +1,6 @@
 /** The part of a node that keeps it listed at a registry: it registers, sends heartbeats, and deregisters. */
-import type { Context } from '../../kernel/contract';
-import type { CallEnd, Timer } from '../../kernel/message';
-import { real, ref } from '../../kernel/params';
-import type { EventHandle } from '../../kernel/queue';
-import { US_PER_MS } from '../../kernel/time';
+import { real, ref, US_PER_MS } from '../../kernel/index';
+import type { CallEnd, Context, EventHandle, Timer } from '../../kernel/index';
 import type { RegistryMessages } from './messages';
 
 export const registeringParams = {

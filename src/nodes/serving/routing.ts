@@ -2,9 +2,7 @@
  * Routes: a request names the node that it needs in its body. A request without a route goes by its type. Each node
  * that calls several others can choose by the route.
  */
-import type { CallOptions, Context } from '../../kernel/contract';
-import type { Message, NodeId } from '../../kernel/message';
-import type { Probe } from '../../kernel/probe';
+import type { CallOptions, Context, Message, NodeId, Probe } from '../../kernel/index';
 import { clientFields } from './client-fields';
 
 /** The node out of these that a request needs; empty when it needs none of them. */

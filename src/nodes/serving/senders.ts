@@ -1,5 +1,5 @@
 /** Tells from which source a request comes, where several share a system. */
-import type { SeenNode } from '../../kernel/kinds';
+import type { SeenNode } from '../../kernel/index';
 import { TRAFFIC_SOURCE } from './kinds';
 import type { RequestBody } from './messages';
 import type { SourceContext } from './traffic-source/index';

@@ -1,4 +1,4 @@
-import { int, real } from '../../kernel/params';
+import { int, real } from '../../kernel/index';
 import { cvParam, shapeParam } from './distribution-params';
 
 /** Workers, queue and service time: the parameters of every node that serves requests. */

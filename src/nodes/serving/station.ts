@@ -2,10 +2,8 @@
  * A station: some workers with a bounded queue in front of them. Services, databases and caches use it. It is plain
  * data; its node draws the service times, starts the work and sends the replies.
  */
-import type { Context, Face, MetricSpec, Tone } from '../../kernel/contract';
-import type { Message, Status } from '../../kernel/message';
-import type { Probe, ProbeAnswer } from '../../kernel/probe';
-import type { Harm } from '../../kernel/tells';
+import { gauge } from '../../kernel/index';
+import type { Context, Face, Harm, Message, Probe, ProbeAnswer, Status, Tone } from '../../kernel/index';
 
 /** A request inside a station. */
 export type Job<M extends Message = Message> = {
@@ -29,8 +27,8 @@ export type Station<M extends Message = Message> = {
   worked: { us: number; atUs: number; busy: number };
 };
 
-/** A station whose workers are all idle. */
-export function createStation<M extends Message = Message>(workers: number): Station<M> {
+/** A station whose workers are all idle. A `workerPool` sets their number itself. */
+export function createStation<M extends Message = Message>(workers = 0): Station<M> {
   const station: Station<M> = {
     workers: [],
     idle: [],
@@ -206,15 +204,9 @@ export function probeStation(
 
 /** Gauges of every node that serves with a station. */
 export const stationMetrics = {
-  queueLength: { type: 'gauge', of: 'memory', unit: 'requests', help: 'requests that wait', better: 'less' },
-  busyWorkers: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'workers',
-    help: 'workers that process a request',
-    better: 'neither',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  queueLength: gauge('requests', 'requests that wait', 'less', 'memory'),
+  busyWorkers: gauge('workers', 'workers that process a request', 'neither', 'memory'),
+};
 
 /** The utilisation of the workers. It is shown as a warning while a job waits. */
 export function busyMeter(station: Station, workers: number): Face['meters'][number] {

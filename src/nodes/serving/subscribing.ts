@@ -1,7 +1,5 @@
 /** The part of a node that keeps it subscribed to a broker. */
-import type { CallOptions, Context } from '../../kernel/contract';
-import type { Message } from '../../kernel/message';
-import type { ParamSpecs } from '../../kernel/params';
+import type { CallOptions, Context, Message, ParamSpecs } from '../../kernel/index';
 import type { FeedMessages } from './messages';
 
 /** The kind that copies each message to all subscribers. */

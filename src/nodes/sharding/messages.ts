@@ -1,5 +1,5 @@
 /** Messages between clients, routers, planners and shards. */
-import type { Asked, Between, Ended } from '../../kernel/exchange';
+import type { Asked, Between, Ended } from '../../kernel/index';
 import type { MoveAnswer, MoveAsk, ShardMap } from '../../patterns/sharding/index';
 import type { SparseBody } from '../serving/messages';
 

@@ -1,5 +1,5 @@
 /** How late a post is. */
-import { US_PER_S } from '../../kernel/time';
+import { US_PER_S } from '../../kernel/index';
 
 /** In whole seconds, so that the usual way of a post is no delay. */
 export function secondsBehind(nowUs: number, sinceUs = nowUs): number {

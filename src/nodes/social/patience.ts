@@ -1,5 +1,5 @@
 /** The timeout of all calls in this room. */
-import type { Context } from '../../kernel/contract';
+import type { Context } from '../../kernel/index';
 
 /** Key of the policies. */
 export const PATIENT = 'patient';

@@ -1,6 +1,5 @@
 /** What the line says of the whole feed: while one of its nodes is gone, and after an action of the celebrity. */
-import { diskOf, type SeenNode } from '../../kernel/kinds';
-import type { Absence, Acted, Tells } from '../../kernel/tells';
+import { diskOf, type Absence, type Acted, type SeenNode, type Tells } from '../../kernel/index';
 import { heldUp, writerOf, type Spread } from '../../patterns/feed/backlog';
 import { CELEBRITY } from '../../patterns/feed/follows';
 import { counted, grouped } from '../serving/phrases';

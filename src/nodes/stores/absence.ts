@@ -1,5 +1,5 @@
 /** What stays wrong when a database or a shard is back. */
-import type { Absence } from '../../kernel/tells';
+import type { Absence } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import { TASK_CLIENT } from './kinds';
 

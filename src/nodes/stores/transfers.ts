@@ -1,5 +1,5 @@
 /** The last transfers of each database, as an observer notes them for the picture. */
-import type { Status } from '../../kernel/message';
+import type { Status } from '../../kernel/index';
 
 export type Transfer = {
   readonly $shared: true;

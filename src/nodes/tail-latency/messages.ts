@@ -1,6 +1,5 @@
 /** Messages between clients, fan-outs and leaves. */
-import type { OtherType } from '../../kernel/exchange';
-import type { Message } from '../../kernel/message';
+import type { Message, OtherType } from '../../kernel/index';
 import type { Copy } from '../../patterns/tail-tolerance/index';
 
 /**

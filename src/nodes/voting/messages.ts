@@ -1,5 +1,5 @@
 /** The messages between tallies, their store and the display. Votes travel in the messages of the log. */
-import type { Shared } from '../../kernel/plain';
+import type { Shared } from '../../kernel/index';
 import type { LogMessages } from '../partitioned-log/messages';
 
 export type VotingMessages = LogMessages & {

@@ -1,7 +1,5 @@
 /** What an observer of all nodes knows about a vote: for the view, the line and the promises. */
-import type { Picture } from '../../kernel/contract';
-import { diskOf, stateOf, type SeenNode } from '../../kernel/kinds';
-import type { Absence } from '../../kernel/tells';
+import { diskOf, stateOf, type Absence, type Picture, type SeenNode } from '../../kernel/index';
 import type { PartitionLog } from '../../patterns/partitioned-log/index';
 import { addUp, OPTIONS, type Tally } from '../../patterns/tally/index';
 import { LOG_BROKER } from '../partitioned-log/kinds';

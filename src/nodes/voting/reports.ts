@@ -1,4 +1,4 @@
-import type { Tells } from '../../kernel/tells';
+import type { Tells } from '../../kernel/index';
 import { counted } from '../serving/phrases';
 import type { Report } from './messages';
 

@@ -1,5 +1,5 @@
 /** The attacks, and the counters of their tries. A try ends where a layer stops it, or where it does its harm. */
-import type { Context, MetricSpec } from '../../kernel/contract';
+import { counter, type Context, type MetricSpec } from '../../kernel/index';
 
 export const LAYERS = {
   filter: 'the edge filter',
@@ -20,23 +20,19 @@ export type Attack = (typeof ATTACKS)[number];
 /** Harm that has been done, by attack. */
 export type Harm = Partial<Record<Attack, number>>;
 
-function counter(help: string, better: MetricSpec['better']): MetricSpec {
-  return { type: 'counter', unit: 'tries', help, better };
-}
-
 /** Counters of the whole run. Every kind that can end a try declares them. */
 export const attackMetrics: Readonly<Record<string, MetricSpec>> = {
   ...Object.fromEntries(
     ATTACKS.flatMap((attack) => [
-      [`${attack}.through`, counter('tries of this attack that no layer stopped', 'less')],
-      [`${attack}.stopped`, counter('tries of this attack that a layer stopped', 'more')],
+      [`${attack}.through`, counter('tries', 'tries of this attack that no layer stopped', 'less')],
+      [`${attack}.stopped`, counter('tries', 'tries of this attack that a layer stopped', 'more')],
       ...Object.entries(LAYERS).map(([layer, name]) => [
         `${attack}.${layer}`,
-        counter(`tries of this attack that ${name} stopped`, 'more'),
+        counter('tries', `tries of this attack that ${name} stopped`, 'more'),
       ]),
     ]) as [string, MetricSpec][],
   ),
-  'guessing.right': counter('guesses that were the password', 'less'),
+  'guessing.right': counter('tries', 'guesses that were the password', 'less'),
 };
 
 type Counting = Pick<Context, 'count'>;

@@ -1,6 +1,5 @@
 /** The timeout that all nodes of this room give their calls. */
-import type { Context } from '../../kernel/contract';
-import { real, type NumberSpec } from '../../kernel/params';
+import { real, type Context, type NumberSpec } from '../../kernel/index';
 
 /** The key of the policies. */
 export const CALL = 'call';

@@ -1,5 +1,5 @@
 /** What an observer knows of the recent requests to a shop. */
-import type { Message } from '../../kernel/message';
+import type { Message } from '../../kernel/index';
 import type { HttpResponse } from '../../patterns/edge/index';
 import { httpRequestIn, httpResponseIn } from '../serving/http';
 import type { Watched } from '../serving/insides/contract';

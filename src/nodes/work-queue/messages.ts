@@ -1,6 +1,5 @@
 /** Messages between queues, consumers and ledgers. A queue stores each request of another type as a message. */
-import type { Asked } from '../../kernel/exchange';
-import type { Plain } from '../../kernel/plain';
+import type { Asked, Plain } from '../../kernel/index';
 import type { FeedMessages, FleetMessages } from '../serving/messages';
 
 export type QueueMessages = Pick<FleetMessages, 'depth' | 'retirement'> &

@@ -1,5 +1,5 @@
 /** The messages of a queue, as opened cards show them. */
-import type { Message } from '../../kernel/message';
+import type { Message } from '../../kernel/index';
 import type { Piece } from '../serving/insides/instruments';
 import type { DeliveryBody } from '../serving/messages';
 

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
@@ -7,17 +6,16 @@ import { STAGE } from '../kinds';
 interface Memo {
   /** The highest number of items in a bounded buffer. */
   most: number;
-  broken: string;
 }
 
 /** The promise of a bounded buffer: limited memory. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'bounded-buffer',
   title: 'Buffers stay within their capacity',
   explain:
     'A bounded buffer never holds more items than its capacity. When the capacity is lowered, items that are already there may stay.',
   on: ['deliver', 'work'],
-  init: () => ({ most: 0, broken: '' }),
+  init: () => ({ most: 0 }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const stage = stateOf(node, STAGE);
@@ -28,8 +26,6 @@ export const invariant = defineInvariant<Memo>({
         memo.broken ||= `${node.id} held ${counted(count, 'item')} in ${counted(stage.buffer.limit, 'place')}.`;
       }
     }
-    return memo.broken === '';
   },
-  says: ({ most, broken }) =>
-    broken === '' ? `At most ${counted(most, 'item was', 'items were')} in one bounded buffer.` : broken,
+  holds: ({ most }) => `At most ${counted(most, 'item was', 'items were')} in one bounded buffer.`,
 });

@@ -1,24 +1,17 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import { stateOf } from '../../../kernel/kinds';
+import { definePromise, stateOf, type Sent } from '../../../kernel/index';
+import { isLimited } from '../../../patterns/backpressure/index';
 import { counted } from '../../serving/phrases';
 import { STAGE } from '../kinds';
 import type { StageMessages } from '../messages';
-import { isLimited } from '../../../patterns/backpressure/index';
-
-interface Memo {
-  sent: number;
-  broken: string;
-}
 
 /** Rule 1.1 of Reactive Streams, checked with the subscriber's record of requested items. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ sent: number }>({
   id: 'no-more-than-requested',
   title: 'Never more than requested',
   explain:
     'With credits, a stage never sends more items under a subscription than its downstream stage has requested.',
   on: ['send'],
-  init: () => ({ sent: 0, broken: '' }),
+  init: () => ({ sent: 0 }),
   observe: (memo, { subject }, world) => {
     const { role, type, link, from, to, body } = subject as Sent<StageMessages>;
     if (role !== 'request' || type !== 'item') return;
@@ -31,7 +24,5 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `${from} sent item ${number} to ${to}, which had requested ${known.limit}.`;
     }
   },
-  check: ({ broken }) => broken === '',
-  says: ({ sent, broken }) =>
-    broken === '' ? `${counted(sent, 'item was', 'items were')} sent on request, none without.` : broken,
+  holds: ({ sent }) => `${counted(sent, 'item was', 'items were')} sent on request, none without.`,
 });

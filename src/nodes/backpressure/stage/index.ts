@@ -2,10 +2,8 @@
  * A stage of a pipeline: a buffer, workers, and a policy for a full buffer. It sends finished items to the next
  * stage; the last stage is the sink. Any source or service may send items to a stage.
  */
-import { defineNodeKind, type Face, type MetricSpec } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { CallEnd, Message, Timer, Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, histogram, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Face, Message, Received, Timer, Work } from '../../../kernel/index';
 import { buffered, isLimited } from '../../../patterns/backpressure/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { STAGE } from '../kinds';
@@ -140,20 +138,6 @@ function memoryMeter({ bytes }: StageState, { memoryMb }: StageContext['params']
   };
 }
 
-const counter = (help: string, better: MetricSpec['better'], unit = 'items'): MetricSpec => ({
-  type: 'counter',
-  unit,
-  help,
-  better,
-});
-const gauge = (help: string, better: MetricSpec['better'], unit = 'items'): MetricSpec => ({
-  type: 'gauge',
-  of: 'memory',
-  unit,
-  help,
-  better,
-});
-
 export const kind = defineNodeKind({
   kind: STAGE,
   title: 'Stage',
@@ -161,34 +145,29 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: stageParams,
   metrics: {
-    buffered: gauge('items in the buffer', 'less'),
-    atDoor: gauge('items offered to the stage that wait for a free place', 'less'),
-    promised: gauge('items requested that have not arrived', 'neither'),
-    busyWorkers: gauge('workers that process an item', 'neither', 'workers'),
-    blockedWorkers: gauge('workers that have finished an item and wait to pass it on', 'less', 'workers'),
-    memoryMb: gauge('memory used by the items in the stage', 'less', 'MB'),
-    restarts: counter('times the stage restarted after a crash', 'less', 'restarts'),
-    taken: counter('items accepted', 'more'),
-    worked: counter('items processed', 'more'),
-    finished: counter('items processed by the last stage', 'more'),
-    passedOn: counter('items accepted by the next stage', 'more'),
-    dropped: counter('items dropped because the buffer was full', 'less'),
-    refused: counter('items refused because the buffer was full', 'less'),
-    refusedDownstream: counter('processed items that the next stage refused', 'less'),
-    sentAgain: counter('items sent again because no acknowledgement came', 'less'),
-    requestsSent: counter('requests for more items', 'neither', 'requests'),
-    waitMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time an item waits in the buffer before processing starts',
-      better: 'less',
-    },
-    ageMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from the source to the end of the last stage',
-      better: 'less',
-    },
+    buffered: gauge('items', 'items in the buffer', 'less', 'memory'),
+    atDoor: gauge('items', 'items offered to the stage that wait for a free place', 'less', 'memory'),
+    promised: gauge('items', 'items requested that have not arrived', 'neither', 'memory'),
+    busyWorkers: gauge('workers', 'workers that process an item', 'neither', 'memory'),
+    blockedWorkers: gauge(
+      'workers',
+      'workers that have finished an item and wait to pass it on',
+      'less',
+      'memory',
+    ),
+    memoryMb: gauge('MB', 'memory used by the items in the stage', 'less', 'memory'),
+    restarts: counter('restarts', 'times the stage restarted after a crash', 'less'),
+    taken: counter('items', 'items accepted', 'more'),
+    worked: counter('items', 'items processed', 'more'),
+    finished: counter('items', 'items processed by the last stage', 'more'),
+    passedOn: counter('items', 'items accepted by the next stage', 'more'),
+    dropped: counter('items', 'items dropped because the buffer was full', 'less'),
+    refused: counter('items', 'items refused because the buffer was full', 'less'),
+    refusedDownstream: counter('items', 'processed items that the next stage refused', 'less'),
+    sentAgain: counter('items', 'items sent again because no acknowledgement came', 'less'),
+    requestsSent: counter('requests', 'requests for more items'),
+    waitMs: histogram('ms', 'time an item waits in the buffer before processing starts', 'less'),
+    ageMs: histogram('ms', 'time from the source to the end of the last stage', 'less'),
   },
   boot,
   comesBackAfterUs: ({ startMs }) => startMs * US_PER_MS,

@@ -1,6 +1,5 @@
 /** The inside of a stage: the items in its buffer, and its workers. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { stateOf, type Message } from '../../../kernel/index';
 import { buffered } from '../../../patterns/backpressure/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside, Piece, Said, Wire } from '../../serving/insides/instruments';

@@ -1,6 +1,5 @@
 /** The receiving side of a stage: waiting senders, the buffer, and demand. */
-import type { Told } from '../../../kernel/exchange';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Told } from '../../../kernel/index';
 import {
   askFor,
   buffered,

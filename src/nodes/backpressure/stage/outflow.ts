@@ -2,9 +2,7 @@
  * The sending side of a stage: the items that it may send, those without an answer, and the workers that wait for
  * them.
  */
-import type { Told } from '../../../kernel/exchange';
-import { isClosed, type CallEnd } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isClosed, US_PER_MS, type CallEnd, type Told } from '../../../kernel/index';
 import { heed, isLimited, maySend, nextNumber } from '../../../patterns/backpressure/index';
 import type { Handover, StageMessages } from '../messages';
 import { refill } from './intake';

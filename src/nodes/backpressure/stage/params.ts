@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
 
 const { workers, serviceTimeMs, serviceShape, serviceCv } = stationParams;

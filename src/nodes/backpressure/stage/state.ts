@@ -2,7 +2,7 @@
  * The state of a stage: its buffer, waiting senders, the work of its workers, and the items that are being sent
  * downstream.
  */
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import {
   buffered,
   createBuffer,

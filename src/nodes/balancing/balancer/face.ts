@@ -1,7 +1,5 @@
 /** The display of a balancer and its servers. */
-import type { Face, MachineView } from '../../../kernel/contract';
-import type { SeenNode } from '../../../kernel/kinds';
-import type { Plain } from '../../../kernel/plain';
+import type { Face, MachineView, Plain, SeenNode } from '../../../kernel/index';
 import { healthChart } from '../../../patterns/health/index';
 import { inspectLookup, lookupChip } from '../../serving/looking-up';
 import { usableCount, type BalancerContext, type Fleet } from './fleet';

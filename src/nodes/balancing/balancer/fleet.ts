@@ -1,7 +1,5 @@
 /** The servers of a balancer: its knowledge about each of them, which it keeps while members join and leave. */
-import type { Context, ModeChange } from '../../../kernel/contract';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { NO_EVENT, US_PER_MS, type Context, type EventHandle, type ModeChange } from '../../../kernel/index';
 import type { Candidate } from '../../../patterns/balancing/index';
 import {
   checkTime,
@@ -19,8 +17,8 @@ import { meanUtilisation, type Watched } from '../../serving/load-answer';
 import type { Lookup } from '../../serving/looking-up';
 import type { LoadAnswer } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
-import { nothingInFlight, writeOff, type InFlight } from './in-flight';
 import type { BalancerMessages } from '../messages';
+import { nothingInFlight, writeOff, type InFlight } from './in-flight';
 import type { balancerParams } from './params';
 
 export type BalancerContext = Context<typeof balancerParams, BalancerMessages>;

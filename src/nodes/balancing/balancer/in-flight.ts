@@ -2,8 +2,7 @@
  * Requests in flight at the servers. A request counts from its sending to its end, whatever happens to the server.
  * Without a timeout, a lost request never ends. It is written off, or its server would seem busy for ever.
  */
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { US_PER_MS, US_PER_S, type Message } from '../../../kernel/index';
 import type { BreakerPolicyState } from '../../serving/policies/circuit-breaker/index';
 import type { BalancerContext, Fleet } from './fleet';
 

@@ -1,11 +1,8 @@
 /**
  * A load balancer: sends each request to one of its servers, by a strategy, and avoids servers that are not healthy.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { isGood, type CallEnd, type Timer } from '../../../kernel/message';
-import type { Probe } from '../../../kernel/probe';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isGood, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Probe, Received, Timer } from '../../../kernel/index';
 import { createBalancer, observe, pick, type BalancerState } from '../../../patterns/balancing/index';
 import { getsRequests, requestEnded } from '../../../patterns/health/index';
 import { LOOKING_UP } from '../../serving/step-words';
@@ -13,7 +10,6 @@ import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { BALANCER } from '../kinds';
 import { clientFields } from '../../serving/client-fields';
 import {
   followRegistry,
@@ -24,6 +20,7 @@ import {
   staleCopy,
 } from '../../serving/looking-up';
 import { forward } from '../../serving/routing';
+import { BALANCER } from '../kinds';
 import type { BalancingMessages } from '../messages';
 import { takeEndpoints } from './endpoints';
 import { face, inspect, machinesOf } from './face';

@@ -1,5 +1,5 @@
 /** The inside of a balancer: the share of the last requests that each server got, and why it stands out. */
-import type { SeenNode } from '../../../kernel/kinds';
+import type { SeenNode } from '../../../kernel/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';
 import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';

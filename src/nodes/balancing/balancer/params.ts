@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { lookupParams } from '../../serving/looking-up';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyParams } from '../../serving/policies/flatten';

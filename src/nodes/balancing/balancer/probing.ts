@@ -1,8 +1,5 @@
 /** Probes: their times, and the handling of their results. */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood } from '../../../kernel/message';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, isGood, NO_EVENT, US_PER_MS, type Ended } from '../../../kernel/index';
 import { drain, probeEnded, undrain } from '../../../patterns/health/index';
 import { noteAnswer, WITH_REPORT } from '../../serving/load-answer';
 import type { BalancingMessages } from '../messages';

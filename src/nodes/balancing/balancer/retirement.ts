@@ -2,8 +2,7 @@
  * Servers that are about to be removed. They get no new requests. When a server has no requests left, the node that
  * asked for the removal gets an answer.
  */
-import type { Asked } from '../../../kernel/exchange';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Asked } from '../../../kernel/index';
 import { drain, undrain } from '../../../patterns/health/index';
 import type { BalancingMessages } from '../messages';
 import { noteHealth, rulesOf, type BalancerContext, type Fleet } from './fleet';

@@ -2,7 +2,7 @@
  * The balancer's own queue. When the number of requests per server is limited, the other requests wait here for the
  * first free server.
  */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import type { BalancerContext, Fleet } from './fleet';
 
 /** A request that is sent to a server or waits for one. */

@@ -1,24 +1,17 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message } from '../../../kernel/index';
 import { getsRequests } from '../../../patterns/health/index';
 import { counted } from '../../serving/phrases';
-import { dispatcherOf } from './support/fleet';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  sent: number;
-  broken: string;
-  trail: Trail;
-}
+import { dispatcherOf } from './support/fleet';
 
 /** A balancer's promise: a removed server gets no requests until it returns. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ sent: number; trail: Trail }>({
   id: 'no-request-to-removed',
   title: 'No request to a removed server',
   explain:
     'A server that the balancer has taken out gets no request until it is let in again. The exception: when too few servers are left, requests go to all of them.',
   on: ['send', 'mode'],
-  init: () => ({ sent: 0, broken: '', trail: createTrail() }),
+  init: () => ({ sent: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'mode') {
       mark(memo.trail, world, (entry.subject as { machine: string }).machine);
@@ -33,8 +26,6 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `${message.from} sent a request to ${message.to}, which it held for ${health.mode}.`;
     blame(memo.trail, world, message.to);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ sent, broken }) =>
-    broken === '' ? `${counted(sent, 'request')} went to servers believed well.` : broken,
+  holds: ({ sent }) => `${counted(sent, 'request')} went to servers believed well.`,
 });

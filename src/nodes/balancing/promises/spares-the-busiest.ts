@@ -1,21 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { dispatcherOf, standingOf } from './support/fleet';
 
-interface Memo {
-  picks: number;
-  broken: string;
-}
-
 /** The promise of two different draws. Two draws that may select the same server break it. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ picks: number }>({
   id: 'spares-the-busiest',
   title: 'Two choices avoid the busiest server',
   explain:
     'With the power of two choices, no request goes to a server that is busier than all others. The other strategies do not promise this.',
   on: ['send'],
-  init: () => ({ picks: 0, broken: '' }),
+  init: () => ({ picks: 0 }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     const dispatcher = dispatcherOf(world, message);
@@ -30,8 +24,7 @@ export const invariant = defineInvariant<Memo>({
     if (others.some((other) => other.load >= load)) return;
     memo.broken ||= `${message.to} got a request although it had ${load}, more than any other server.`;
   },
-  check: ({ broken }) => broken === '',
-  says: ({ picks, broken }) => (broken === '' ? saysOf(picks) : broken),
+  holds: ({ picks }) => saysOf(picks),
 });
 
 function saysOf(picks: number): string {

@@ -1,22 +1,20 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
-import { dispatcherOf, standingOf } from './support/fleet';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import { dispatcherOf, standingOf } from './support/fleet';
 
 interface Memo {
   /** The last server of each client, and the time, while the strategy ties clients to servers. */
   servedBy: Map<number, string>;
   servedAtUs: Map<number, number>;
   strategy: string;
-  broken: string;
   trail: Trail;
 }
 
 const PROMISES: readonly string[] = ['ipHash', 'moduloHash'];
 
 /** The promise of IP hashing. A plain modulo breaks it when a server leaves. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'sticky-clients',
   title: 'A client stays on its server',
   explain:
@@ -26,7 +24,6 @@ export const invariant = defineInvariant<Memo>({
     servedBy: new Map(),
     servedAtUs: new Map(),
     strategy: '',
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -52,9 +49,8 @@ export const invariant = defineInvariant<Memo>({
       blameTimes(memo.trail, lastUs);
     }
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ broken, servedBy }) => (broken === '' ? saysOf(servedBy.size) : broken),
+  holds: ({ servedBy }) => saysOf(servedBy.size),
 });
 
 function saysOf(clients: number): string {

@@ -2,8 +2,7 @@
  * An application that reads and writes through a cache and a database, by one of the caching strategies. Each step of
  * the strategy is a call.
  */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import type { Timer } from '../../../kernel/message';
+import { counter, defineNodeKind, gauge, histogram, type Face, type Timer } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { APPLICATION } from '../kinds';
@@ -84,31 +83,10 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: applicationParams,
   metrics: {
-    readTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from the request of a read to its answer, good or bad',
-      better: 'less',
-    },
-    writeTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from the request of a write to its answer, good or bad',
-      better: 'less',
-    },
-    needlessLoads: {
-      type: 'counter',
-      unit: 'loads',
-      help: 'loads of a key that this or another server was already loading',
-      better: 'less',
-    },
-    inProgress: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests in progress',
-      better: 'less',
-    },
+    readTimeMs: histogram('ms', 'time from the request of a read to its answer, good or bad', 'less'),
+    writeTimeMs: histogram('ms', 'time from the request of a write to its answer, good or bad', 'less'),
+    needlessLoads: counter('loads', 'loads of a key that this or another server was already loading', 'less'),
+    inProgress: gauge('requests', 'requests in progress', 'less', 'memory'),
   },
   boot,
   onMessage: begin,

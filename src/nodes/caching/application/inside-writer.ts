@@ -1,6 +1,5 @@
 /** The phone of somebody who writes: what was confirmed to them, what has become of it, and the write that they wait for. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { stateOf, type Message } from '../../../kernel/index';
 import { unflushed } from '../../../patterns/caching-strategies/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Seen } from '../../serving/insides/contract';

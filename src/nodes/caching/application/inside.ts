@@ -1,11 +1,11 @@
 /** The inside of an application: the readers that load a key, and those that wait for them. */
+import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import type { Screen } from '../../serving/insides/screen';
 import { keyWord, type Slot, type Slots } from '../../serving/insides/slots';
 import { TRAFFIC_SOURCE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
-import { STRATEGIES } from '../../../patterns/caching-strategies/index';
 import { reader as readerOf } from '../../serving/traffic-source/inside-reader';
 import { APPLICATION } from '../kinds';
 import { lostLoads } from '../lost-loads';

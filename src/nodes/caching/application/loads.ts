@@ -1,5 +1,5 @@
 /** Counts the loads of a key that begin while another one is in progress. */
-import { stateOf } from '../../../kernel/kinds';
+import { stateOf } from '../../../kernel/index';
 import { APPLICATION } from '../kinds';
 import type { ApplicationContext, ApplicationState } from './state';
 

@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { STRATEGIES, type CachingStrategy } from '../../../patterns/caching-strategies/index';
 
 const strategyOptions = Object.entries(STRATEGIES).map(([value, { title, help }]) => ({

@@ -1,6 +1,5 @@
 /** The state of an application: its tasks, and the requests that wait for them. */
-import type { Context } from '../../../kernel/contract';
-import type { Status } from '../../../kernel/message';
+import type { Context, Status } from '../../../kernel/index';
 import type { Flights } from '../../../patterns/cache-refresh/index';
 import type { CachingStrategy, Step } from '../../../patterns/caching-strategies/index';
 import type { CacheMessages, ClientRequest } from '../messages';

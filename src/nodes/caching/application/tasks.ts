@@ -1,7 +1,6 @@
 /** The steps of each task, by the recipe of its strategy. */
-import type { Ended, Question, Questions, Received } from '../../../kernel/exchange';
-import { isGood } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Question, Questions, Received } from '../../../kernel/index';
 import { board, land } from '../../../patterns/cache-refresh/index';
 import {
   nextStep,

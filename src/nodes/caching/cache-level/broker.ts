@@ -1,7 +1,5 @@
 /** A level whose topic is a broker: it publishes the keys that it writes, and subscribes to those of others. */
-import type { Context } from '../../../kernel/contract';
-import { isGood, type CallEnd, type Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type CallEnd, type Context, type Message } from '../../../kernel/index';
 import type { CacheKey } from '../../../patterns/cache/index';
 import type { FeedMessages } from '../../serving/messages';
 import { keepSubscribed, SUBSCRIBER_EVERY_MS, TOPIC } from '../../serving/subscribing';

@@ -2,10 +2,8 @@
  * One of several caches between clients and a database. It answers reads from its copies, and asks the next level for
  * keys that it does not have. It forwards writes. A crash deletes all copies.
  */
-import { defineNodeKind, type Face, type Tone } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
+import type { Face, Received, Tone, Work } from '../../../kernel/index';
 import { createLevel, forgetAll, resizeLevel } from '../../../patterns/cache-levels/index';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -98,32 +96,12 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: cacheLevelParams,
   metrics: {
-    lookups: { type: 'counter', unit: 'reads', help: 'reads that arrived at this level', better: 'neither' },
-    hits: {
-      type: 'counter',
-      unit: 'reads',
-      help: 'reads answered from a copy at this level',
-      better: 'more',
-    },
-    evictions: {
-      type: 'counter',
-      unit: 'entries',
-      help: 'copies evicted because the level was full',
-      better: 'less',
-    },
-    newsHeard: {
-      type: 'counter',
-      unit: 'writes',
-      help: 'writes by other nodes that this level was told about',
-      better: 'neither',
-    },
-    invalidated: {
-      type: 'counter',
-      unit: 'entries',
-      help: 'copies deleted because another node wrote the key',
-      better: 'neither',
-    },
-    entries: { type: 'gauge', of: 'memory', unit: 'entries', help: 'copies stored', better: 'neither' },
+    lookups: counter('reads', 'reads that arrived at this level'),
+    hits: counter('reads', 'reads answered from a copy at this level', 'more'),
+    evictions: counter('entries', 'copies evicted because the level was full', 'less'),
+    newsHeard: counter('writes', 'writes by other nodes that this level was told about'),
+    invalidated: counter('entries', 'copies deleted because another node wrote the key'),
+    entries: gauge('entries', 'copies stored', 'neither', 'memory'),
   },
   boot,
   onMessage,

@@ -1,6 +1,5 @@
 /** The inside of a cache level: its copies beside the truth, and its part of the funnel that the levels make. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { stateOf, type Message } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';

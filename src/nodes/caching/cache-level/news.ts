@@ -1,5 +1,5 @@
 /** News of writes: a level tells other levels about its writes, and updates or deletes its copies after their writes. */
-import type { Told } from '../../../kernel/exchange';
+import type { Told } from '../../../kernel/index';
 import { forget, outdate, type Leaver } from '../../../patterns/cache-levels/index';
 import type { LevelMessages } from '../messages';
 import { acknowledge, hasBroker, isFromBroker, publish } from './broker';

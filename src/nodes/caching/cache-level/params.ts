@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { cacheParams } from '../cache/params';
 
 const { capacity, policy, ttlMs, ttlMode, lookupTimeMs } = cacheParams;

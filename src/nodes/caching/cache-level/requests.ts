@@ -1,6 +1,5 @@
 /** Requests on their way down the levels, and answers on their way up. */
-import type { Ended, Told } from '../../../kernel/exchange';
-import { isGood, type Status } from '../../../kernel/message';
+import { isGood, type Ended, type Status, type Told } from '../../../kernel/index';
 import { forget, handOver, look, type Copy } from '../../../patterns/cache-levels/index';
 import { clientFields } from '../../serving/client-fields';
 import type { LevelBody, LevelMessages, LevelRequest } from '../messages';

@@ -1,6 +1,5 @@
 /** The state of a cache level, and functions that several of its files use. */
-import type { Context } from '../../../kernel/contract';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Context } from '../../../kernel/index';
 import type { CacheKey } from '../../../patterns/cache/index';
 import { keep, type Leaver, type Level } from '../../../patterns/cache-levels/index';
 import type { LevelBody, LevelMessages } from '../messages';

@@ -1,7 +1,5 @@
 /** The card of a cache, and its entries in the inspector. */
-import type { Face, Tone } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
-import type { ParamsOf } from '../../../kernel/params';
+import type { Face, ParamsOf, Plain, Tone } from '../../../kernel/index';
 import { entriesOf, sizeOf } from '../../../patterns/cache/index';
 import { dirtyCount, unflushed } from '../../../patterns/caching-strategies/index';
 import { waitingCount } from '../../serving/station';

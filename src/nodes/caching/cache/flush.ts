@@ -1,7 +1,5 @@
 /** Write-behind: the cache sends buffered writes to the database in batches, at a fixed interval. */
-import { isGood, type CallEnd, type Timer } from '../../../kernel/message';
-import type { EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type CallEnd, type EventHandle, type Timer } from '../../../kernel/index';
 import { confirmBatch, requeueBatch, takeBatch } from '../../../patterns/caching-strategies/index';
 import { counted } from '../../serving/phrases';
 import { DATABASE, type CacheContext, type CacheNodeState } from './state';

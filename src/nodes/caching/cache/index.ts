@@ -2,10 +2,7 @@
  * A cache node: an in-memory cache that can read from a database and write to it. A crash deletes all entries, and the
  * acknowledged writes that are not flushed yet.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, US_PER_MS, type Ended, type Work } from '../../../kernel/index';
 import { clear, createCache, resize, sizeOf } from '../../../patterns/cache/index';
 import { createRefresh } from '../../../patterns/cache-refresh/index';
 import { createWriteBuffer, dirtyCount } from '../../../patterns/caching-strategies/index';

@@ -1,8 +1,5 @@
 /** The inside of a cache: its copies, and after a crash the writes that it has lost. */
-import { stateOf, type SeenNode } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import type { ParamsOf } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { stateOf, US_PER_MS, type Message, type ParamsOf, type SeenNode } from '../../../kernel/index';
 import { peek, sizeOf } from '../../../patterns/cache/index';
 import { factsOf } from '../../../patterns/cache-refresh/index';
 import {
@@ -26,8 +23,16 @@ import {
 } from '../../serving/insides/slots';
 import type { Slot, Slots } from '../../serving/insides/slots';
 import { counted, lasting } from '../../serving/phrases';
-import { copySlot, databaseOf, hasValues, KEYS_SHOWN, LONG_LIFE_US, MOST_KEYS } from '../copies';
-import { slowWrites, usersOf } from '../copies';
+import {
+  copySlot,
+  databaseOf,
+  hasValues,
+  KEYS_SHOWN,
+  LONG_LIFE_US,
+  MOST_KEYS,
+  slowWrites,
+  usersOf,
+} from '../copies';
 import { APPLICATION, CACHE } from '../kinds';
 import { evictionOptions } from './eviction-options';
 import { lockOf } from './lock';

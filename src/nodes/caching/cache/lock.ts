@@ -1,5 +1,5 @@
 /** The place of the lock in a cache, with a dot for each reader that waits for the load of another. */
-import { stateOf } from '../../../kernel/kinds';
+import { stateOf } from '../../../kernel/index';
 import type { Watched } from '../../serving/insides/contract';
 import type { Slot } from '../../serving/insides/slots';
 import { LOADING } from '../application/params';

@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { evictionOptions } from './eviction-options';
 import { refreshParams } from './refresh-params';
 

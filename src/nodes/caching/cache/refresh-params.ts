@@ -1,4 +1,4 @@
-import { onOff, real } from '../../../kernel/params';
+import { onOff, real } from '../../../kernel/index';
 
 /** Protection of the database when a copy expires and many requests miss it. */
 export const refreshParams = {

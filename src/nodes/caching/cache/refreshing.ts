@@ -1,5 +1,5 @@
 /** Fresh copies in a cache node: how long each copy lives, and which node loads it again. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { expireBy, peek } from '../../../patterns/cache/index';
 import {
   factsOf,

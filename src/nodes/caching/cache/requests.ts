@@ -1,7 +1,6 @@
 /** The requests that a cache serves, and the answers of its database. */
-import type { Asked, Ended, Questions } from '../../../kernel/exchange';
-import { isAnswered, isGood, type CallEnd } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, CallEnd, Ended, Questions } from '../../../kernel/index';
 import { lease, peek, remove, store, type CacheKey, type StoreResult } from '../../../patterns/cache/index';
 import { board, land, lock, unlock } from '../../../patterns/cache-refresh/index';
 import {

@@ -1,7 +1,5 @@
 /** A small cache with all its places, in the order of eviction. */
-import type { ParamsOf } from '../../../kernel/params';
-import type { Message } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Message, type ParamsOf } from '../../../kernel/index';
 import { entriesOf, usesOf, type EvictionPolicy } from '../../../patterns/cache/index';
 import { clientFields } from '../../serving/client-fields';
 import type { Seen } from '../../serving/insides/contract';

@@ -1,7 +1,5 @@
 /** The state of a cache node, and functions that several of its files use. */
-import type { Context } from '../../../kernel/contract';
-import type { EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Context, type EventHandle } from '../../../kernel/index';
 import {
   lookup,
   sizeOf,

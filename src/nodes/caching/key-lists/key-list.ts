@@ -1,9 +1,8 @@
 /** Lists of keys for a race of evictions: pasted or dropped by the user, or drawn at random. */
-import { sampleZipf, zipfTable } from '../../../kernel/distributions';
-import type { DrawnStream, KeyColumns } from '../shown';
-import { createStreams, streamOffset } from '../../../kernel/random';
+import { createStreams, sampleZipf, streamOffset, zipfTable } from '../../../kernel/index';
 import { createKeyReader, nextKey } from '../../../patterns/key-order/index';
 import { readText } from '../../../patterns/reading/text';
+import type { DrawnStream, KeyColumns } from '../shown';
 import type { Form, Row } from './form';
 import { EVERY_CELL, findKeys, WHOLE_LINE, type Found } from './key-columns';
 import { formOf, isMark } from './key-rows';

@@ -1,8 +1,8 @@
 /** A race on a list of keys, as a task of the view of races. */
+import type { Task } from '../../../kernel/index';
 import type { KeyRace as KeyRaceSteps } from '../shown';
 import { drawKeyList, readKeyFile, readKeyList } from './key-list';
 import { KeyRace } from './key-race';
-import type { Task } from '../../../kernel/tasks';
 
 /** Defaults: room for this share of the keys, and a TTL of this many reads per place. */
 const ROOM_RATIO = 0.1;

@@ -2,8 +2,7 @@
  * Runs several evictions on a whole list of keys. All future reads are known, so the optimum is Belady's. The
  * evictions run one after the other in short parts, so that the user can cancel the race at any time.
  */
-import type { RacedRow, RacePicture, RaceResult, RaceRules } from '../shown';
-import { createStreams, nextUniform, streamOffset } from '../../../kernel/random';
+import { createStreams, nextUniform, streamOffset } from '../../../kernel/index';
 import {
   createRace,
   nextReads,
@@ -13,6 +12,7 @@ import {
   type Race,
   type Runner,
 } from '../../../patterns/cache/index';
+import type { RacedRow, RacePicture, RaceResult, RaceRules } from '../shown';
 import { drawRace, RUNNERS } from '../shadow-caches/view';
 import type { KeyList } from './key-list';
 

@@ -1,5 +1,5 @@
 /** Numbers the keys of a list in the order of their first read, and notes the lines without a key. */
-import { createStreams, nextUniform, streamOffset } from '../../../kernel/random';
+import { createStreams, nextUniform, streamOffset } from '../../../kernel/index';
 
 /** Reads beyond this number are left out. */
 export const MOST_READS = 1_000_000;

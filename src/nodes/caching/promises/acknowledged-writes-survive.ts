@@ -1,9 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { defineInvariant, type Message, type SeenWorld } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { clientAnswer, isBuffered, isWritten, writesUnderWay, type ClientAnswer } from './support/storage';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { clientAnswer, isBuffered, isWritten, writesUnderWay, type ClientAnswer } from './support/storage';
 
 interface Memo {
   acknowledged: number;

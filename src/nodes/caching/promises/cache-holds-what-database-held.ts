@@ -1,9 +1,6 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import type { TraceEntry } from '../../../kernel/trace';
-import { isGood } from '../../../kernel/message';
-import { isCached, tableOf, writesOf, writesUnderWay, type StoreMessage } from './support/storage';
+import { definePromise, isGood, type SeenWorld, type TraceEntry } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { isCached, tableOf, writesOf, writesUnderWay, type StoreMessage } from './support/storage';
 
 interface Memo {
   failed: number;
@@ -16,7 +13,7 @@ interface Memo {
 }
 
 /** The promise breaks when an application writes to the cache and the database at the same time. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'cache-holds-what-database-held',
   title: 'Cached values come from the database',
   explain:
@@ -26,7 +23,6 @@ export const invariant = defineInvariant<Memo>({
     failed: 0,
     asked: new Map<number, number>(),
     never: new Map<number, number>(),
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -40,11 +36,9 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, value);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ failed, broken }) =>
-    broken === '' ? `Writes that came to no database: ${failed}. No cache serves one of them.` : broken,
+  holds: ({ failed }) => `Writes that came to no database: ${failed}. No cache serves one of them.`,
 });
 
 /** Notes a write that a database is asked for, or has finished. @returns whether the message was about such a write */

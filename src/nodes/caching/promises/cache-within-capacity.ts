@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode } from '../../../kernel/kinds';
+import { changedNodes, definePromise, type SeenNode } from '../../../kernel/index';
 import { sizeOf } from '../../../patterns/cache/index';
 import { counted } from '../../serving/phrases';
 import { racedAt } from './support/shadows';
@@ -8,17 +7,16 @@ import { cacheOf } from './support/storage';
 interface Memo {
   /** The largest number of entries in one cache so far. */
   most: number;
-  broken: string;
 }
 
 /** The capacity limits the memory of a cache. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'cache-within-capacity',
   title: 'Caches stay within their capacity',
   explain:
     'A cache never holds more entries than its capacity: an old entry is evicted before a new one is stored.',
   on: ['deliver', 'work'],
-  init: () => ({ most: 0, broken: '' }),
+  init: () => ({ most: 0 }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       for (const { name, size, capacity } of cachesAt(node)) {
@@ -27,10 +25,8 @@ export const invariant = defineInvariant<Memo>({
           memo.broken ||= `${name} held ${counted(size, 'entry', 'entries')} and may hold ${capacity}.`;
       }
     }
-    return memo.broken === '';
   },
-  says: ({ most, broken }) =>
-    broken === '' ? `At most ${counted(most, 'entry was', 'entries were')} in one cache.` : broken,
+  holds: ({ most }) => `At most ${counted(most, 'entry was', 'entries were')} in one cache.`,
 });
 
 /** All caches of a node: its own cache, or its shadow caches. */

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, definePromise } from '../../../kernel/index';
 import type { Race } from '../../../patterns/cache/index';
 import { counted } from '../../serving/phrases';
 import { racedAt } from './support/shadows';
@@ -14,22 +13,20 @@ interface Memo {
 }
 
 /** A shadow cache that counts wrongly has hits on keys that it does not store. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'hits-were-stored',
   title: 'Only stored keys are hits',
   explain:
     'A read is a hit only when the key was stored in that cache before and has not been evicted since.',
   on: ['deliver'],
-  init: () => ({ reads: 0, hits: 0, stored: new Map<string, Set<number | string>>(), broken: '' }),
+  init: () => ({ reads: 0, hits: 0, stored: new Map<string, Set<number | string>>() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const raced = racedAt(node);
       if (raced !== null && raced.race.reads !== memo.reads) follow(memo, raced.race, raced.key);
     }
-    return memo.broken === '';
   },
-  says: ({ hits, broken }) =>
-    broken === '' ? `${counted(hits, 'hit')}, each on a key that was there.` : broken,
+  holds: ({ hits }) => `${counted(hits, 'hit')}, each on a key that was there.`,
 });
 
 /** Checks the newest read. */

@@ -1,10 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineInvariant, US_PER_MS, type SeenWorld } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { CACHE } from '../kinds';
 import { readOfDatabase, tableOf, writesOf, type StoreMessage } from './support/storage';
-import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** The number of answers that a key does not exist. */

@@ -1,13 +1,10 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Sent } from '../../../kernel/exchange';
-import type { SeenNode } from '../../../kernel/kinds';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { definePromise, US_PER_MS, US_PER_S, type SeenNode, type Sent } from '../../../kernel/index';
 import { peek } from '../../../patterns/cache/index';
 import type { Keyed } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import type { CacheMessages } from '../messages';
 import { cacheOf } from './support/storage';
-import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 /** The largest age of copies in a cache, before and after a change of the parameters. */
 interface Limit {
@@ -43,12 +40,12 @@ function oldestAllowed({ limits }: Memo, node: SeenNode, nowUs: number): number 
 }
 
 /** The time to live and the grace period limit the age of a copy. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-copy-beyond-grace',
   title: 'No copy is served beyond its grace period',
   explain: 'The cache serves no entry that is older than its time to live and the grace period together.',
   on: ['send'],
-  init: () => ({ served: 0, limits: new Map<number, Limit>(), broken: '', trail: createTrail() }),
+  init: () => ({ served: 0, limits: new Map<number, Limit>(), trail: createTrail() }),
   observe: (memo, { subject, atUs }, world) => {
     const message = subject as Sent<CacheMessages>;
     if (message.role !== 'reply') return;
@@ -73,8 +70,6 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `Key ${key} was served when its copy was ${age} s old; ${allowed} s are allowed.`;
     blameTimes(memo.trail, entry.storedAtUs);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ served, broken }) =>
-    broken === '' ? `${counted(served, 'copy was', 'copies were')} served, none of them too old.` : broken,
+  holds: ({ served }) => `${counted(served, 'copy was', 'copies were')} served, none of them too old.`,
 });

@@ -1,17 +1,13 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Sent } from '../../../kernel/exchange';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { definePromise, US_PER_MS, US_PER_S, type SeenWorld, type Sent } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { CACHE_LEVEL } from '../kinds';
 import type { LevelMessages } from '../messages';
-import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   answers: number;
   /** The longest time to live that any level has had so far. */
   allowedUs: number;
-  broken: string;
   trail: Trail;
 }
 
@@ -26,13 +22,13 @@ function longestTtlUs({ nodes }: SeenWorld): number {
 }
 
 /** Times to live limit the age of an answer, also when it has passed several caches. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-copy-too-old',
   title: 'No copy outlives its time to live',
   explain:
     'No cache answers a read with a value that left the database longer ago than the longest time to live of all levels.',
   on: ['send'],
-  init: () => ({ answers: 0, allowedUs: 0, broken: '', trail: createTrail() }),
+  init: () => ({ answers: 0, allowedUs: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Sent<LevelMessages>;
     if (message.role !== 'reply' || message.type !== 'read' || message.body === null) return;
@@ -47,8 +43,6 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `${message.from} answered with a copy ${(ageUs / US_PER_S).toFixed(1)} s old; ${(memo.allowedUs / US_PER_S).toFixed(0)} s are allowed.`;
     blameTimes(memo.trail, leftAtUs);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ answers, broken }) =>
-    broken === '' ? `${counted(answers, 'answer was', 'answers were')} young enough.` : broken,
+  holds: ({ answers }) => `${counted(answers, 'answer was', 'answers were')} young enough.`,
 });

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { LostMessage } from '../../../kernel/message';
+import { defineInvariant, type LostMessage } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { clientAnswer } from './support/storage';
 

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, definePromise } from '../../../kernel/index';
 import { createHindsight, lookBack, resizeHindsight, type Hindsight } from '../../../patterns/cache/index';
 import { counted } from '../../serving/phrases';
 import { racedAt, type Raced } from './support/shadows';
@@ -13,24 +12,21 @@ interface Memo {
 }
 
 /** A policy with more hits than the optimum counts its hits wrongly. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'optimum-unbeaten',
   title: 'No policy beats the optimum',
   explain:
     'No eviction policy has more hits than a cache of the same size that knows all reads in advance. A policy that seems to have more counts wrongly.',
   on: ['deliver'],
-  init: () => ({ possible: null, best: 0, broken: '' }),
+  init: () => ({ possible: null, best: 0 }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const raced = racedAt(node);
       if (raced !== null && raced.race.reads !== memo.possible?.reads) follow(memo, raced);
     }
-    return memo.broken === '';
   },
-  says: ({ possible, best, broken }) =>
-    broken === ''
-      ? `Of ${counted(possible?.reads ?? 0, 'read')} ${possible?.hits ?? 0} could have hit; the best had ${best}.`
-      : broken,
+  holds: ({ possible, best }) =>
+    `Of ${counted(possible?.reads ?? 0, 'read')} ${possible?.hits ?? 0} could have hit; the best had ${best}.`,
 });
 
 /** Checks the newest read. */

@@ -2,15 +2,8 @@
  * Shadow caches: a cache tells them which keys it looks up, and they run every eviction policy on the same reads. They
  * store keys without values, and answer no requests.
  */
-import {
-  defineNodeKind,
-  type Context,
-  type Face,
-  type MetricSpec,
-  type Picture,
-} from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
+import type { Context, Face, MetricSpec, Picture, Received } from '../../../kernel/index';
 import {
   createRace,
   doubtProphecies,
@@ -116,14 +109,8 @@ function face({ race }: ShadowState): Face {
 }
 
 const hitMetrics = RACE_POLICIES.flatMap((policy): [string, MetricSpec][] => [
-  [
-    hitsOf(policy),
-    { type: 'counter', unit: 'reads', help: `reads that hit with ${titleOf(policy)}`, better: 'more' },
-  ],
-  [
-    ratioOf(policy),
-    { type: 'gauge', unit: '%', help: `recent reads that hit with ${titleOf(policy)}`, better: 'more' },
-  ],
+  [hitsOf(policy), counter('reads', `reads that hit with ${titleOf(policy)}`, 'more')],
+  [ratioOf(policy), gauge('%', `recent reads that hit with ${titleOf(policy)}`, 'more')],
 ]);
 
 export const picture: Picture<RaceShown, ShadowState> = {
@@ -146,7 +133,7 @@ export const kind = defineNodeKind({
   glyph: 'cache',
   params: shadowParams,
   metrics: {
-    reads: { type: 'counter', unit: 'reads', help: 'reads reported to this node', better: 'neither' },
+    reads: counter('reads', 'reads reported to this node'),
     ...Object.fromEntries(hitMetrics),
   },
   boot,

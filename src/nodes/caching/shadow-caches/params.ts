@@ -1,4 +1,4 @@
-import { choice, real } from '../../../kernel/params';
+import { choice, real } from '../../../kernel/index';
 
 export const shadowParams = {
   ttlMs: real({

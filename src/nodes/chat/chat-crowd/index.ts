@@ -2,10 +2,16 @@
  * Many clients that only hold a connection. Each draws its own wait before it connects again. Those whose waits end
  * in the same 100 ms travel as one message.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, isClosed, type Timer } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  isAnswered,
+  isClosed,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
+import type { Context, Ended, Face, Received, Timer } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { CHAT_CROWD } from '../kinds';
@@ -175,33 +181,12 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: crowdParams,
   metrics: {
-    offline: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'clients',
-      help: 'clients without a connection',
-      better: 'less',
-    },
-    cutOff: {
-      type: 'counter',
-      unit: 'clients',
-      help: 'connections that ended without a word',
-      better: 'less',
-    },
+    offline: gauge('clients', 'clients without a connection', 'less', 'knowledge'),
+    cutOff: counter('clients', 'connections that ended without a word', 'less'),
   },
   runMetrics: {
-    firstAttempts: {
-      type: 'counter',
-      unit: 'attempts',
-      help: 'first attempts to connect again that got an answer',
-      better: 'neither',
-    },
-    firstAttemptsRefused: {
-      type: 'counter',
-      unit: 'attempts',
-      help: 'first attempts to connect again that were refused',
-      better: 'less',
-    },
+    firstAttempts: counter('attempts', 'first attempts to connect again that got an answer'),
+    firstAttemptsRefused: counter('attempts', 'first attempts to connect again that were refused', 'less'),
   },
   boot,
   expects: { received: { opened: 'open', unknown: 'round' }, answers: { connectMany: 'taken' } },

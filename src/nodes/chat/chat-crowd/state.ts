@@ -1,4 +1,4 @@
-import { int, real, ref } from '../../../kernel/params';
+import { int, real, ref } from '../../../kernel/index';
 
 export const crowdParams = {
   gateways: ref({ title: 'Gateways', help: 'The group that holds the connections.' }),

@@ -1,6 +1,5 @@
 /** The board of the first room: a row for each device, a column for each of the newest numbers. */
-import type { Picture } from '../../../kernel/contract';
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf, type Picture } from '../../../kernel/index';
 import type { Line, Timeline } from '../../../patterns/chat/index';
 import type { Board, BoardLook, BoardRow } from '../../serving/shown';
 import { CHAT_HISTORY } from '../kinds';

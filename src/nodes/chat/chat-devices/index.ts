@@ -1,9 +1,6 @@
 /** The devices of people who write and read in rooms. Each has a connection of its own. */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Received, Timer } from '../../../kernel/index';
 import { createTimeline } from '../../../patterns/chat/index';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -113,18 +110,8 @@ export const kind = defineNodeKind({
   isSource: true,
   params: devicesParams,
   metrics: {
-    pushed: {
-      type: 'counter',
-      unit: 'messages',
-      help: 'messages that devices got by a push',
-      better: 'neither',
-    },
-    fetched: {
-      type: 'counter',
-      unit: 'messages',
-      help: 'missed messages that devices fetched',
-      better: 'neither',
-    },
+    pushed: counter('messages', 'messages that devices got by a push'),
+    fetched: counter('messages', 'missed messages that devices fetched'),
   },
   boot,
   restart: (ctx, durable) => start(ctx, durable as Device[]),

@@ -1,7 +1,5 @@
 /** One device: it connects, sends its messages one at a time until they are answered, and asks for what it has missed. */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isClosed, isGood } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { isAnswered, isClosed, isGood, US_PER_MS, US_PER_S, type Ended } from '../../../kernel/index';
 import { isEarly, PAGE, show, type Line } from '../../../patterns/chat/index';
 import { askable } from '../../serving/routing';
 import type { ChatMessages } from '../messages';

@@ -1,6 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import { int, onOff, real, ref } from '../../../kernel/params';
-import type { EventHandle } from '../../../kernel/queue';
+import { int, onOff, real, ref, type Context, type EventHandle } from '../../../kernel/index';
 import type { Draft, Timeline } from '../../../patterns/chat/index';
 import type { ChatMessages } from '../messages';
 

@@ -1,6 +1,5 @@
 /** The connections of a gateway. Handshakes are done one after the other, each with a login, and only so many may wait. */
-import type { Asked, Told } from '../../../kernel/exchange';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Asked, type Told } from '../../../kernel/index';
 import type { ChatMessages } from '../messages';
 import { reportOnline, tellCrowd } from './presence';
 import type { Connection, GatewayContext, GatewayState, Handshakes } from './state';

@@ -1,8 +1,6 @@
 /** A gateway holds connections. It sends each message to the server of its room, and pushes numbered ones to devices. */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import type { Asked, Ended, Received, Told } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Timer } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Ended, Face, Received, Timer, Told } from '../../../kernel/index';
 import { createRing, hashOf, walkRing } from '../../../patterns/consistent-hashing/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { grouped } from '../../serving/phrases';
@@ -156,31 +154,19 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: gatewayParams,
   metrics: {
-    arrivals: { type: 'counter', unit: 'attempts', help: 'attempts to connect', better: 'neither' },
-    refused: {
-      type: 'counter',
-      unit: 'attempts',
-      help: 'attempts to connect that were refused',
-      better: 'less',
-    },
-    connections: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'clients',
-      help: 'open connections',
-      better: 'neither',
-    },
-    loginsFailed: { type: 'counter', unit: 'logins', help: 'logins that failed', better: 'less' },
-    reportsFailed: {
-      type: 'counter',
-      unit: 'reports',
-      help: 'reports of who is online that the users service did not confirm',
-      better: 'less',
-    },
+    arrivals: counter('attempts', 'attempts to connect'),
+    refused: counter('attempts', 'attempts to connect that were refused', 'less'),
+    connections: gauge('clients', 'open connections', 'neither', 'memory'),
+    loginsFailed: counter('logins', 'logins that failed', 'less'),
+    reportsFailed: counter(
+      'reports',
+      'reports of who is online that the users service did not confirm',
+      'less',
+    ),
   },
   runMetrics: {
-    rowsRead: { type: 'counter', unit: 'rows', help: 'rows read for logins that went well', better: 'less' },
-    presenceNotices: { type: 'counter', unit: 'notices', help: 'notices of who came online', better: 'less' },
+    rowsRead: counter('rows', 'rows read for logins that went well', 'less'),
+    presenceNotices: counter('notices', 'notices of who came online', 'less'),
   },
   boot,
   comesBackAfterUs: ({ startMs }) => startMs * US_PER_MS,

@@ -1,6 +1,5 @@
 /** The inside of a gateway: the clients that want to get in, and those that have a connection. */
-import { stateOf } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { stateOf, US_PER_S } from '../../../kernel/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd, CrowdPart } from '../../serving/insides/crowd';
 import type { Strip } from '../../serving/insides/instruments';

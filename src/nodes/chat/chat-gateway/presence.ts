@@ -1,5 +1,5 @@
 /** A gateway tells who is online: idle clients to each other, and devices to the users service. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { gatheredNotices, singleNotices } from '../../../patterns/chat/index';
 import type { Connection, CrowdConnections, GatewayContext, GatewayState } from './state';
 

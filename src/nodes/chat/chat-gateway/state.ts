@@ -1,6 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
-import { int, onOff, real, ref } from '../../../kernel/params';
+import { int, onOff, real, ref, type Asked, type Context } from '../../../kernel/index';
 import type { ChatMessages } from '../messages';
 
 export const gatewayParams = {

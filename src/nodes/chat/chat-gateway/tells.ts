@@ -1,7 +1,5 @@
 /** What the line under the picture says about a gateway that is gone. */
-import { isKilled } from '../../../kernel/kill';
-import { stateOf, type SeenNode } from '../../../kernel/kinds';
-import type { Acted, Tells } from '../../../kernel/tells';
+import { isKilled, stateOf, type Acted, type SeenNode, type Tells } from '../../../kernel/index';
 import { grouped } from '../../serving/phrases';
 import { offlineOf } from '../chat-crowd/state';
 import { CHAT_CROWD, CHAT_GATEWAY } from '../kinds';

@@ -1,9 +1,6 @@
 /** The store of all rooms. It also decides which server may write to a room. */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { onOff, real } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, onOff, real, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Context, Received, Work } from '../../../kernel/index';
 import { append, createRoomLog, restAfter, takeRoom, type RoomLog } from '../../../patterns/chat/index';
 import { CHAT_HISTORY } from '../kinds';
 import type { ChatMessages } from '../messages';
@@ -59,13 +56,8 @@ export const kind = defineNodeKind({
   glyph: 'database',
   params,
   metrics: {
-    stored: { type: 'counter', unit: 'messages', help: 'messages stored', better: 'neither' },
-    fenced: {
-      type: 'counter',
-      unit: 'writes',
-      help: 'writes of an old room server refused',
-      better: 'neither',
-    },
+    stored: counter('messages', 'messages stored'),
+    fenced: counter('writes', 'writes of an old room server refused'),
   },
   boot: (): HistoryState => ({ durable: new Map() }),
   restart: (_ctx, durable) => ({ durable: durable as HistoryState['durable'] }),

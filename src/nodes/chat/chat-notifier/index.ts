@@ -2,11 +2,8 @@
  * A consumer that notifies the members of a room who are not online. It calls no service: events of the conversation
  * tell it of messages, and events of the users service tell it who is online. It knows only version 1 of the former.
  */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import { int, onOff, ref } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, int, onOff, ref, US_PER_MS } from '../../../kernel/index';
+import type { Context, Received, Timer } from '../../../kernel/index';
 import { canRead } from '../../../patterns/chat/index';
 import { CHAT_NOTIFIER } from '../kinds';
 import type { ChatMessages } from '../messages';
@@ -80,20 +77,10 @@ export const kind = defineNodeKind({
   glyph: 'service',
   params,
   metrics: {
-    notified: {
-      type: 'counter',
-      unit: 'events',
-      help: 'events of messages that were handled',
-      better: 'more',
-    },
-    newerRead: { type: 'counter', unit: 'events', help: 'events of a newer version read', better: 'neither' },
-    unreadable: {
-      type: 'counter',
-      unit: 'deliveries',
-      help: 'events that could not be read',
-      better: 'less',
-    },
-    notifications: { type: 'counter', unit: 'notifications', help: 'notifications sent', better: 'neither' },
+    notified: counter('events', 'events of messages that were handled', 'more'),
+    newerRead: counter('events', 'events of a newer version read'),
+    unreadable: counter('deliveries', 'events that could not be read', 'less'),
+    notifications: counter('notifications', 'notifications sent'),
   },
   boot: (ctx: NotifierContext): NotifierState => {
     ctx.setTimer('ask', 0);

@@ -1,9 +1,6 @@
 /** A room server numbers the messages of its rooms. It stores each one, and only then tells the gateways. */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Asked, Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, isGood } from '../../../kernel/message';
-import { choice, ref } from '../../../kernel/params';
-import type { Absence } from '../../../kernel/tells';
+import { choice, counter, defineNodeKind, isAnswered, isGood, ref } from '../../../kernel/index';
+import type { Absence, Asked, Context, Ended, Received } from '../../../kernel/index';
 import { advance, eventOf, isRepeat, type Line, type Tenure } from '../../../patterns/chat/index';
 import { listed } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -123,14 +120,9 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params,
   metrics: {
-    numbered: { type: 'counter', unit: 'messages', help: 'messages numbered and stored', better: 'neither' },
-    eventsFailed: {
-      type: 'counter',
-      unit: 'events',
-      help: 'events that the queue did not confirm',
-      better: 'less',
-    },
-    repeats: { type: 'counter', unit: 'messages', help: 'repeats known by their name', better: 'neither' },
+    numbered: counter('messages', 'messages numbered and stored'),
+    eventsFailed: counter('events', 'events that the queue did not confirm', 'less'),
+    repeats: counter('messages', 'repeats known by their name'),
   },
   boot: (ctx: ServerContext): RoomServerState => {
     declareTimeouts(ctx, 'store');

@@ -1,7 +1,6 @@
 /** The display of a coordinator. */
-import type { Face, MachineView, MetricSpec, Picture } from '../../../kernel/contract';
-import type { ParamValues } from '../../../kernel/params';
-import type { Plain } from '../../../kernel/plain';
+import { gauge, histogram } from '../../../kernel/index';
+import type { Face, MachineView, ParamValues, Picture, Plain } from '../../../kernel/index';
 import {
   compiledCoordinator,
   countOf,
@@ -19,20 +18,9 @@ export const coordinatorMetrics = {
   aborted: counter('transactions', 'transactions that a participant refused or did not answer', 'less'),
   messages: counter('messages', 'messages sent for transactions', 'less'),
   forcedWrites: counter('writes', 'log records written with a forced write', 'less'),
-  decisionMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time from the start of a transaction to its decision',
-    better: 'less',
-  },
-  undecided: {
-    type: 'gauge',
-    of: 'knowledge',
-    unit: 'transactions',
-    help: 'transactions without a decision',
-    better: 'less',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  decisionMs: histogram('ms', 'time from the start of a transaction to its decision', 'less'),
+  undecided: gauge('transactions', 'transactions without a decision', 'less', 'knowledge'),
+};
 
 const DECIDED: ReadonlySet<CoordinatorMode> = new Set(['committed', 'aborted', 'forgotten']);
 

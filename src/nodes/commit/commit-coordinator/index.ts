@@ -2,13 +2,8 @@
  * A coordinator of transactions: asks all participants to prepare, and makes one decision for all of them. The
  * protocol itself is in `patterns/two-phase-commit`.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Received, Told } from '../../../kernel/exchange';
-import type { Timer, Work } from '../../../kernel/message';
-import { appendToLog, type Plain, type Shared } from '../../../kernel/plain';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
-import type { NoteFacts } from '../../../kernel/trace';
+import { appendToLog, defineNodeKind, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { NoteFacts, Plain, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
 import {
   answerOfUnknown,
   beginCoordination,
@@ -38,11 +33,11 @@ import {
 import { COMMIT_COORDINATOR } from '../kinds';
 import { coordinatorSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
+import { coordinatorBack, withoutCoordinator } from '../absence';
 import { coordinatorMetrics, face, inspect, isDecided, machines, picture, undecidedCount } from './face';
 import { coordinatorParams, crashPoints } from './params';
 import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
 import { sayBack, sayBegun, sayReaction, sayRecovered, sayUnknown } from './steps';
-import { coordinatorBack, withoutCoordinator } from '../absence';
 
 function boot(): CoordinatorState {
   return stateWith({ ...emptyCommitDisk(), lastNumber: 0, begun: new Map() });

@@ -1,4 +1,4 @@
-import { choice, onOff, real, ref } from '../../../kernel/params';
+import { choice, onOff, real, ref } from '../../../kernel/index';
 import { committingParams, crashParam, type CrashPoints } from '../committing';
 
 /** Crash points before and after every message and write for a transaction that commits. */

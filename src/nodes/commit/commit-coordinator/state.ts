@@ -1,7 +1,5 @@
 /** The state of a coordinator: its log, and in memory the transactions that have not ended. */
-import type { Context } from '../../../kernel/contract';
-import type { Shared } from '../../../kernel/plain';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle, Shared } from '../../../kernel/index';
 import type { CommitRules, Coordination } from '../../../patterns/two-phase-commit/index';
 import type { CommitDisk, Committer, Followed } from '../committing';
 import type { ClientRequest, CommitMessages, CommitTerms } from '../messages';

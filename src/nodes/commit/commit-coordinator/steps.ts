@@ -1,8 +1,5 @@
 /** The events of a coordinator in words, from the results that the algorithm has returned. */
-import type { SeenNode } from '../../../kernel/kinds';
-import type { NodeId } from '../../../kernel/message';
-import type { Step, Wording } from '../../../kernel/steps';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type NodeId, type SeenNode, type Step, type Wording } from '../../../kernel/index';
 import {
   beginnerOf,
   COORDINATOR,

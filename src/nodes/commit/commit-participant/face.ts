@@ -1,7 +1,6 @@
 /** The display of a participant. */
-import type { Face, MachineView, MetricSpec, Picture, Tone } from '../../../kernel/contract';
-import type { ParamValues } from '../../../kernel/params';
-import type { Plain } from '../../../kernel/plain';
+import { gauge, histogram } from '../../../kernel/index';
+import type { Face, MachineView, ParamValues, Picture, Plain, Tone } from '../../../kernel/index';
 import { compiledParticipant, isInDoubt } from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
 import { counted } from '../../serving/phrases';
@@ -17,34 +16,21 @@ export const participantMetrics = {
   alone: counter('transactions', 'transactions this participant decided alone while in doubt', 'less'),
   messages: counter('messages', 'messages sent for transactions', 'less'),
   forcedWrites: counter('writes', 'log records written with a forced write', 'less'),
-  lockMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time a transaction holds a lock',
-    better: 'less',
-  },
-  inDoubt: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'transactions',
-    help: 'transactions this participant voted for without knowing the decision',
-    better: 'less',
-  },
-  blocked: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'transactions',
-    help: 'transactions in doubt whose decision this participant had to ask for',
-    better: 'less',
-  },
-  waiting: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'requests',
-    help: 'transactions and requests that wait for a lock',
-    better: 'less',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  lockMs: histogram('ms', 'time a transaction holds a lock', 'less'),
+  inDoubt: gauge(
+    'transactions',
+    'transactions this participant voted for without knowing the decision',
+    'less',
+    'disk',
+  ),
+  blocked: gauge(
+    'transactions',
+    'transactions in doubt whose decision this participant had to ask for',
+    'less',
+    'disk',
+  ),
+  waiting: gauge('requests', 'transactions and requests that wait for a lock', 'less', 'memory'),
+};
 
 /** The number of transactions in doubt, of blocked ones among them, and of requests that wait for locks. */
 export function countsOf({ parts, locks }: ParticipantState): {

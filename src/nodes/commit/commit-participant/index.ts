@@ -2,13 +2,8 @@
  * A participant of transactions: a database that does its part under a lock, votes, and follows the decision. It also
  * has requests of its own clients, which need the same locks. The protocol itself is in `patterns/two-phase-commit`.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Received, Told } from '../../../kernel/exchange';
-import type { Timer, Work } from '../../../kernel/message';
-import { appendToLog, type Plain, type Shared } from '../../../kernel/plain';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
-import type { NoteFacts } from '../../../kernel/trace';
+import { appendToLog, defineNodeKind, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { NoteFacts, Plain, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
 import {
   beginnerOf,
   COORDINATOR,
@@ -42,6 +37,7 @@ import {
 import { COMMIT_PARTICIPANT } from '../kinds';
 import { participantSteps } from '../letters';
 import type { ClientRequest, CommitMessages, CommitNote, CommitTerms } from '../messages';
+import { withoutParticipant } from '../absence';
 import { countsOf, face, inspect, machines, participantMetrics, picture } from './face';
 import { claim, release, seeOff, welcome } from './locking';
 import { crashPoints, participantParams } from './params';
@@ -54,7 +50,6 @@ import {
   type Part,
 } from './state';
 import { sayAnswer, sayGranted, sayMet, sayReaction } from './steps';
-import { withoutParticipant } from '../absence';
 
 const UNKNOWN: CommitTerms & Shared = { $shared: true, row: -1, threePhase: false, presumesAbort: true };
 

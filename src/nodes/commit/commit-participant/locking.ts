@@ -1,6 +1,5 @@
 /** Locks of a participant. The work begins when the lock is granted, and is given up when the wait is too long. */
-import { US_PER_MS } from '../../../kernel/time';
-import { NO_EVENT } from '../../../kernel/queue';
+import { NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import { lock, unlock } from '../../../patterns/two-phase-commit/index';
 import type { ClientRequest } from '../messages';
 import type { ParticipantContext, ParticipantState } from './state';

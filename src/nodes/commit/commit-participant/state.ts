@@ -2,9 +2,7 @@
  * The state of a participant: its log, and in memory its transactions, the locks, and the requests that wait for
  * them.
  */
-import type { Context, ModeChange } from '../../../kernel/contract';
-import type { Shared } from '../../../kernel/plain';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle, ModeChange, Shared } from '../../../kernel/index';
 import type { Locks, Participation } from '../../../patterns/two-phase-commit/index';
 import { followNothing, type CommitDisk, type Committer, type Followed } from '../committing';
 import type { ClientRequest, CommitMessages, CommitTerms } from '../messages';

@@ -1,8 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
+import { changedNodes, definePromise, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { commitDiskOf } from './support/committing';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { commitDiskOf } from './support/committing';
 
 interface Memo {
   /** For each node, by index, the number of ended transactions at the last check. */
@@ -17,7 +16,7 @@ interface Memo {
 const WATCHED = 2000;
 
 /** The central promise of atomic commit. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'all-or-none',
   title: 'All or none',
   explain:
@@ -26,16 +25,13 @@ export const invariant = defineInvariant<Memo>({
   init: () => ({
     seen: new Map<number, number>(),
     ends: new Map<number, { committed: boolean; at: string }>(),
-    broken: '',
     trail: createTrail(),
   }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) look(memo, world, node);
-    return memo.broken === '';
   },
   blames,
-  says: ({ ends, broken }) =>
-    broken === '' ? `${counted(ends.size, 'transaction')} ended the same everywhere.` : broken,
+  holds: ({ ends }) => `${counted(ends.size, 'transaction')} ended the same everywhere.`,
 });
 
 function look(memo: Memo, world: SeenWorld, node: SeenNode): void {

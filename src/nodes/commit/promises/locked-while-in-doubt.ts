@@ -1,21 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, definePromise } from '../../../kernel/index';
 import { isInDoubt } from '../../../patterns/two-phase-commit/index';
 import { commitPartsOf } from './support/committing';
 
-interface Memo {
-  most: number;
-  broken: string;
-}
-
 /** The reason why a coordinator that is down blocks others. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ most: number }>({
   id: 'locked-while-in-doubt',
   title: 'Data in doubt stays locked',
   explain:
     'A participant that has voted yes keeps its data locked until it knows the decision, so that nobody builds on a change that may still be undone.',
   on: ['state'],
-  init: () => ({ most: 0, broken: '' }),
+  init: () => ({ most: 0 }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const state = commitPartsOf(node);
@@ -30,8 +24,6 @@ export const invariant = defineInvariant<Memo>({
       }
       memo.most = Math.max(memo.most, doubts);
     }
-    return memo.broken === '';
   },
-  says: ({ most, broken }) =>
-    broken === '' ? `At most ${most} were in doubt at once at a participant, all of them locked.` : broken,
+  holds: ({ most }) => `At most ${most} were in doubt at once at a participant, all of them locked.`,
 });

@@ -2,11 +2,8 @@
  * A replica that accepts writes itself and asks the others for theirs. A request names the writes that must be
  * present, and waits until they are. The copy and its order are in `patterns/consistency`.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, type Message, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Message, Plain, Received, Timer } from '../../../kernel/index';
 import {
   accept,
   beyond,
@@ -196,9 +193,6 @@ function inspect({ durable, held, waiting }: PeerReplicaState): Plain {
   };
 }
 
-const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
-  ({ type: 'counter', unit, help, better }) as const;
-
 export const kind = defineNodeKind({
   kind: PEER_REPLICA,
   title: 'Replica',
@@ -208,14 +202,8 @@ export const kind = defineNodeKind({
   metrics: {
     served: counter('requests', 'reads and writes served', 'more'),
     waited: counter('requests', 'requests that had to wait for missing writes', 'less'),
-    taken: counter('writes', 'writes received from other replicas', 'neither'),
-    waiting: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for missing writes',
-      better: 'less',
-    },
+    taken: counter('writes', 'writes received from other replicas'),
+    waiting: gauge('requests', 'requests that wait for missing writes', 'less', 'memory'),
   },
   boot: (ctx) => start(ctx, { copy: createCopy(), caughtUp: ctx.nowUs === 0 || othersOf(ctx).length === 0 }),
   restart: (ctx, durable) => start(ctx, durable as PeerReplicaState['durable']),

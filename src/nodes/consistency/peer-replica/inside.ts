@@ -1,5 +1,5 @@
 /** The inside of a replica: the writes of one key that it has, beside those that only the others have. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import { valueWords } from '../../serving/insides/screen';

@@ -1,4 +1,4 @@
-import { int, onOff, ref } from '../../../kernel/params';
+import { int, onOff, ref } from '../../../kernel/index';
 
 export const peerReplicaParams = {
   group: ref({

@@ -1,8 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { diskOf, stateOf, type SeenNode } from '../../../kernel/kinds';
+import { definePromise, diskOf, stateOf, type SeenNode } from '../../../kernel/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { PEER_REPLICA } from '../kinds';
 import type { PeerReplicaState } from '../peer-replica/index';
-import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** For each replica, the stamp of its own last write, and the time since which it is the last. */
@@ -22,7 +21,7 @@ interface Replica extends Pick<PeerReplicaState, 'asked'> {
  * A promise of every model, even of eventual consistency. It is checked when writes have stopped and every replica
  * has the writes of all others.
  */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'copies-become-equal',
   title: 'Copies become equal',
   explain:
@@ -31,16 +30,14 @@ export const invariant = defineInvariant<Memo>({
   init: () => ({
     wrote: new Map<string, { stamp: number; atUs: number }>(),
     compared: 0,
-    broken: '',
     trail: createTrail(),
   }),
   check: (memo, world, only) => {
-    if (only >= 0 && stateOf(world.nodes[only], PEER_REPLICA) === null) return memo.broken === '';
+    if (only >= 0 && stateOf(world.nodes[only], PEER_REPLICA) === null) return;
     const replicas = world.nodes.flatMap((node) => replicaAt(node) ?? []);
     const lastUs = noteWrites(memo, replicas, world.nowUs);
     // A replica that is down cannot be asked, and may have sent its last writes to only some of the others.
-    if (replicas.length < 2 || world.nodes.some(isDown) || !haveAllAsked(replicas, lastUs))
-      return memo.broken === '';
+    if (replicas.length < 2 || world.nodes.some(isDown) || !haveAllAsked(replicas, lastUs)) return;
     memo.compared++;
     const [first, ...others] = replicas;
     for (const other of others) memo.broken ||= differenceOf(first, other);
@@ -49,14 +46,12 @@ export const invariant = defineInvariant<Memo>({
         memo.trail,
         ...[...memo.wrote.values()].flatMap(({ stamp, atUs }) => (stamp > 0 ? atUs : [])),
       );
-    return memo.broken === '';
   },
   blames,
-  says: ({ compared, broken }) =>
-    broken ||
-    (compared === 0
+  holds: ({ compared }) =>
+    compared === 0
       ? 'Judged when writes stop: then all copies must become equal.'
-      : `Writes stopped, and the copies were equal. Comparisons: ${compared}.`),
+      : `Writes stopped, and the copies were equal. Comparisons: ${compared}.`,
 });
 
 function replicaAt(node: SeenNode): Replica | null {

@@ -1,10 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf } from '../../../kernel/kinds';
-import { logItem } from '../../../kernel/plain';
-import { ROAMING_CLIENT } from '../kinds';
-import type { RoamingClientState } from '../roaming-client/index';
+import { changedNodes, definePromise, diskOf, logItem } from '../../../kernel/index';
 import { promises, type Model } from '../../../patterns/consistency/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import { ROAMING_CLIENT } from '../kinds';
+import type { RoamingClientState } from '../roaming-client/index';
 
 interface Memo {
   checked: number;
@@ -13,22 +11,21 @@ interface Memo {
 }
 
 /** Sessions may see some anomalies, but never those that their model forbids. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'sessions-get-their-model',
   title: 'Sessions get what the model promises',
   explain:
     'Every answer to a session fits the consistency model, given all earlier answers to this session and to others.',
   on: ['state'],
-  init: () => ({ checked: 0, broken: '', trail: createTrail() }),
+  init: () => ({ checked: 0, trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const disk = diskOf(node, ROAMING_CLIENT);
       if (disk !== null) look(memo, disk, node.params.model as Model);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => broken || 'Nobody was told anything that the model forbids.',
+  holds: () => 'Nobody was told anything that the model forbids.',
 });
 
 function look(memo: Memo, { findings }: RoamingClientState['durable'], model: Model): void {

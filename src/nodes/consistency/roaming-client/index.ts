@@ -2,11 +2,8 @@
  * Clients whose sessions use different replicas, with guarantees that must hold anyway. The client stores the answers
  * to all sessions and checks them against every guarantee.
  */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Picture, Plain, Timer } from '../../../kernel/index';
 import {
   createToken,
   forgetOthers,
@@ -38,10 +35,10 @@ import {
 } from '../../serving/client-sessions';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
-import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
-import type { Anomalies } from '../shown';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
+import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
+import type { Anomalies } from '../shown';
 import { ROAMING_CLIENT } from '../kinds';
 import { roamingClientParams } from './params';
 import { createFindings, noteTold, shownGuarantees, type Findings } from './told';
@@ -246,9 +243,6 @@ const picture: Picture<Anomalies, Pick<RoamingClientState, 'durable'>, ClientCon
     guarantees: shownGuarantees(durable.findings, model),
   }),
 };
-
-const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
-  ({ type: 'counter', unit, help, better }) as const;
 
 export const kind = defineNodeKind({
   kind: ROAMING_CLIENT,

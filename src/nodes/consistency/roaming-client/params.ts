@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { keysParam, sessionParams } from '../../serving/client-sessions';
 
 /** Models that tokens, sticky sessions and the primary can implement, more or less completely. */

@@ -1,6 +1,6 @@
 /** The answers to all sessions in the form that checkers read, and the anomalies that these find. */
-import { appendToLog, createLog, logItem, type AppendLog, type Shared } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { appendToLog, createLog, logItem, US_PER_MS } from '../../../kernel/index';
+import type { AppendLog, Shared } from '../../../kernel/index';
 import {
   createLasts,
   GUARANTEES,

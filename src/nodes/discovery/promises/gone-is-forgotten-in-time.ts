@@ -1,6 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { definePromise, US_PER_S, type Message } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { isGone } from '../parties';
 import { newsUs, slowestWith } from './support/delays';
@@ -11,19 +9,18 @@ interface Memo {
   slowestUs: number;
   /** The longest time from a last heartbeat to a request to its instance. */
   longestUs: number;
-  broken: string;
   trail: Trail;
 }
 
 const seconds = (us: number): string => `${(us / US_PER_S).toFixed(1)} s`;
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'gone-is-forgotten-in-time',
   title: 'A dead instance is forgotten in time',
   explain:
     'After its last heartbeat, a dead instance gets requests for at most the lease, the sweep interval, the answer cache, the fetch interval and two message delays.',
   on: ['send', 'deliver', 'node'],
-  init: () => ({ beatUs: new Map(), slowestUs: 0, longestUs: 0, broken: '', trail: createTrail() }),
+  init: () => ({ beatUs: new Map(), slowestUs: 0, longestUs: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'node') mark(memo.trail, world, entry.node);
     if (entry.kind === 'deliver') memo.slowestUs = slowestWith(memo.slowestUs, entry, world);
@@ -41,11 +38,9 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `More than ${seconds(limitUs)} after the last heartbeat of ${to}, ${from} still asked it.`;
     blame(memo.trail, world, ends.to);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ broken, longestUs }) =>
-    broken ||
-    (longestUs === 0
+  holds: ({ longestUs }) =>
+    longestUs === 0
       ? 'No request has gone to a dead instance.'
-      : `A dead instance was asked for ${seconds(longestUs)} after its last heartbeat.`),
+      : `A dead instance was asked for ${seconds(longestUs)} after its last heartbeat.`,
 });

@@ -1,6 +1,4 @@
-import type { ModeChange } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message, type ModeChange } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { conditionOf, lookupOf } from '../parties';
 import { newsUs, slowestWith } from './support/delays';
@@ -9,17 +7,16 @@ interface Memo {
   /** When each instance last started, went on or deregistered, by its index. */
   changedUs: Map<number, number>;
   slowestUs: number;
-  broken: string;
   trail: Trail;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'healthy-stay-listed',
   title: 'Healthy instances stay listed',
   explain:
     'No caller drops an instance that runs and wants requests. The exception: the instance has just returned, and that news is still on its way.',
   on: ['mode', 'send', 'deliver', 'node', 'log'],
-  init: () => ({ changedUs: new Map(), slowestUs: 0, broken: '', trail: createTrail() }),
+  init: () => ({ changedUs: new Map(), slowestUs: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { kind, node, atUs, subject } = entry;
     if (kind === 'deliver') memo.slowestUs = slowestWith(memo.slowestUs, entry, world);
@@ -39,7 +36,6 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `Although ${machine} runs, ${caller.id} dropped it from its list.`;
     blame(memo.trail, world, lookup.at);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ broken }) => broken || 'No caller has dropped a healthy instance.',
+  holds: () => 'No caller has dropped a healthy instance.',
 });

@@ -1,8 +1,6 @@
 /** Which instances run, beside the list of the registry, its cached answer, and the copy of each caller. */
-import type { Picture } from '../../../kernel/contract';
-import { stateOf, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
-import { localTimeUs } from '../../../kernel/lifecycle';
-import { US_PER_S } from '../../../kernel/time';
+import { localTimeUs, stateOf, US_PER_S } from '../../../kernel/index';
+import type { Picture, SeenNode, SeenWorld } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import type { Beliefs, Believer, Statement } from '../../serving/shown';
 import { REGISTRY } from '../kinds';

@@ -2,13 +2,8 @@
  * A service registry, after Eureka. Instances register and renew a lease. Callers fetch the list, which is answered from
  * a cache.
  */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { SeenNode } from '../../../kernel/kinds';
-import type { Timer } from '../../../kernel/message';
-import { namesIn } from '../../../kernel/params';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, namesIn, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Face, Received, SeenNode, Timer } from '../../../kernel/index';
 import {
   createListing,
   createPlans,
@@ -113,32 +108,10 @@ export const kind = defineNodeKind({
   glyph: 'database',
   params: registryParams,
   metrics: {
-    listed: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'instances',
-      help: 'instances in its list',
-      better: 'neither',
-    },
-    answered: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'instances',
-      help: 'instances in its cached answer',
-      better: 'neither',
-    },
-    deregistrations: {
-      type: 'counter',
-      unit: 'instances',
-      help: 'instances that left the list themselves',
-      better: 'neither',
-    },
-    evictions: {
-      type: 'counter',
-      unit: 'instances',
-      help: 'instances removed because their lease ran out',
-      better: 'less',
-    },
+    listed: gauge('instances', 'instances in its list', 'neither', 'memory'),
+    answered: gauge('instances', 'instances in its cached answer', 'neither', 'memory'),
+    deregistrations: counter('instances', 'instances that left the list themselves'),
+    evictions: counter('instances', 'instances removed because their lease ran out', 'less'),
   },
   expects: { received: { lookup: 'name', register: 'everyMs' } },
   boot,

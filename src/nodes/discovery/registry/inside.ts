@@ -1,7 +1,5 @@
 /** The inside of a registry: the heartbeats of each instance, and the lease that keeps it in the list. */
-import type { SeenNode } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Message, type SeenNode } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';

@@ -1,6 +1,5 @@
 /** What a registry does regularly: it sweeps its list, and updates its answer. */
-import type { Timer } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Timer } from '../../../kernel/index';
 import {
   applyPlan,
   cleanUp,

@@ -1,5 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle } from '../../../kernel/index';
 import { listedIn, type Listing, type Plans } from '../../../patterns/registry/index';
 import type { RegistryMessages } from '../../serving/messages';
 import type { registryParams } from './params';

@@ -1,5 +1,5 @@
 /** The words of a registry for the line under the picture. */
-import type { Absence, Tells, Trouble } from '../../../kernel/tells';
+import type { Absence, Tells, Trouble } from '../../../kernel/index';
 import { leaseEndUs } from '../../../patterns/registry/index';
 import { linked } from '../../serving/phrases';
 import { lookupOf } from '../parties';

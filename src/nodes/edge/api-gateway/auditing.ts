@@ -1,7 +1,5 @@
 /** Audit records. A gateway writes each to its own disk before it acts, and sends them until they are confirmed. */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, US_PER_MS, type Ended } from '../../../kernel/index';
 import { permissionOf } from '../../../patterns/access/index';
 import type { AuditRecord, EdgeMessages } from '../messages';
 import { attemptName } from '../site';

@@ -1,5 +1,5 @@
 /** The stages of a gateway. Each lets a request pass, refuses it, or asks another node first. */
-import { murmur3 } from '../../../kernel/hash';
+import { murmur3, US_PER_S } from '../../../kernel/index';
 import {
   bodyBytesOf,
   isOwnPath,
@@ -13,7 +13,6 @@ import {
 import { permissionOf, type Access } from '../../../patterns/access/index';
 import { admitKey, headersOf, type Limiters } from '../../../patterns/rate-limiting/index';
 import { verifyToken, type Claims, type TokenProblem } from '../../../patterns/tokens/index';
-import { US_PER_S } from '../../../kernel/time';
 import { AUDIENCE, bearerOf, claimedUserOf, ISSUER, LOGIN } from '../site';
 import {
   HELPERS,

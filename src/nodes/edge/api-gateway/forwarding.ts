@@ -1,5 +1,5 @@
 /** A request that has passed the checks: the cache, the call to its service, and retries. */
-import { isGood, type CallEnd } from '../../../kernel/message';
+import { isGood, type CallEnd } from '../../../kernel/index';
 import { entriesOf, lookup, remove, store } from '../../../patterns/cache/index';
 import {
   isIdempotent,

@@ -2,10 +2,8 @@
  * An API gateway: the one door of some services. It checks each request in stages, and forwards it by its path, with
  * timeout, circuit breaker, retries and a cache. Every request gets one HTTP response.
  */
-import { defineNodeKind, type Picture, type PolicyUse } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { defineNodeKind, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Picture, PolicyUse, Timer } from '../../../kernel/index';
 import { createCache } from '../../../patterns/cache/index';
 import { ORDERS } from '../../../patterns/edge/index';
 import { createLimiters, useSettings, type LimiterSettings } from '../../../patterns/rate-limiting/index';

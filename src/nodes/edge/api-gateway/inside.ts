@@ -1,6 +1,5 @@
 /** The inside of a gateway: its checks in their order, and how far the requests of each sender get. */
-import type { Message } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Message } from '../../../kernel/index';
 import { CAUSES, isSafe, type Cause, type HttpResponse } from '../../../patterns/edge/index';
 import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/http';
 import { defineInside, type Seen } from '../../serving/insides/contract';

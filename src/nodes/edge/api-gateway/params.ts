@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref, type Condition } from '../../../kernel/params';
+import { choice, int, onOff, real, ref, type Condition } from '../../../kernel/index';
 import { limitFields } from '../../serving/limiter-params';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyParams } from '../../serving/policies/flatten';

@@ -1,6 +1,5 @@
 /** The way of a request through the stages, and what the answers of helpers mean for it. */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Message } from '../../../kernel/message';
+import { isAnswered, type Ended, type Message } from '../../../kernel/index';
 import { lookup, store } from '../../../patterns/cache/index';
 import { ORDERS, routeOf } from '../../../patterns/edge/index';
 import { clientFields } from '../../serving/client-fields';

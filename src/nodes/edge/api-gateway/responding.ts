@@ -1,5 +1,5 @@
 /** The one place where a gateway answers a request, and counts the answer. */
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import { CAUSES, refusalOf, sentFor, type HttpResponse } from '../../../patterns/edge/index';
 import { endOf } from '../../serving/http';
 import { LOGIN } from '../site';

@@ -1,7 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Message } from '../../../kernel/message';
-import { namesIn } from '../../../kernel/params';
-import type { Shared } from '../../../kernel/plain';
+import { namesIn, type Context, type Message, type Shared } from '../../../kernel/index';
 import type { Verdict } from '../../../patterns/access/index';
 import type { CacheState } from '../../../patterns/cache/index';
 import type { Cause, HttpResponse, Order } from '../../../patterns/edge/index';

@@ -1,6 +1,6 @@
 /** What a gateway says about its answers: on its card, in the line under the picture, and as metrics. */
-import type { Face, MetricSpec, Tone } from '../../../kernel/contract';
-import type { Tells, Trouble } from '../../../kernel/tells';
+import { counter, gauge } from '../../../kernel/index';
+import type { Face, MetricSpec, Tells, Tone, Trouble } from '../../../kernel/index';
 import { CAUSES, reasonOf, type Cause } from '../../../patterns/edge/index';
 import { counted, listed } from '../../serving/phrases';
 import type { MatrixCell, MatrixPicture } from '../../serving/shown';
@@ -39,29 +39,24 @@ export const WORDS: Readonly<Record<Cause, readonly [chip: string, reason: strin
 const ALL_CAUSES = Object.keys(CAUSES) as Cause[];
 const OWN_STATUSES = [...new Set(ALL_CAUSES.map((cause) => CAUSES[cause].status))];
 
-function counter(help: string, better: MetricSpec['better'] = 'less'): MetricSpec {
-  return { type: 'counter', unit: 'requests', help, better };
-}
-
 export const gatewayMetrics: Readonly<Record<string, MetricSpec>> = {
-  served: counter('answers of services that were passed on, without their errors', 'more'),
-  serviceError: counter('errors of services that were passed on, such as 500'),
-  forwarded: counter('calls to services', 'neither'),
-  retries: counter('calls to services that were repeated'),
-  shared: counter('reads that found a stored answer or an equal read under way', 'neither'),
-  oldDecisions: counter('requests decided by a cached decision'),
-  undecided: counter('requests that passed without a decision'),
-  unrecorded: counter('requests whose audit record was lost'),
-  records: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'records',
-    help: 'records that wait for the audit log',
-    better: 'less',
-  },
-  ...Object.fromEntries(ALL_CAUSES.map((cause) => [cause, counter(`refused because ${WORDS[cause][1]}`)])),
+  served: counter('requests', 'answers of services that were passed on, without their errors', 'more'),
+  serviceError: counter('requests', 'errors of services that were passed on, such as 500', 'less'),
+  forwarded: counter('requests', 'calls to services'),
+  retries: counter('requests', 'calls to services that were repeated', 'less'),
+  shared: counter('requests', 'reads that found a stored answer or an equal read under way'),
+  oldDecisions: counter('requests', 'requests decided by a cached decision', 'less'),
+  undecided: counter('requests', 'requests that passed without a decision', 'less'),
+  unrecorded: counter('requests', 'requests whose audit record was lost', 'less'),
+  records: gauge('records', 'records that wait for the audit log', 'less', 'disk'),
   ...Object.fromEntries(
-    OWN_STATUSES.map((status) => [`status${status}`, counter(`own answers with status ${status}`)]),
+    ALL_CAUSES.map((cause) => [cause, counter('requests', `refused because ${WORDS[cause][1]}`, 'less')]),
+  ),
+  ...Object.fromEntries(
+    OWN_STATUSES.map((status) => [
+      `status${status}`,
+      counter('requests', `own answers with status ${status}`, 'less'),
+    ]),
   ),
 };
 

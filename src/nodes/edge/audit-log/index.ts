@@ -1,8 +1,6 @@
 /** An audit log: it writes what gateways have decided. Of its records it keeps the newest, and the sums of all. */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { onOff } from '../../../kernel/params';
+import { counter, defineNodeKind, onOff } from '../../../kernel/index';
+import type { Asked, Context, Face, Picture, Received, Work } from '../../../kernel/index';
 import { SERVING } from '../../serving/step-words';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import type { Matrix } from '../../serving/shown';
@@ -79,7 +77,7 @@ export const kind = defineNodeKind({
   params,
   metrics: {
     ...stationMetrics,
-    written: { type: 'counter', unit: 'records', help: 'records written', better: 'neither' },
+    written: counter('records', 'records written'),
   },
   boot: (ctx: AuditContext) => start(ctx, { count: 0, highest: new Map(), newest: [], sums: new Map() }),
   restart: (ctx, durable) => start(ctx, durable as AuditState['durable']),

@@ -2,11 +2,8 @@
  * An auth service: it gives a signed token for a password, checks tokens for gateways, and revokes them. Logins and
  * checks share its workers. Its key and its revocations are on disk.
  */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { int, real } from '../../../kernel/params';
-import { US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, int, real, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, Face, Picture, Received, Work } from '../../../kernel/index';
 import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '../../../patterns/edge/index';
 import { ALL_CHECKS, encodeBytes, signToken, verifyToken } from '../../../patterns/tokens/index';
 import { timeUs } from '../../serving/distribution-params';
@@ -173,8 +170,8 @@ export const kind = defineNodeKind({
   params,
   metrics: {
     ...stationMetrics,
-    logins: { type: 'counter', unit: 'logins', help: 'passwords checked', better: 'neither' },
-    checks: { type: 'counter', unit: 'tokens', help: 'tokens checked for gateways', better: 'neither' },
+    logins: counter('logins', 'passwords checked'),
+    checks: counter('tokens', 'tokens checked for gateways'),
   },
   boot,
   restart: (ctx, durable) => start(ctx, durable as AuthState['durable']),

@@ -1,7 +1,5 @@
 /** The inside of an auth service: its workers, and the life of the tokens of one user. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { stateOf, US_PER_S, type Message } from '../../../kernel/index';
 import { jsonObjectOf } from '../../../patterns/edge/index';
 import { readToken } from '../../../patterns/tokens/index';
 import { httpResponseIn } from '../../serving/http';

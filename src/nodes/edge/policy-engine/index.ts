@@ -1,21 +1,11 @@
 /** A policy engine: it decides for gateways whether a user may do something. It keeps the risk of users on disk. */
-import { defineNodeKind, type Context, type Face, type NodeAction } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
+import { counter, defineNode, failEverything } from '../../../kernel/index';
+import type { Asked, Context, Face, NodeAction } from '../../../kernel/index';
 import { decide } from '../../../patterns/access/index';
-import { SERVING } from '../../serving/step-words';
 import { listed } from '../../serving/phrases';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
-import {
-  busyMeter,
-  createStation,
-  probeStation,
-  QUEUED,
-  stationMetrics,
-  waitingCount,
-  type Station,
-} from '../../serving/station';
+import { busyMeter, createStation, QUEUED, waitingCount, type Station } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { POLICY_ENGINE } from '../kinds';
 import type { PolicyMessages } from '../messages';
 import { userName } from '../site';
@@ -27,22 +17,10 @@ export type EngineState = {
   station: Station<Asked<PolicyMessages>>;
 };
 
-function start(ctx: EngineContext, durable: EngineState['durable']): EngineState {
-  return { durable, station: createStation(ctx.params.workers) };
-}
-
-function onMessage(ctx: EngineContext, { station }: EngineState, message: Received<PolicyMessages>): void {
-  if (message.type === 'authorise') takeIn(ctx, station, message);
-  else ctx.reply(message, 'failed');
-}
-
-function onWork(ctx: EngineContext, { durable, station }: EngineState, work: Work): void {
-  const message = endService(ctx, station, work);
-  if (message === null) return;
+function answer(ctx: EngineContext, { durable }: EngineState, message: Asked<PolicyMessages>): void {
   const verdict = decide(message.body, durable.risky.has(message.body.user));
   ctx.count(verdict === 'allowed' ? 'allowed' : 'denied');
   ctx.reply(message, 'completed', { verdict });
-  serveNext(ctx, station);
 }
 
 function riskAction(
@@ -84,23 +62,20 @@ function face({ durable, station }: EngineState, { workers }: EngineContext['par
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: POLICY_ENGINE,
   title: 'Policy engine',
   glyph: 'server',
   params: stationParams,
   metrics: {
-    ...stationMetrics,
-    allowed: { type: 'counter', unit: 'requests', help: 'requests allowed', better: 'neither' },
-    denied: { type: 'counter', unit: 'requests', help: 'requests denied', better: 'neither' },
+    allowed: counter('requests', 'requests allowed'),
+    denied: counter('requests', 'requests denied'),
   },
-  boot: (ctx: EngineContext) => start(ctx, { risky: new Set() }),
-  restart: (ctx, durable) => start(ctx, durable as EngineState['durable']),
+  traits: [workerPool(['authorise'], answer)],
+  disk: () => ({ risky: new Set<string>() }),
+  state: (_ctx: EngineContext, durable): EngineState => ({ durable, station: createStation() }),
   expects: { received: { authorise: 'permission' } },
-  onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams: onStationParams,
+  onMessage: failEverything,
   actions: {
     raiseRisk: riskAction(true, 'An alarm says that her account may be in wrong hands. She may do nothing.'),
     lowerRisk: riskAction(false, 'The alarm is over.'),
@@ -112,5 +87,4 @@ export const kind = defineNodeKind({
   }),
   tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'keeps no clock' },
-  steps: { events: SERVING },
 });

@@ -1,6 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { definePromise, US_PER_S, type SeenWorld } from '../../../kernel/index';
 import { decide, permissionOf } from '../../../patterns/access/index';
 import { segmentsOf } from '../../../patterns/edge/index';
 import type { TokenProblem } from '../../../patterns/tokens/index';
@@ -8,8 +6,6 @@ import { httpRequestIn, httpResponseIn, type HttpQuestion } from '../../serving/
 import { counted } from '../../serving/phrases';
 import { LOGIN } from '../site';
 import { follow, FOLLOWED, nodeAt, truthOf, type Open } from './support/gateways';
-
-type Memo = { open: Open; served: number; broken: string };
 
 const TOKENS: Readonly<Record<TokenProblem, string>> = {
   malformed: 'a broken token',
@@ -33,13 +29,13 @@ function problemOf(request: HttpQuestion, world: SeenWorld, atUs: number, leeway
   return `A request of ${truth.sub} for ${permission} was served, ${why}.`;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ open: Open; served: number }>({
   id: 'nobody-beyond-rights',
   title: 'Nobody gets more than their rights',
   explain:
     'Every request that is served has a real token for this API, within its time and the allowed skew, and its role and device allow it. Revocations and risks arrive late, so they are not judged. Nor can a stolen token be told from its owner’s.',
   on: FOLLOWED,
-  init: () => ({ open: new Map(), served: 0, broken: '' }),
+  init: () => ({ open: new Map(), served: 0 }),
   observe: (memo, entry, world) => {
     const seen = follow(memo.open, entry, world);
     const request = seen?.asked && httpRequestIn(seen.asked);
@@ -49,7 +45,6 @@ export const invariant = defineInvariant<Memo>({
     const leewayUs = Number(nodeAt(entry, world).params.leewaySec) * US_PER_S;
     memo.broken ||= problemOf(request, world, seen.askedAtUs, leewayUs);
   },
-  check: ({ broken }) => broken === '',
-  says: ({ served, broken }) =>
-    broken || `${counted(served, 'request was', 'requests were')} served, all within their rights.`,
+  holds: ({ served }) =>
+    `${counted(served, 'request was', 'requests were')} served, all within their rights.`,
 });

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
+import { changedNodes, definePromise, diskOf, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { httpResponseIn } from '../../serving/http';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
@@ -43,7 +42,7 @@ function readLog(memo: Memo, node: SeenNode, world: SeenWorld): void {
   }
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'one-record-each',
   title: 'One audit record for each request',
   explain:
@@ -54,7 +53,6 @@ export const invariant = defineInvariant<Memo>({
     written: new Map(),
     unanswered: new Map(),
     read: new Map(),
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -73,11 +71,9 @@ export const invariant = defineInvariant<Memo>({
       readGateway(memo, node);
       readLog(memo, node, world);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ read, broken }) =>
-    broken ||
+  holds: ({ read }) =>
     `${counted(
       [...read.values()].reduce((sum, count) => sum + count, 0),
       'record was',

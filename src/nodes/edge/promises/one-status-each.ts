@@ -1,12 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message, type SeenWorld } from '../../../kernel/index';
 import { headerOf, NEEDED_HEADERS } from '../../../patterns/edge/index';
 import { httpRequestIn, httpResponseIn } from '../../serving/http';
 import { counted } from '../../serving/phrases';
 import { follow, FOLLOWED, truthOf, type Open } from './support/gateways';
-
-type Memo = { open: Open; answered: number; broken: string };
 
 function problemOf(reply: Message, asked: Message | null, world: SeenWorld): string {
   const response = httpResponseIn(reply.body);
@@ -20,19 +16,18 @@ function problemOf(reply: Message, asked: Message | null, world: SeenWorld): str
   return truth === null || typeof truth === 'string' ? '' : `The good token of ${truth.sub} got a 401.`;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ open: Open; answered: number }>({
   id: 'one-status-each',
   title: 'One true status for each request',
   explain:
     'A gateway answers no request twice. A 401 has a challenge and is never given to a good token, a 405 has Allow, and a 429 has Retry-After.',
   on: FOLLOWED,
-  init: () => ({ open: new Map(), answered: 0, broken: '' }),
+  init: () => ({ open: new Map(), answered: 0 }),
   observe: (memo, entry, world) => {
     const seen = follow(memo.open, entry, world);
     if (seen === null) return;
     memo.answered++;
     memo.broken ||= problemOf(seen.reply, seen.asked, world);
   },
-  check: ({ broken }) => broken === '',
-  says: ({ answered, broken }) => broken || `${counted(answered, 'request')} got one status each.`,
+  holds: ({ answered }) => `${counted(answered, 'request')} got one status each.`,
 });

@@ -1,18 +1,16 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { httpRequestIn, httpResponseIn } from '../../serving/http';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { claimedUserOf, ownerOf } from '../site';
 import { follow, FOLLOWED, messageAtGateway, type Open } from './support/gateways';
 
-type Memo = { open: Open; pages: number; broken: string; trail: Trail };
-
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ open: Open; pages: number; trail: Trail }>({
   id: 'own-answers-only',
   title: 'Nobody gets the page of another user',
   explain: 'An answer that a service has made for one user goes to no other user, also not from a cache.',
   on: FOLLOWED,
-  init: () => ({ open: new Map(), pages: 0, broken: '', trail: createTrail() }),
+  init: () => ({ open: new Map(), pages: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const sent = entry.kind === 'send' ? messageAtGateway(entry, world) : null;
     const forwarded = sent?.role === 'request' ? httpRequestIn(sent) : null;
@@ -28,8 +26,6 @@ export const invariant = defineInvariant<Memo>({
     memo.broken = `The page ${request.target} of ${owner} went to ${user}.`;
     blame(memo.trail, world, `${owner} ${request.target}`);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ pages, broken }) =>
-    broken || `${counted(pages, 'page')} went to the users that they were made for.`,
+  holds: ({ pages }) => `${counted(pages, 'page')} went to the users that they were made for.`,
 });

@@ -2,10 +2,8 @@
  * Users of an API: each logs in, sends HTTP requests with a token, and logs in again after a 401. At a button the node
  * also plays their enemies: wrong requests, a flood of forged tokens, and a thief with a stolen one.
  */
-import { defineNodeKind, type Face, type NodeAction, type Picture } from '../../../kernel/contract';
-import type { Timer } from '../../../kernel/message';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, NO_EVENT, US_PER_S } from '../../../kernel/index';
+import type { Face, NodeAction, Picture, Timer } from '../../../kernel/index';
 import { signToken } from '../../../patterns/tokens/index';
 import { ASKING } from '../../serving/step-words';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
@@ -189,20 +187,10 @@ export const kind = defineNodeKind({
   isSource: true,
   params: clientParams,
   metrics: {
-    logins: { type: 'counter', unit: 'logins', help: 'logins tried', better: 'less' },
-    droppedTokens: {
-      type: 'counter',
-      unit: 'tokens',
-      help: 'tokens thrown away after a 401',
-      better: 'less',
-    },
-    foreignPages: {
-      type: 'counter',
-      unit: 'answers',
-      help: 'answers that were made for another user',
-      better: 'less',
-    },
-    stolenAnswers: { type: 'counter', unit: 'answers', help: 'good answers to the thief', better: 'less' },
+    logins: counter('logins', 'logins tried', 'less'),
+    droppedTokens: counter('tokens', 'tokens thrown away after a 401', 'less'),
+    foreignPages: counter('answers', 'answers that were made for another user', 'less'),
+    stolenAnswers: counter('answers', 'good answers to the thief', 'less'),
   },
   boot,
   onMessage: () => undefined,

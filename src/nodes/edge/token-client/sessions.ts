@@ -1,7 +1,5 @@
 /** How users get their tokens, send requests with them, and lose them. */
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Status } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { isGood, US_PER_S, type Ended, type Status } from '../../../kernel/index';
 import { headerOf, jsonObjectOf, segmentsOf, type HttpRequest } from '../../../patterns/edge/index';
 import { noteExchange } from '../../serving/exchanges';
 import { endOf, httpResponseIn, type HttpMessages } from '../../serving/http';

@@ -1,7 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import { choice, int, real, ref } from '../../../kernel/params';
-import type { Shared } from '../../../kernel/plain';
-import type { EventHandle } from '../../../kernel/queue';
+import { choice, int, real, ref, type Context, type EventHandle, type Shared } from '../../../kernel/index';
 import type { HttpRequest } from '../../../patterns/edge/index';
 import type { ExchangeLog } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';

@@ -1,5 +1,5 @@
-import { choice, int, real, ref } from '../../../kernel/params';
-import { userParams } from '../../serving/thinking-users';
+import { choice, int, real, ref } from '../../../kernel/index';
+import { userParams } from '../../serving/traits/users';
 
 export const accountClientParams = {
   to: ref({

@@ -3,10 +3,8 @@
  * with the version of that account. Only then does it change the account. If another service was faster, it reads the
  * missing events and decides again. A crash clears the memory; then accounts are replayed from the store.
  */
-import { defineNodeKind, type Face, type Picture } from '../../../kernel/contract';
-import type { Ended, Question, Received } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Message, type Status, type Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Face, Message, Picture, Question, Received, Status, Work } from '../../../kernel/index';
 import {
   ANY_VERSION,
   apply,
@@ -20,11 +18,12 @@ import {
   type DomainEvent,
   type StreamPart,
 } from '../../../patterns/event-sourcing/index';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CommandAnswer, CommandBody, EventMessages, PastAnswer, SnapshotNote } from '../messages';
 import type { EventStream } from '../shown';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { AGGREGATE_SERVICE } from '../kinds';
+import { serviceIsBack, withoutService } from '../absence';
 import { aggregateServiceMetrics } from './metrics';
 import { aggregateServiceParams } from './params';
 import {
@@ -36,7 +35,6 @@ import {
   type ServiceContext,
   type Task,
 } from './state';
-import { serviceIsBack, withoutService } from '../absence';
 
 export type { AggregateServiceState } from './state';
 

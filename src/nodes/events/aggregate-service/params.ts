@@ -1,4 +1,4 @@
-import { int, onOff, real, ref } from '../../../kernel/params';
+import { int, onOff, real, ref } from '../../../kernel/index';
 
 export const aggregateServiceParams = {
   store: ref({

@@ -1,7 +1,5 @@
 /** The state of an aggregate service: accounts in memory, commands in progress, and questions about the past. */
-import type { Context } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
-import type { Shared } from '../../../kernel/plain';
+import type { Asked, Context, Shared } from '../../../kernel/index';
 import {
   copyAccount,
   createAccount,

@@ -2,11 +2,16 @@
  * An event bus: follows an event store and delivers every event to each of its subscribers, at the speed of each. The
  * events and the state of each subscriber are on its disk. So a subscriber may be slow, absent, or start again.
  */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import { appendToLog, createLog, type AppendLog, type Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import {
+  appendToLog,
+  counter,
+  createLog,
+  defineNodeKind,
+  gauge,
+  isAnswered,
+  US_PER_MS,
+} from '../../../kernel/index';
+import type { AppendLog, Context, Ended, Plain, Received, Timer } from '../../../kernel/index';
 import {
   acknowledge,
   giveUp,
@@ -18,13 +23,13 @@ import {
   type Subscription,
 } from '../../../patterns/cqrs/index';
 import type { StoredEvent } from '../../../patterns/event-sourcing/index';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { MESSAGE_NAMES } from '../message-names';
 import type { Ack, Delivery, EventMessages, ReadAll, Subscribe } from '../messages';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { EVENT_BUS } from '../kinds';
+import { withoutBus } from '../absence';
 import { eventBusParams } from './params';
 import { face, inspect } from './show';
-import { withoutBus } from '../absence';
 
 type BusContext = Context<typeof eventBusParams, EventMessages>;
 
@@ -223,39 +228,12 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: eventBusParams,
   metrics: {
-    published: {
-      type: 'counter',
-      unit: 'events',
-      help: 'events received from the store',
-      better: 'neither',
-    },
-    delivered: {
-      type: 'counter',
-      unit: 'events',
-      help: 'events saved by subscribers, counted once per subscriber',
-      better: 'more',
-    },
-    redelivered: { type: 'counter', unit: 'events', help: 'events sent again', better: 'less' },
-    lost: {
-      type: 'counter',
-      unit: 'events',
-      help: 'events skipped because no acknowledgement came',
-      better: 'less',
-    },
-    waiting: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'events',
-      help: 'events stored for subscribers that have not received them yet',
-      better: 'less',
-    },
-    inFlight: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'events',
-      help: 'events sent to subscribers but not acknowledged yet',
-      better: 'less',
-    },
+    published: counter('events', 'events received from the store'),
+    delivered: counter('events', 'events saved by subscribers, counted once per subscriber', 'more'),
+    redelivered: counter('events', 'events sent again', 'less'),
+    lost: counter('events', 'events skipped because no acknowledgement came', 'less'),
+    waiting: gauge('events', 'events stored for subscribers that have not received them yet', 'less', 'disk'),
+    inFlight: gauge('events', 'events sent to subscribers but not acknowledged yet', 'less', 'disk'),
   },
   boot,
   restart,

@@ -1,5 +1,5 @@
 /** The inside of a bus: the payments that the store has, and that are still on their way to a read model. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
 import { READ_MODEL } from '../kinds';

@@ -1,4 +1,4 @@
-import { choice, int, real, ref } from '../../../kernel/params';
+import { choice, int, real, ref } from '../../../kernel/index';
 
 export const eventBusParams = {
   store: ref({

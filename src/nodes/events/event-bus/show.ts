@@ -1,6 +1,5 @@
 /** The display of an event bus: the events that each subscriber has not acknowledged. */
-import type { Face } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import type { Face, Plain } from '../../../kernel/index';
 import { inFlight, waiting } from '../../../patterns/cqrs/index';
 import { counted } from '../../serving/phrases';
 import type { EventBusState } from './index';

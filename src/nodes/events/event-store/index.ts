@@ -3,10 +3,8 @@
  * streams and the order of all events. An append takes effect at one moment, the end of its work. All data are on its
  * disk.
  */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
+import { counter, defineNodeKind, gauge } from '../../../kernel/index';
+import type { Asked, Context, Plain, Received, Work } from '../../../kernel/index';
 import {
   addSnapshot,
   append,
@@ -162,16 +160,15 @@ export const kind = defineNodeKind({
   params: eventStoreParams,
   metrics: {
     ...stationMetrics,
-    events: { type: 'gauge', of: 'disk', unit: 'events', help: 'events in the store', better: 'neither' },
-    appended: { type: 'counter', unit: 'events', help: 'events appended', better: 'more' },
-    conflicts: {
-      type: 'counter',
-      unit: 'appends',
-      help: 'appends refused because the stream did not have the expected version',
-      better: 'less',
-    },
-    reads: { type: 'counter', unit: 'reads', help: 'reads served', better: 'less' },
-    snapshots: { type: 'counter', unit: 'snapshots', help: 'snapshots stored', better: 'neither' },
+    events: gauge('events', 'events in the store', 'neither', 'disk'),
+    appended: counter('events', 'events appended', 'more'),
+    conflicts: counter(
+      'appends',
+      'appends refused because the stream did not have the expected version',
+      'less',
+    ),
+    reads: counter('reads', 'reads served', 'less'),
+    snapshots: counter('snapshots', 'snapshots stored'),
   },
   boot,
   restart,

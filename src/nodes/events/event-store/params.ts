@@ -1,4 +1,4 @@
-import { int, real } from '../../../kernel/params';
+import { int, real } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
 
 export const eventStoreParams = {

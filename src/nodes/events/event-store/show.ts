@@ -1,7 +1,5 @@
 /** The display of an event store: its card, the inspector, and the view of a stream. */
-import type { Face, Picture } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
-import type { Plain } from '../../../kernel/plain';
+import type { Asked, Face, Picture, Plain } from '../../../kernel/index';
 import {
   copyAccount,
   createAccount,
@@ -19,8 +17,8 @@ import {
 } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
 import { busyMeter, queueSlots, type Station } from '../../serving/station';
-import type { StoreMessages } from '../messages';
 import { stretchOf } from '../../serving/stretch';
+import type { StoreMessages } from '../messages';
 import type { EventStream as StreamShown, FoldedState, ShownEvent, StreamAsk, StreamPicture } from '../shown';
 
 /** An event store: its disk and its workers. */

@@ -3,12 +3,18 @@
  * readers. Balances and position are saved in one step, so a crash only costs time. The projection can be built again
  * from the store at any time.
  */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { SeenNode } from '../../../kernel/kinds';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, type Work } from '../../../kernel/message';
-import type { Plain, Shared } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  Face,
+  Picture,
+  Plain,
+  Received,
+  SeenNode,
+  Shared,
+  Work,
+} from '../../../kernel/index';
 import {
   createBalances,
   follow,
@@ -16,13 +22,13 @@ import {
   type StoredEvent,
 } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { BalanceAnswer, EventMessages } from '../messages';
 import type { EventStream } from '../shown';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { PROJECTION } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
-import { projectionParams } from './params';
 import { behindFace, sampleLag, storedIn } from '../behind';
+import { projectionParams } from './params';
 
 type ProjectionContext = Context<typeof projectionParams, EventMessages>;
 
@@ -199,26 +205,15 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: projectionParams,
   metrics: {
-    lag: {
-      type: 'gauge',
-      unit: 'events',
-      help: 'events in the store that this node has not applied',
-      better: 'less',
-    },
-    applied: { type: 'counter', unit: 'events', help: 'events applied', better: 'neither' },
-    balancesRead: { type: 'counter', unit: 'reads', help: 'balances read', better: 'neither' },
-    rebuilds: {
-      type: 'counter',
-      unit: 'rebuilds',
-      help: 'times the balances were rebuilt',
-      better: 'neither',
-    },
-    lagMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from storing an event to applying it here, by the clock of the store',
-      better: 'less',
-    },
+    lag: gauge('events', 'events in the store that this node has not applied', 'less'),
+    applied: counter('events', 'events applied'),
+    balancesRead: counter('reads', 'balances read'),
+    rebuilds: counter('rebuilds', 'times the balances were rebuilt'),
+    lagMs: histogram(
+      'ms',
+      'time from storing an event to applying it here, by the clock of the store',
+      'less',
+    ),
   },
   boot,
   sample: (sampling, { head, durable }) => {

@@ -1,4 +1,4 @@
-import { int, onOff, real, ref } from '../../../kernel/params';
+import { int, onOff, real, ref } from '../../../kernel/index';
 
 export const projectionParams = {
   store: ref({ title: 'Event store', help: 'The store whose events this node applies.', restarts: true }),

@@ -1,9 +1,7 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
+import { definePromise, type SeenNode, type SeenWorld, type Sent } from '../../../kernel/index';
+import type { EventStore } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
 import type { CommandAnswer, CommandBody, PastAnswer, UserMessages } from '../messages';
-import type { EventStore } from '../../../patterns/event-sourcing/index';
 import { addedUpFor, balanceAt, inEuros, storeName, storeNamedBy, type AddedUp } from './support/event-log';
 
 /** The number of commands for which the length of the store is remembered. */
@@ -29,7 +27,7 @@ interface Memo {
 }
 
 /** The meaning of an answer for a client. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'answers-match-log',
   title: 'Answers match the log',
   explain:
@@ -41,7 +39,6 @@ export const invariant = defineInvariant<Memo>({
     accepted: 0,
     refused: 0,
     looksBack: 0,
-    broken: '',
   }),
   observe: (memo, entry, world) => {
     if (entry.kind !== 'send' || memo.broken !== '') return;
@@ -53,11 +50,8 @@ export const invariant = defineInvariant<Memo>({
     if (type === 'command') judgeCommand(memo, world, node, body);
     else if (type === 'past') judgePast(memo, world, node, body);
   },
-  check: ({ broken }) => broken === '',
-  says: ({ accepted, refused, looksBack, broken }) =>
-    broken === ''
-      ? `${counted(accepted, 'accepted command has its', 'accepted commands have their')} event, ${refused} refused ones have none; ${counted(looksBack, 'look into the past was', 'looks into the past were')} right.`
-      : broken,
+  holds: ({ accepted, refused, looksBack }) =>
+    `${counted(accepted, 'accepted command has its', 'accepted commands have their')} event, ${refused} refused ones have none; ${counted(looksBack, 'look into the past was', 'looks into the past were')} right.`,
 });
 
 /** Further attempts at a command are the same command. */

@@ -1,8 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, defineInvariant } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { addUp, eventStoreIn, inEuros, nothingAdded, type AddedUp } from './support/event-log';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import { addUp, eventStoreIn, inEuros, nothingAdded, type AddedUp } from './support/event-log';
 
 interface Memo {
   /** By index of the store. */

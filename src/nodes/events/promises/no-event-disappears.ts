@@ -1,11 +1,9 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
-import { counted } from '../../serving/phrases';
-import type { EventMessages } from '../messages';
+import { defineInvariant, type SeenNode, type SeenWorld, type Sent } from '../../../kernel/index';
 import { inFlight, waiting, type Subscription } from '../../../patterns/cqrs/index';
-import { eventBusIn, readModelIn } from './support/read-models';
+import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import type { EventMessages } from '../messages';
+import { eventBusIn, readModelIn } from './support/read-models';
 
 interface Memo {
   /** For each subscriber, by index: first positions of deliveries that it has acknowledged before it saved them. */

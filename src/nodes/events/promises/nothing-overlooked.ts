@@ -1,10 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
-import { logItem } from '../../../kernel/plain';
+import { changedNodes, defineInvariant, logItem } from '../../../kernel/index';
 import type { EventStore, StoredEvent } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
-import { eventStoreIn } from './support/event-log';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import { eventStoreIn } from './support/event-log';
 
 interface Memo {
   /** For each store, by index, the number of checked events. */

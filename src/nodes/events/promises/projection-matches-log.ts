@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { PROJECTION } from '../kinds';
 import type { ProjectionState } from '../projection/index';
@@ -25,7 +24,7 @@ interface Memo {
 }
 
 /** This holds because balances and position are saved in one step, and each event is applied by its position. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'projection-matches-log',
   title: 'The read model is the sum of its events',
   explain:
@@ -35,7 +34,6 @@ export const invariant = defineInvariant<Memo>({
     added: new Map<string, AddedUp>(),
     followed: new Map<number, Followed>(),
     compared: 0,
-    broken: '',
   }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
@@ -43,10 +41,8 @@ export const invariant = defineInvariant<Memo>({
       if (state !== null && state.saved !== memo.followed.get(node.index)?.saved)
         look(memo, world, node, state);
     }
-    return memo.broken === '';
   },
-  says: ({ compared, broken }) =>
-    broken === '' ? `${counted(compared, 'balance')} compared. All are right for their position.` : broken,
+  holds: ({ compared }) => `${counted(compared, 'balance')} compared. All are right for their position.`,
 });
 
 /** Compares the balances that have changed since the last check, or all of them after a crash. */

@@ -1,10 +1,9 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
-import { appendToLog, createLog, type AppendLog, type Shared } from '../../../kernel/plain';
-import { counted } from '../../serving/phrases';
-import type { ReadModelState } from '../read-model/index';
+import { appendToLog, changedNodes, createLog, defineInvariant } from '../../../kernel/index';
+import type { AppendLog, SeenNode, SeenWorld, Shared } from '../../../kernel/index';
 import { fold, nothingYet, type Shows, type Value } from '../../../patterns/cqrs/index';
 import type { EventStore } from '../../../patterns/event-sourcing/index';
+import { counted } from '../../serving/phrases';
+import type { ReadModelState } from '../read-model/index';
 import { inEuros, storeNamedBy } from './support/event-log';
 import { busOf, readModelIn } from './support/read-models';
 

@@ -1,21 +1,15 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise, type Sent } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import type { UserMessages } from '../messages';
 
-interface Memo {
-  asked: number;
-  broken: string;
-}
-
 /** This holds because a question with a version waits until the read model has that version. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ asked: number }>({
   id: 'version-asked-is-read',
   title: 'Readers see the version they ask for',
   explain:
     'A reader that names the version of its own change gets an answer that includes this change, or no answer. A reader that names no version may get an older answer.',
   on: ['send'],
-  init: () => ({ asked: 0, broken: '' }),
+  init: () => ({ asked: 0 }),
   observe: (memo, entry) => {
     const { role, type, status, body, from } = entry.subject as Sent<UserMessages>;
     if (role !== 'reply' || type !== 'query' || status !== 'completed' || body === null) return;
@@ -25,7 +19,5 @@ export const invariant = defineInvariant<Memo>({
     if (version < atLeast)
       memo.broken ||= `${from} was asked for version ${atLeast} of ${stream} and answered with ${version}.`;
   },
-  check: ({ broken }) => broken === '',
-  says: ({ asked, broken }) =>
-    broken === '' ? `${counted(asked, 'reader')} asked for a version. All answers had it.` : broken,
+  holds: ({ asked }) => `${counted(asked, 'reader')} asked for a version. All answers had it.`,
 });

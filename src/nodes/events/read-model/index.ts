@@ -3,19 +3,16 @@
  * in one step and acknowledges it only then, so a crash only costs time. A question may name a version, and waits
  * until the read model has it.
  */
-import { defineNodeKind, type Context, type Picture } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import { isGood, type CallEnd } from '../../../kernel/message';
-import type { Plain, Shared } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, CallEnd, Context, Picture, Plain, Received, Shared } from '../../../kernel/index';
 import { createReadModel, read, take, type Entry, type ReadModel } from '../../../patterns/cqrs/index';
 import type { StoredEvent } from '../../../patterns/event-sourcing/index';
 import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { sampleLag } from '../behind';
 import type { Ack, Delivery, EventMessages, QueryAnswer, Subscribe } from '../messages';
 import type { EventStream } from '../shown';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { READ_MODEL } from '../kinds';
 import { readModelMetrics } from './metrics';
 import { readModelParams } from './params';

@@ -1,5 +1,5 @@
 /** The inside of a read model: which of the last payments of the store it has applied, and the reads that wait for one. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import { READ_MODEL } from '../kinds';

@@ -1,49 +1,13 @@
-import type { MetricSpec } from '../../../kernel/contract';
+import { counter, gauge, histogram } from '../../../kernel/index';
 
 export const readModelMetrics = {
-  lag: {
-    type: 'gauge',
-    unit: 'events',
-    help: 'events in the store that this node has not applied',
-    better: 'less',
-  },
-  lagMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time from storing an event to saving it here, by the clock of the store',
-    better: 'less',
-  },
-  queued: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'deliveries',
-    help: 'messages received but not saved yet',
-    better: 'less',
-  },
-  applied: { type: 'counter', unit: 'events', help: 'events applied', better: 'neither' },
-  repeats: {
-    type: 'counter',
-    unit: 'events',
-    help: 'events that arrived again and changed nothing',
-    better: 'less',
-  },
-  early: {
-    type: 'counter',
-    unit: 'events',
-    help: 'events that wait for earlier events',
-    better: 'less',
-  },
-  queries: { type: 'counter', unit: 'questions', help: 'queries answered', better: 'more' },
-  waits: {
-    type: 'counter',
-    unit: 'questions',
-    help: 'queries that had to wait for a version',
-    better: 'less',
-  },
-  rebuilds: {
-    type: 'counter',
-    unit: 'rebuilds',
-    help: 'times the read model was rebuilt',
-    better: 'neither',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  lag: gauge('events', 'events in the store that this node has not applied', 'less'),
+  lagMs: histogram('ms', 'time from storing an event to saving it here, by the clock of the store', 'less'),
+  queued: gauge('deliveries', 'messages received but not saved yet', 'less', 'memory'),
+  applied: counter('events', 'events applied'),
+  repeats: counter('events', 'events that arrived again and changed nothing', 'less'),
+  early: counter('events', 'events that wait for earlier events', 'less'),
+  queries: counter('questions', 'queries answered', 'more'),
+  waits: counter('questions', 'queries that had to wait for a version', 'less'),
+  rebuilds: counter('rebuilds', 'times the read model was rebuilt'),
+};

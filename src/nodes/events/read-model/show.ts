@@ -1,10 +1,8 @@
 /** The display of a read model. */
-import type { Face } from '../../../kernel/contract';
-import type { SeenNode } from '../../../kernel/kinds';
-import type { Plain } from '../../../kernel/plain';
+import type { Face, Plain, SeenNode } from '../../../kernel/index';
 import type { Value } from '../../../patterns/cqrs/index';
-import type { ReadModelState } from './index';
 import { behindFace, storedIn } from '../behind';
+import type { ReadModelState } from './index';
 
 /** Fewer readers than this wait at any normal time. */
 const SOME = 10;

@@ -1,5 +1,5 @@
 /** Runs a step of the protocol, and carries out what it asks for. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { knowsRumour, listedAs, type Effect, type Gossip, type Turn } from '../../../patterns/gossip/index';
 import { membersWith } from '../group';
 import type { MemberContext, MemberState } from './state';

@@ -1,7 +1,5 @@
 /** What a member shows: its card, its row of the matrix, and its statechart. */
-import type { Face, MachineView, Picture } from '../../../kernel/contract';
-import type { SeenWorld } from '../../../kernel/kinds';
-import type { Plain } from '../../../kernel/plain';
+import type { Face, MachineView, Picture, Plain, SeenWorld } from '../../../kernel/index';
 import { knowsRumour, listedAs, standingChart, type Belief } from '../../../patterns/gossip/index';
 import type { Board, BoardFrame, BoardRow } from '../../serving/shown';
 import { waitingCount } from '../../serving/station';

@@ -2,11 +2,8 @@
  * A member of a group that gossips. It passes each request of a client to a member that it does not believe dead. Only
  * its incarnation survives a crash. The protocol itself is in `patterns/gossip`.
  */
-import { defineNodeKind, type NoteMeaning } from '../../../kernel/contract';
-import type { Ended, Received, Told } from '../../../kernel/exchange';
-import { isGood, isUnanswered, type Message, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Message, NoteMeaning, Plain, Received, Timer, Told } from '../../../kernel/index';
 import {
   createMember,
   exchange,

@@ -1,6 +1,5 @@
 /** The inside of a group that gossips: what its members believe of one of them, and who has told whom. */
-import { stateOf, type SeenNode } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { stateOf, type Message, type SeenNode } from '../../../kernel/index';
 import type { Gossip } from '../../../patterns/gossip/index';
 import type { Circle, CircleTone } from '../../serving/insides/circle';
 import { defineInside, type Watched } from '../../serving/insides/contract';

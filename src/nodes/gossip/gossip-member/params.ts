@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 
 export const memberParams = {
   group: ref({ title: 'Group', help: 'The members that watch each other.', restarts: true }),

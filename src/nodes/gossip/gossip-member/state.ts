@@ -1,5 +1,4 @@
-import type { Context, ModeChange } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
+import type { Context, ModeChange, Received } from '../../../kernel/index';
 import type { Member } from '../../../patterns/gossip/index';
 import type { Station } from '../../serving/station';
 import type { GossipMessages } from '../messages';

@@ -1,5 +1,5 @@
 /** The words of a member for the line under the picture. */
-import type { Absence, Acted, Tells, Trouble } from '../../../kernel/tells';
+import type { Absence, Acted, Tells, Trouble } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { membersWith } from '../group';
 import type { MemberParams, MemberState } from './state';

@@ -1,7 +1,4 @@
-import { takesDown } from '../../../kernel/input';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { defineInvariant, takesDown, US_PER_S, type SeenWorld } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { wrongEntries } from '../group';
 import { GOSSIP_MEMBER } from '../kinds';

@@ -1,20 +1,19 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { listChangeIn } from './support/changes';
 
 interface Memo {
   /** For each observer since its start: the incarnations that it has believed dead. */
   dead: Map<number, Map<string, number>>;
-  broken: string;
   trail: Trail;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'dead-stay-dead',
   title: 'Old news revives nobody',
   explain: 'A member that is dead in a list comes back only with a higher incarnation.',
   on: ['mode', 'node'],
-  init: () => ({ dead: new Map(), broken: '', trail: createTrail() }),
+  init: () => ({ dead: new Map(), trail: createTrail() }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'node' && !world.nodes[entry.node].up) memo.dead.delete(entry.node);
     const changed = listChangeIn(entry, world);
@@ -29,7 +28,6 @@ export const invariant = defineInvariant<Memo>({
       blame(memo.trail, world, pair);
     }
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ broken }) => broken || 'No dead member has come back by old news.',
+  holds: () => 'No dead member has come back by old news.',
 });

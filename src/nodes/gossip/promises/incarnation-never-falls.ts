@@ -1,15 +1,14 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, diskOf } from '../../../kernel/index';
 import { GOSSIP_MEMBER } from '../kinds';
 
-export const invariant = defineInvariant<{ last: Map<string, number>; broken: string }>({
+export const invariant = definePromise<{ last: Map<string, number> }>({
   id: 'incarnation-never-falls',
   title: 'An incarnation never falls',
   explain:
     'A member never goes back to a lower incarnation. The others would take all that it says for old news.',
   // A member logs each refutation.
   on: ['node', 'log'],
-  init: () => ({ last: new Map(), broken: '' }),
+  init: () => ({ last: new Map() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const now = diskOf(node, GOSSIP_MEMBER)?.incarnation;
@@ -19,7 +18,6 @@ export const invariant = defineInvariant<{ last: Map<string, number>; broken: st
         memo.broken ||= `The incarnation of ${node.id} fell from ${before} to ${now}, so the others take its messages for old news.`;
       memo.last.set(node.id, now);
     }
-    return memo.broken === '';
   },
-  says: ({ broken }) => broken || 'No incarnation has fallen.',
+  holds: () => 'No incarnation has fallen.',
 });

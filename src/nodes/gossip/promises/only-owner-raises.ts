@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf } from '../../../kernel/kinds';
+import { changedNodes, defineInvariant, diskOf } from '../../../kernel/index';
 import { GOSSIP_MEMBER } from '../kinds';
 import { listChangeIn } from './support/changes';
 

@@ -1,20 +1,18 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { US_PER_MS } from '../../../kernel/time';
+import { definePromise, US_PER_MS } from '../../../kernel/index';
 import { listChangeIn } from './support/changes';
 
 interface Memo {
   /** The open suspicions, each with the period at its start: a knob or a drifting clock may change it meanwhile. */
   open: Map<string, { sinceUs: number; periodMs: number }>;
-  broken: string;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'time-to-refute',
   title: 'A running member gets time to refute',
   explain:
     'Whoever declares a running member dead has suspected it for at least one period before, by its own clock.',
   on: ['mode'],
-  init: () => ({ open: new Map(), broken: '' }),
+  init: () => ({ open: new Map() }),
   observe: (memo, entry, world) => {
     const changed = listChangeIn(entry, world);
     if (!changed) return;
@@ -30,6 +28,5 @@ export const invariant = defineInvariant<Memo>({
     if (runs && hadMs < Math.min(periodMs, now.periodMs))
       memo.broken ||= `Although ${about} has not crashed, ${observer} declared it dead and gave it ${hadMs === 0 ? 'no time' : `only ${hadMs.toFixed(0)} ms`} to refute.`;
   },
-  check: ({ broken }) => broken === '',
-  says: ({ broken }) => broken || 'No running member was declared dead without time to refute.',
+  holds: () => 'No running member was declared dead without time to refute.',
 });

@@ -2,10 +2,8 @@
  * A GraphQL server for a small blog. It loads the rows of a query in rounds, one for each level. All requests share
  * one pool of connections to the database.
  */
-import { defineNodeKind, type Face, type Tone } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import type { Trouble } from '../../../kernel/tells';
+import { counter, defineNodeKind, gauge, histogram } from '../../../kernel/index';
+import type { Face, Received, Timer, Tone, Trouble } from '../../../kernel/index';
 import { createPool } from '../../../patterns/bulkhead/index';
 import { clientFields } from '../../serving/client-fields';
 import { counted } from '../../serving/phrases';
@@ -117,41 +115,14 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: serverParams,
   metrics: {
-    sqlQueries: { type: 'counter', unit: 'queries', help: 'SQL queries sent', better: 'less' },
-    sqlPerAnswer: {
-      type: 'histogram',
-      unit: 'queries',
-      help: 'SQL queries for one answer to the main query',
-      better: 'less',
-    },
-    waiting: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'queries',
-      help: 'SQL queries that wait for a connection',
-      better: 'less',
-    },
-    busyConnections: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'connections',
-      help: 'connections in use',
-      better: 'neither',
-    },
-    mainMs: { type: 'histogram', unit: 'ms', help: 'time to answer the main query', better: 'less' },
-    smallMs: { type: 'histogram', unit: 'ms', help: 'time to answer the query for a name', better: 'less' },
-    overLimit: {
-      type: 'counter',
-      unit: 'queries',
-      help: 'GraphQL queries refused as invalid, too deep or too large',
-      better: 'less',
-    },
-    wrongAnswers: {
-      type: 'counter',
-      unit: 'answers',
-      help: 'answers with rows of another parent or another user',
-      better: 'less',
-    },
+    sqlQueries: counter('queries', 'SQL queries sent', 'less'),
+    sqlPerAnswer: histogram('queries', 'SQL queries for one answer to the main query', 'less'),
+    waiting: gauge('queries', 'SQL queries that wait for a connection', 'less', 'memory'),
+    busyConnections: gauge('connections', 'connections in use', 'neither', 'memory'),
+    mainMs: histogram('ms', 'time to answer the main query', 'less'),
+    smallMs: histogram('ms', 'time to answer the query for a name', 'less'),
+    overLimit: counter('queries', 'GraphQL queries refused as invalid, too deep or too large', 'less'),
+    wrongAnswers: counter('answers', 'answers with rows of another parent or another user', 'less'),
   },
   boot,
   onMessage,

@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref, type ParamsOf } from '../../../kernel/params';
+import { choice, int, onOff, real, ref, type ParamsOf } from '../../../kernel/index';
 import { USER_COUNT } from './blog';
 
 export const serverParams = {

@@ -1,5 +1,5 @@
 /** A run as the view `query-rounds` shows it. */
-import type { Picture } from '../../../kernel/contract';
+import type { Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import type { AnswerLine, QueryLog, QueryRounds, RoundLog } from '../shown';
 import { nameOf } from './blog';

@@ -4,7 +4,7 @@
  * so all rounds are known at once; the server then lives through them in simulated time.
  */
 import { executeSync, responsePathAsArray, type GraphQLFieldResolver } from 'graphql';
-import type { Shared } from '../../../kernel/plain';
+import type { Shared } from '../../../kernel/index';
 import {
   createLoaders,
   dispatch,

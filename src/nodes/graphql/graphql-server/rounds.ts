@@ -1,7 +1,5 @@
 /** The life of a query in simulated time: round after round, through a pool of connections. */
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Status } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type Ended, type Status } from '../../../kernel/index';
 import { giveBack, take } from '../../../patterns/bulkhead/index';
 import type { SqlMessages } from '../messages';
 import { planOf } from './plan';

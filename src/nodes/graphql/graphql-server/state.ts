@@ -1,6 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle, Received } from '../../../kernel/index';
 import type { Pool } from '../../../patterns/bulkhead/index';
 import type { QueryMessages, ServerMessages } from '../messages';
 import type { serverParams } from './params';

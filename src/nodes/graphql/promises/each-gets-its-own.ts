@@ -1,16 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { GRAPHQL_SERVER } from '../kinds';
 
 /** Batching and caching may change the number of SQL queries, but never an answer. */
-export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
+export const invariant = definePromise<{ trail: Trail }>({
   id: 'each-gets-its-own',
   title: 'Each field gets its own rows',
   explain:
     'Every field of an answer has the rows that an SQL query of its own would give, with the rights of the user who asks.',
   on: ['state'],
-  init: () => ({ broken: '', trail: createTrail() }),
+  init: () => ({ trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const wrong = stateOf(node, GRAPHQL_SERVER)?.wrong;
@@ -18,8 +17,7 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
       memo.broken ||= wrong.says;
       blameTimes(memo.trail, wrong.loadedAtUs);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => broken || 'No answer had rows of another parent or another user.',
+  holds: () => 'No answer had rows of another parent or another user.',
 });

@@ -1,4 +1,4 @@
-import type { Face, Tone } from '../../../kernel/contract';
+import type { Face, Tone } from '../../../kernel/index';
 import type { CheckResult, HealthStatus } from '../../../patterns/health-checks/index';
 import { busyMeter } from '../../serving/station';
 import type { CheckedContext, CheckedServiceState } from './state';

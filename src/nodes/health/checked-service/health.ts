@@ -1,6 +1,5 @@
 /** The health endpoints: `live` tells whether the process is alive, `ready` whether it can serve requests. */
-import type { CallEnd, Message } from '../../../kernel/message';
-import { isGood } from '../../../kernel/message';
+import { isGood, type CallEnd, type Message } from '../../../kernel/index';
 import {
   checkWords,
   reportOf,

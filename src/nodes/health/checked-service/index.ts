@@ -3,9 +3,8 @@
  * questions about itself: whether it is alive, and whether it can serve requests. A new process needs some time to
  * start.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import { isGood, type CallEnd, type Message, type Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, histogram, isGood, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Message, Work } from '../../../kernel/index';
 import { timeUs } from '../../serving/distribution-params';
 import { SERVING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -160,19 +159,9 @@ export const kind = defineNodeKind({
   params: checkedServiceParams,
   metrics: {
     ...stationMetrics,
-    responseTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time that a request spends in this node',
-      better: 'less',
-    },
-    failedChecks: {
-      type: 'counter',
-      unit: 'checks',
-      help: 'failed health checks of dependencies',
-      better: 'less',
-    },
-    hung: { type: 'counter', unit: 'requests', help: 'requests that never got an answer', better: 'less' },
+    responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
+    failedChecks: counter('checks', 'failed health checks of dependencies', 'less'),
+    hung: counter('requests', 'requests that never got an answer', 'less'),
   },
   boot,
   onMessage,

@@ -1,6 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
-import type { Message } from '../../../kernel/message';
+import type { Asked, Context, Message } from '../../../kernel/index';
 import type { CheckResult, HealthReport } from '../../../patterns/health-checks/index';
 import type { Station } from '../../serving/station';
 import type { HealthMessages } from '../messages';

@@ -2,18 +2,17 @@
  * An orchestrator: asks every server of a group whether it is alive and whether it can serve requests. A server that
  * is not ready is removed from the balancer; one that is not alive is restarted.
  */
-import {
-  defineNodeKind,
-  type Context,
-  type Face,
-  type MachineView,
-  type ModeChange,
-  type Tone,
-} from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isGood, US_PER_MS } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  Face,
+  MachineView,
+  ModeChange,
+  Plain,
+  Timer,
+  Tone,
+} from '../../../kernel/index';
 import {
   createSupervised,
   doubtsItself,
@@ -241,20 +240,9 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: orchestratorParams,
   metrics: {
-    readyServers: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'servers',
-      help: 'servers that report to be ready',
-      better: 'more',
-    },
-    removals: {
-      type: 'counter',
-      unit: 'times',
-      help: 'times a server was removed from service',
-      better: 'less',
-    },
-    restarts: { type: 'counter', unit: 'times', help: 'times a server was restarted', better: 'less' },
+    readyServers: gauge('servers', 'servers that report to be ready', 'more', 'knowledge'),
+    removals: counter('times', 'times a server was removed from service', 'less'),
+    restarts: counter('times', 'times a server was restarted', 'less'),
   },
   boot,
   onMessage: () => undefined,

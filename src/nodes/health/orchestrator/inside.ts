@@ -1,5 +1,5 @@
 /** The inside of an orchestrator: the last probes of each server, and what it makes of them. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { doubtsItself, type SupervisionMode } from '../../../patterns/health-checks/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';

@@ -1,4 +1,4 @@
-import { int, onOff, real, ref } from '../../../kernel/params';
+import { int, onOff, real, ref } from '../../../kernel/index';
 
 const removing = { param: 'keepsUnready', is: [false] };
 const restarting = { param: 'restarts', is: [true] };

@@ -1,21 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { supervisorsOf } from './support/supervised';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  most: number;
-  broken: string;
-  trail: Trail;
-}
+import { supervisorsOf } from './support/supervised';
 
 /** The limit for every orchestrator, whatever the results of its probes. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ most: number; trail: Trail }>({
   id: 'never-all-restarted',
   title: 'Never all servers at once',
   explain: 'At every moment at least one server is not being restarted.',
   on: ['mode'],
-  init: () => ({ most: 0, broken: '', trail: createTrail() }),
+  init: () => ({ most: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { machine, change } = entry.subject as { machine: string; change: { to: string } };
     if (change.to === 'doomed') mark(memo.trail, world, machine);
@@ -27,7 +21,6 @@ export const invariant = defineInvariant<Memo>({
       blame(memo.trail, world, ...watched.map(({ id }) => id));
     }
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ most, broken }) => (broken === '' ? `At most ${most} were restarted at the same time.` : broken),
+  holds: ({ most }) => `At most ${most} were restarted at the same time.`,
 });

@@ -1,16 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { definePromise, US_PER_MS, US_PER_S, type Message } from '../../../kernel/index';
 import { doubtsItself } from '../../../patterns/health-checks/index';
 import { counted } from '../../serving/phrases';
-import { supervisorsOf, unreadySinceUs, type Supervisor } from './support/supervised';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  sent: number;
-  broken: string;
-  trail: Trail;
-}
+import { supervisorsOf, unreadySinceUs, type Supervisor } from './support/supervised';
 
 /** Time for the list to reach the balancer. */
 const NEWS_MS = 250;
@@ -35,12 +27,12 @@ function inSeconds(us: number): string {
 }
 
 /** The purpose of readiness. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ sent: number; trail: Trail }>({
   id: 'no-request-to-unready',
   title: 'No request to an unready server',
   explain: 'A server that cannot serve gets no requests once its readiness probes have had time to fail.',
   on: ['send'],
-  init: () => ({ sent: 0, broken: '', trail: createTrail() }),
+  init: () => ({ sent: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { role, link, from, to } = entry.subject as Message;
     if (role !== 'request') return;
@@ -53,10 +45,6 @@ export const invariant = defineInvariant<Memo>({
     memo.broken = `${from} sent a request to ${to}, which could not serve for ${inSeconds(world.nowUs - sinceUs)}; it may take ${inSeconds(announcedUs(supervisor))}.`;
     blameTimes(memo.trail, sinceUs);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ sent, broken }) =>
-    broken === ''
-      ? `${counted(sent, 'request')} went to nodes that could serve, or had just ceased to.`
-      : broken,
+  holds: ({ sent }) => `${counted(sent, 'request')} went to nodes that could serve, or had just ceased to.`,
 });

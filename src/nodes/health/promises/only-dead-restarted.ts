@@ -1,21 +1,15 @@
-import type { ModeChange } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise, type ModeChange } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { supervisorsOf } from './support/supervised';
 
-interface Memo {
-  doomed: number;
-  broken: string;
-}
-
 /** Readiness must never cause a restart, because a server that is not ready may only wait for another one. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ doomed: number }>({
   id: 'only-dead-restarted',
   title: 'Only dead servers are restarted',
   explain:
     'No server is restarted that still answers its liveness probes. A server that is only not ready is not restarted.',
   on: ['mode'],
-  init: () => ({ doomed: 0, broken: '' }),
+  init: () => ({ doomed: 0 }),
   observe: (memo, entry, world) => {
     const { machine, change } = entry.subject as { machine: string; change: ModeChange };
     if (change.to !== 'doomed') return;
@@ -26,9 +20,6 @@ export const invariant = defineInvariant<Memo>({
     if (server.known.livenessFailed >= Number(supervisor.node.params.livenessFailures)) return;
     memo.broken ||= `${supervisor.node.id} had ${machine} restarted, which answered as alive.`;
   },
-  check: ({ broken }) => broken === '',
-  says: ({ doomed, broken }) =>
-    broken === ''
-      ? `${counted(doomed, 'server was', 'servers were')} restarted, and all had ceased to answer.`
-      : broken,
+  holds: ({ doomed }) =>
+    `${counted(doomed, 'server was', 'servers were')} restarted, and all had ceased to answer.`,
 });

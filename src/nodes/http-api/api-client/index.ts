@@ -1,6 +1,5 @@
 /** A client of the shop's API. Its timeout, retries, breaker and cache read only the status of a response. */
-import { defineNodeKind, type Face, type MetricSpec, type Picture } from '../../../kernel/contract';
-import type { Timer } from '../../../kernel/message';
+import { counter, defineNodeKind, gauge, type Face, type Picture, type Timer } from '../../../kernel/index';
 import { createCache } from '../../../patterns/cache/index';
 import { ASKING } from '../../serving/step-words';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
@@ -11,7 +10,7 @@ import { policy as retryPolicy } from '../../serving/policies/retry/index';
 import { retryParams } from '../../serving/policies/retry/params';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { Exchanges } from '../../serving/shown';
-import { beginAsking, callUsers, think } from '../../serving/thinking-users';
+import { beginAsking, callUsers, think } from '../../serving/traits/users';
 import { API_CLIENT } from '../kinds';
 import { examplesOf } from './examples';
 import { clientParams } from './params';
@@ -101,10 +100,6 @@ const exchanges: Picture<Exchanges, ClientState, ClientContext['params']> = {
     log ? drawExchanges(log, examplesOf(links ?? builtInLinks(params))) : null,
 };
 
-function counter(unit: string, help: string, better: MetricSpec['better'] = 'less'): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
-
 export const kind = defineNodeKind({
   kind: API_CLIENT,
   title: 'API client',
@@ -113,22 +108,16 @@ export const kind = defineNodeKind({
   isSource: true,
   params: clientParams,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for an answer',
-      better: 'less',
-    },
-    retries: counter('attempts', 'repeated attempts, counted when their request ends'),
-    stopped: counter('requests', 'requests that the open breaker has refused'),
-    hiddenFailures: counter('responses', 'failures with the status 200, also those from the cache'),
-    failuresFromCache: counter('responses', 'failures that the cache has stored and given out'),
-    listedTwice: counter('products', 'products that an earlier page of the same list had too'),
+    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
+    retries: counter('attempts', 'repeated attempts, counted when their request ends', 'less'),
+    stopped: counter('requests', 'requests that the open breaker has refused', 'less'),
+    hiddenFailures: counter('responses', 'failures with the status 200, also those from the cache', 'less'),
+    failuresFromCache: counter('responses', 'failures that the cache has stored and given out', 'less'),
+    listedTwice: counter('products', 'products that an earlier page of the same list had too', 'less'),
     updates: counter('updates', 'changes of a stock that were acknowledged', 'more'),
-    conflicts: counter('updates', 'changes that got 412 and were tried again'),
-    overwrites: counter('updates', 'changes that replaced one which their writer had not read'),
-    added: counter('products', 'new products that were acknowledged', 'neither'),
+    conflicts: counter('updates', 'changes that got 412 and were tried again', 'less'),
+    overwrites: counter('updates', 'changes that replaced one which their writer had not read', 'less'),
+    added: counter('products', 'new products that were acknowledged'),
   },
   boot,
   onMessage: () => undefined,

@@ -1,5 +1,5 @@
 /** The inside of an API's client: the phone of one user, with the responses to one request. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { hidesFailure } from '../../../patterns/http-api/index';
 import { httpResponseIn } from '../../serving/http';
 import { defineInside, type Watched } from '../../serving/insides/contract';

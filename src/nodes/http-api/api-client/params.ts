@@ -1,8 +1,8 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyParams } from '../../serving/policies/flatten';
 import { retryParams } from '../../serving/policies/retry/params';
-import { userParams } from '../../serving/thinking-users';
+import { userParams } from '../../serving/traits/users';
 
 const inJob = (...is: string[]) => ({ param: 'job', is });
 

@@ -1,10 +1,9 @@
-import type { Context } from '../../../kernel/contract';
-import type { Shared } from '../../../kernel/plain';
+import type { Context, Shared } from '../../../kernel/index';
 import type { CacheState } from '../../../patterns/cache/index';
 import type { HttpResponse } from '../../../patterns/edge/index';
 import type { ExchangeLog } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';
-import type { Users } from '../../serving/thinking-users';
+import type { Users } from '../../serving/traits/users';
 import type { clientParams } from './params';
 
 export type ClientContext = Context<typeof clientParams, HttpMessages>;

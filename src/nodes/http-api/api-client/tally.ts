@@ -1,4 +1,4 @@
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S } from '../../../kernel/index';
 import { LATELY_SEC } from '../observer';
 import type { ClientContext, ClientState, Ending } from './state';
 

@@ -1,12 +1,10 @@
 /** The way of a task from request to request: what all jobs do with links, statuses and silence. */
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Status } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type Ended, type Status } from '../../../kernel/index';
 import type { HttpRequest } from '../../../patterns/edge/index';
 import { contentOf, hidesFailure, VERSION_HEADER } from '../../../patterns/http-api/index';
 import { noteExchange, TYPED } from '../../serving/exchanges';
 import { endOf, httpResponseIn, type HttpMessages } from '../../serving/http';
-import { goOn } from '../../serving/thinking-users';
+import { goOn } from '../../serving/traits/users';
 import { get, JOBS, type Done, type Step } from './jobs';
 import type { ClientContext, ClientState, Links, Task } from './state';
 import { tally } from './tally';

@@ -2,18 +2,8 @@
  * The API of a shop, over HTTP. It keeps the products on its disk. Each access to them first needs an answer of the
  * database, which gives it its time and its failures.
  */
-import {
-  defineNodeKind,
-  type Context,
-  type Face,
-  type MetricSpec,
-  type Picture,
-} from '../../../kernel/contract';
-import type { Asked, Ended, Received } from '../../../kernel/exchange';
-import { murmur3 } from '../../../kernel/hash';
-import { isGood } from '../../../kernel/message';
-import type { Trouble } from '../../../kernel/tells';
-import { US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, histogram, isGood, murmur3, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, Ended, Face, Picture, Received, Trouble } from '../../../kernel/index';
 import { headerOf, isSafe, sentFor, type HttpRequest } from '../../../patterns/edge/index';
 import { contentResponse, errorResponse } from '../../../patterns/http-api/index';
 import { ask, createKeyStore, keepAnswer, type KeyStore } from '../../../patterns/idempotency/index';
@@ -169,10 +159,6 @@ const matrix: Picture<Matrix, ApiState> = {
   draw: (_state, _params, _ask, world) => (world ? drawResponses(world) : null),
 };
 
-function counter(unit: string, help: string, better: MetricSpec['better'] = 'less'): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
-
 export const kind = defineNodeKind({
   kind: API_SERVICE,
   title: 'API',
@@ -180,18 +166,13 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: apiParams,
   metrics: {
-    rowsListed: counter('rows', 'rows that the database has read for pages'),
-    rowsPerList: {
-      type: 'histogram',
-      unit: 'rows',
-      help: 'rows read for all pages of a list',
-      better: 'less',
-    },
-    bodyBytes: counter('bytes', 'size of the bodies of responses'),
+    rowsListed: counter('rows', 'rows that the database has read for pages', 'less'),
+    rowsPerList: histogram('rows', 'rows read for all pages of a list', 'less'),
+    bodyBytes: counter('bytes', 'size of the bodies of responses', 'less'),
     notModified: counter('responses', 'responses with the status 304', 'more'),
-    created: counter('products', 'products that a POST has created', 'neither'),
-    failuresAs503: counter('responses', 'failures that were sent with the status 503'),
-    failuresAs200: counter('responses', 'failures that were sent with the status 200'),
+    created: counter('products', 'products that a POST has created'),
+    failuresAs503: counter('responses', 'failures that were sent with the status 503', 'less'),
+    failuresAs200: counter('responses', 'failures that were sent with the status 200', 'less'),
   },
   boot: (ctx: ApiContext) => start(ctx, { shop: createShop(ctx.params.products), keys: createKeyStore() }),
   restart: (ctx, durable) => start(ctx, durable as ApiState['durable']),

@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref, type ParamsOf } from '../../../kernel/params';
+import { choice, int, onOff, real, ref, type ParamsOf } from '../../../kernel/index';
 import { MOST_PRODUCTS } from './shop';
 
 export const apiParams = {

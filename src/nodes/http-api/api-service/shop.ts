@@ -1,5 +1,5 @@
 /** The products of a shop, and their form in each version of the API. */
-import type { Shared } from '../../../kernel/plain';
+import type { Shared } from '../../../kernel/index';
 import type { JsonObject } from '../../../patterns/http-api/index';
 
 export const MOST_PRODUCTS = 2000;

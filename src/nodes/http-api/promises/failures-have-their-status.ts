@@ -1,20 +1,17 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import { API_CLIENT } from '../kinds';
 
-export const invariant = defineInvariant<{ broken: string }>({
+export const invariant = definePromise({
   id: 'failures-have-their-status',
   title: 'A failure has an error status',
   explain:
     'Retries, breakers, caches and charts read only the status. So no failure comes with the status 200.',
   on: ['state'],
-  init: () => ({ broken: '' }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       if (stateOf(node, API_CLIENT)?.tookFailureForGood)
         memo.broken ||= `A failure reached ${node.id} as an answer.`;
     }
-    return memo.broken === '';
   },
-  says: ({ broken }) => broken || 'No failure has come with the status 200.',
+  holds: () => 'No failure has come with the status 200.',
 });

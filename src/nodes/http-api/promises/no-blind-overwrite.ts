@@ -1,15 +1,14 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { API_CLIENT } from '../kinds';
 
 /** The guarantee of If-Match. */
-export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
+export const invariant = definePromise<{ trail: Trail }>({
   id: 'no-blind-overwrite',
   title: 'No update is lost',
   explain: 'An acknowledged update replaces only the stock that its writer has read.',
   on: ['state'],
-  init: () => ({ broken: '', trail: createTrail() }),
+  init: () => ({ trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const overwrote = stateOf(node, API_CLIENT)?.overwrote;
@@ -17,8 +16,7 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
       memo.broken ||= `An update of product ${overwrote.product} was overwritten by ${node.id}, who had not read it.`;
       blameTimes(memo.trail, overwrote.readAtUs);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => broken || 'Each writer had read the update before its own.',
+  holds: () => 'Each writer had read the update before its own.',
 });

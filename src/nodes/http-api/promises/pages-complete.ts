@@ -1,5 +1,4 @@
-import { defineInvariant, type Invariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf, type Invariant } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { API_CLIENT } from '../kinds';
@@ -18,13 +17,13 @@ const picture: Invariant<Memo>['picture'] = {
   draw: ({ walks, twice, missed }): Walks['picture'] => ({ walks, twice, missed }),
 };
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'pages-complete',
   title: 'The pages have each product once',
   explain:
     'A client that reads all pages gets no product twice, and misses none that was there all the time.',
   on: ['state'],
-  init: () => ({ walks: 0, twice: 0, missed: 0, judgedUs: new Map(), broken: '', trail: createTrail() }),
+  init: () => ({ walks: 0, twice: 0, missed: 0, judgedUs: new Map(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const walk = stateOf(node, API_CLIENT)?.walks.at(-1);
@@ -39,10 +38,9 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `The list that ${node.id} has read ${what}.`;
       blameTimes(memo.trail, walk.startedAtUs);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ walks, broken }) =>
-    broken || `${counted(walks, 'list was', 'lists were')} read to their end, and all were complete.`,
+  holds: ({ walks }) =>
+    `${counted(walks, 'list was', 'lists were')} read to their end, and all were complete.`,
   picture,
 });

@@ -2,11 +2,8 @@
  * A storage of numbers that checks fencing tokens. It refuses requests with an older token than the highest one it
  * has seen. All data are on its disk.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { onOff } from '../../../kernel/params';
-import type { Plain } from '../../../kernel/plain';
+import { counter, defineNodeKind, onOff } from '../../../kernel/index';
+import type { Asked, Context, Face, Plain, Received, Work } from '../../../kernel/index';
 import { admitRead, createObject, takeWrite, type FencedObject } from '../../../patterns/lease/index';
 import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
@@ -174,19 +171,9 @@ export const kind = defineNodeKind({
   params: storageParams,
   metrics: {
     ...stationMetrics,
-    writes: { type: 'counter', unit: 'writes', help: 'writes accepted', better: 'more' },
-    fencedOff: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests refused because of an old token',
-      better: 'neither',
-    },
-    updatesLost: {
-      type: 'counter',
-      unit: 'updates',
-      help: 'updates lost because another write overwrote them',
-      better: 'less',
-    },
+    writes: counter('writes', 'writes accepted', 'more'),
+    fencedOff: counter('requests', 'requests refused because of an old token'),
+    updatesLost: counter('updates', 'updates lost because another write overwrote them', 'less'),
   },
   boot,
   restart,

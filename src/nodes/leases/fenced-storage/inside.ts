@@ -1,6 +1,5 @@
 /** The inside of a storage: its last writes with their tokens, those that were overwritten, and the fence. */
-import { diskOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { diskOf, type Message } from '../../../kernel/index';
 import type { FencedObject } from '../../../patterns/lease/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Inside, Said, Wire } from '../../serving/insides/instruments';

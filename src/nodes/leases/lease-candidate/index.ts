@@ -2,12 +2,10 @@
  * One of several nodes, of which only one may lead. It asks for a lease, renews it, and does jobs while it trusts the
  * lease. Each job adds one to a number in the storage, with the fencing token of the lease.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer } from '../../../kernel/message';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Face, Timer } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { termsOf } from '../lease-params';
 import {
   awaitLocksFor,
@@ -26,7 +24,6 @@ import {
   LEASE_EVENTS,
 } from '../leasing';
 import type { LeaseMessages } from '../messages';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LEASE_CANDIDATE } from '../kinds';
 import { countLeaderless } from './leaderless';
 import { candidateParams } from './params';
@@ -190,18 +187,12 @@ export const kind = defineNodeKind({
   params: candidateParams,
   metrics: {
     ...leaseMetrics,
-    leaderlessMs: {
-      type: 'counter',
-      unit: 'ms',
-      help: 'time in which no running candidate believed that it leads; add it over all candidates',
-      better: 'less',
-    },
-    tooLate: {
-      type: 'counter',
-      unit: 'jobs',
-      help: 'jobs that the storage refused because of an old token',
-      better: 'less',
-    },
+    leaderlessMs: counter(
+      'ms',
+      'time in which no running candidate believed that it leads; add it over all candidates',
+      'less',
+    ),
+    tooLate: counter('jobs', 'jobs that the storage refused because of an old token', 'less'),
   },
   boot,
   onMessage: () => undefined,

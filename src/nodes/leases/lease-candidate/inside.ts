@@ -1,7 +1,5 @@
 /** The inside of a candidate: when it believes that it leads, and since when its renewals get no answer. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { stateOf, US_PER_MS, type Message } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseNote } from '../../serving/insides/lease';
 import { NO_NUMBER } from '../../serving/insides/log';

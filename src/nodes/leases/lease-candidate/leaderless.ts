@@ -1,7 +1,5 @@
 /** Counts the time in which no running candidate believes that it leads. It is for metrics only. */
-import type { Context } from '../../../kernel/contract';
-import { stateOf } from '../../../kernel/kinds';
-import { US_PER_MS } from '../../../kernel/time';
+import { stateOf, US_PER_MS, type Context } from '../../../kernel/index';
 import { LEASE_CANDIDATE } from '../kinds';
 
 type Looking = Pick<Context, 'observer' | 'nowUs' | 'count'> & {

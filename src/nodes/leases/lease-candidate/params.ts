@@ -1,4 +1,4 @@
-import { onOff, real, ref } from '../../../kernel/params';
+import { onOff, real, ref } from '../../../kernel/index';
 import { leaseParams } from '../lease-params';
 
 const { locks, ttlMs, trustMs, renewMs, retryMs, lockTimeoutMs } = leaseParams;

@@ -1,4 +1,4 @@
-import type { Face, Tone } from '../../../kernel/contract';
+import type { Face, Tone } from '../../../kernel/index';
 import type { LockClientState } from './index';
 
 type Phase = LockClientState['phase'];

@@ -2,13 +2,11 @@
  * A client that adds one to a number that other clients change too. It takes the lock, reads, works, writes, and
  * releases the lock. It may pause at the worst moment, just before the write.
  */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer } from '../../../kernel/message';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, histogram, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Timer } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
 import { timeUs } from '../../serving/distribution-params';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { termsOf } from '../lease-params';
 import {
   awaitLocksFor,
@@ -27,7 +25,6 @@ import {
   LEASE_EVENTS,
 } from '../leasing';
 import type { LeaseMessages, StorageRequest } from '../messages';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LOCK_CLIENT } from '../kinds';
 import { face } from './face';
 import { lockClientParams } from './params';
@@ -230,19 +227,9 @@ export const kind = defineNodeKind({
   params: lockClientParams,
   metrics: {
     ...leaseMetrics,
-    waitMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time that an update waited for the lock',
-      better: 'less',
-    },
-    stalls: { type: 'counter', unit: 'times', help: 'long pauses', better: 'less' },
-    tooLate: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests that the storage refused because of an old token',
-      better: 'less',
-    },
+    waitMs: histogram('ms', 'time that an update waited for the lock', 'less'),
+    stalls: counter('times', 'long pauses', 'less'),
+    tooLate: counter('requests', 'requests that the storage refused because of an old token', 'less'),
   },
   boot,
   onMessage: () => undefined,

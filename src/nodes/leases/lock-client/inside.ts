@@ -1,6 +1,5 @@
 /** The inside of a lock client: when it believes that it holds the lock, and when it is paused. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Timer } from '../../../kernel/message';
+import { stateOf, type Timer } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Lease, LeaseNote } from '../../serving/insides/lease';
 import { NO_NUMBER } from '../../serving/insides/log';

@@ -2,12 +2,8 @@
  * A lock service: stores the holder of each lock, releases locks that have expired on its own clock, and gives each
  * grant a fencing token. Locks and the last token are on its disk.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Timer, Work } from '../../../kernel/message';
-import { onOff } from '../../../kernel/params';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, onOff, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, Face, Plain, Received, Timer, Work } from '../../../kernel/index';
 import {
   acquire,
   createLockTable,
@@ -174,15 +170,10 @@ export const kind = defineNodeKind({
   params: lockServiceParams,
   metrics: {
     ...stationMetrics,
-    held: { type: 'gauge', of: 'knowledge', unit: 'locks', help: 'locks held by clients', better: 'neither' },
-    granted: { type: 'counter', unit: 'locks', help: 'locks given to a new owner', better: 'more' },
-    denied: {
-      type: 'counter',
-      unit: 'questions',
-      help: 'requests refused because another client has the lock',
-      better: 'less',
-    },
-    ranOut: { type: 'counter', unit: 'locks', help: 'locks that expired', better: 'less' },
+    held: gauge('locks', 'locks held by clients', 'neither', 'knowledge'),
+    granted: counter('locks', 'locks given to a new owner', 'more'),
+    denied: counter('questions', 'requests refused because another client has the lock', 'less'),
+    ranOut: counter('locks', 'locks that expired', 'less'),
   },
   boot,
   restart,

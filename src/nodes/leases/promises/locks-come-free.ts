@@ -1,26 +1,18 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenNode } from '../../../kernel/kinds';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { definePromise, US_PER_MS, US_PER_S, type SeenNode } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { locksOf } from './support/lease';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  locks: number;
-  broken: string;
-  trail: Trail;
-}
+import { locksOf } from './support/lease';
 
 /** A margin for small differences of clocks, and for a renewal that was in flight when its sender died. */
 const MARGIN_US = US_PER_S;
 
 /** The purpose of a time to live. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ locks: number; trail: Trail }>({
   id: 'locks-come-free',
   title: 'Locks come free',
   explain: 'A node that is down keeps a lock for at most the time to live of the lock and one second.',
   on: ['request'],
-  init: () => ({ locks: 0, broken: '', trail: createTrail() }),
+  init: () => ({ locks: 0, trail: createTrail() }),
   check: (memo, { nodes, nowUs }) => {
     for (const service of nodes) {
       const table = service.up ? locksOf(service) : null;
@@ -34,11 +26,9 @@ export const invariant = defineInvariant<Memo>({
         }
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ locks, broken }) =>
-    broken === '' ? `${counted(locks, 'lock')}, and none outlived its holder.` : broken,
+  holds: ({ locks }) => `${counted(locks, 'lock')}, and none outlived its holder.`,
 });
 
 function isLongDead({ up, params }: SeenNode, sinceUs: number, nowUs: number): boolean {

@@ -1,24 +1,23 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { objectsOf } from './support/lease';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { objectsOf } from './support/lease';
 
 interface Memo {
   writes: number;
   /** The version of each object at the last check. */
   versions: Map<string, number>;
-  broken: string;
   trail: Trail;
 }
 
 /** The promise of fencing tokens to clients that read, work and write under a lock. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-update-undone',
   title: 'No update is lost',
   explain:
     'Each write to the fenced storage is based on the version that it replaces, so it undoes no other write.',
   on: ['state'],
-  init: () => ({ writes: 0, versions: new Map(), broken: '', trail: createTrail() }),
+  init: () => ({ writes: 0, versions: new Map(), trail: createTrail() }),
   check: (memo, world) => {
     let writes = 0;
     for (const node of world.nodes) {
@@ -34,9 +33,7 @@ export const invariant = defineInvariant<Memo>({
       }
     }
     memo.writes = writes;
-    return memo.broken === '';
   },
   blames,
-  says: ({ writes, broken }) =>
-    broken === '' ? `${counted(writes, 'write')}, and none undid another.` : broken,
+  holds: ({ writes }) => `${counted(writes, 'write')}, and none undid another.`,
 });

@@ -1,10 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { localTimeUs } from '../../../kernel/lifecycle';
+import { definePromise, localTimeUs, type SeenWorld } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
 import { counted } from '../../serving/phrases';
-import { leasingOf } from './support/lease';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { leasingOf } from './support/lease';
 
 interface Memo {
   checks: number;
@@ -15,12 +13,12 @@ interface Memo {
 }
 
 /** Mutual exclusion, as far as it is possible with clocks. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'one-lease-holder',
   title: 'One holder at a time',
   explain: 'At no instant do two nodes trust a lease on the same resource, each by its own clock.',
   on: ['state'],
-  init: () => ({ checks: 0, trusted: new Map(), broken: '', trail: createTrail() }),
+  init: () => ({ checks: 0, trusted: new Map(), trail: createTrail() }),
   check: (memo, world) => {
     const holders = holdersIn(memo, world);
     memo.checks++;
@@ -30,11 +28,9 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, ...ids);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ checks, broken }) =>
-    broken === '' ? `Looked ${counted(checks, 'time')}, and never found two.` : broken,
+  holds: ({ checks }) => `Looked ${counted(checks, 'time')}, and never found two.`,
 });
 
 /** The nodes that trust a lease now, by the name of the lock. */

@@ -1,7 +1,5 @@
 /** The inside of a counter store: what each client may still send, as a bucket of tokens. */
-import { copyPlain } from '../../../kernel/plain';
-import { US_PER_S } from '../../../kernel/time';
-import { localTimeUs } from '../../../kernel/lifecycle';
+import { copyPlain, localTimeUs, US_PER_S } from '../../../kernel/index';
 import { admit, type Limiters } from '../../../patterns/rate-limiting/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';

@@ -2,12 +2,25 @@
  * A gateway: forwards the requests that the limit of their client allows, and refuses all others. It counts requests
  * itself, or asks a store that all gateways share.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended, Question, Received } from '../../../kernel/exchange';
-import type { SeenNode } from '../../../kernel/kinds';
-import { isAnswered, type Message, type Timer } from '../../../kernel/message';
-import { copyPlain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import {
+  copyPlain,
+  counter,
+  defineNodeKind,
+  gauge,
+  histogram,
+  isAnswered,
+  US_PER_MS,
+} from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  Face,
+  Message,
+  Question,
+  Received,
+  SeenNode,
+  Timer,
+} from '../../../kernel/index';
 import {
   admit,
   admitKey,
@@ -22,6 +35,8 @@ import {
   type RateLimitHeaders,
 } from '../../../patterns/rate-limiting/index';
 import { limiterParams, limiterSettings } from '../../serving/limiter-params';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { probeForwarder } from '../../serving/routing';
 import {
   createDeciding,
   EVERYONE,
@@ -31,8 +46,6 @@ import {
   verdictOf,
   type Deciding,
 } from '../limiting';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { probeForwarder } from '../../serving/routing';
 import { GATEWAY } from '../kinds';
 import type { ClientRequest, CounterMessages, GatewayMessages, LimitBody } from '../messages';
 import { gatewayParams } from './params';
@@ -250,22 +263,11 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: gatewayParams,
   metrics: {
-    letIn: { type: 'counter', unit: 'requests', help: 'requests forwarded', better: 'neither' },
-    refused: { type: 'counter', unit: 'requests', help: 'requests above the limit', better: 'neither' },
-    undecided: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests accepted or refused without an answer of the store',
-      better: 'less',
-    },
-    held: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait in the leaky bucket',
-      better: 'less',
-    },
-    storeTimeMs: { type: 'histogram', unit: 'ms', help: 'time until the store answers', better: 'less' },
+    letIn: counter('requests', 'requests forwarded'),
+    refused: counter('requests', 'requests above the limit'),
+    undecided: counter('requests', 'requests accepted or refused without an answer of the store', 'less'),
+    held: gauge('requests', 'requests that wait in the leaky bucket', 'less', 'memory'),
+    storeTimeMs: histogram('ms', 'time until the store answers', 'less'),
   },
   boot,
   onMessage,

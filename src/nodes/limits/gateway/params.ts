@@ -1,4 +1,4 @@
-import { choice, onOff, real, ref } from '../../../kernel/params';
+import { choice, onOff, real, ref } from '../../../kernel/index';
 import { limiterParams, limitFields } from '../../serving/limiter-params';
 import { policyParams } from '../../serving/policies/flatten';
 

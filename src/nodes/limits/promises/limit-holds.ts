@@ -1,5 +1,6 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { defineInvariant } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { blame, blames } from '../../serving/promises/support/trail';
 import {
   chargeIdeal,
   DECIDING_ENTRIES,
@@ -10,7 +11,6 @@ import {
   sound,
   type LimitMemo,
 } from './support/limiting';
-import { blame, blames } from '../../serving/promises/support/trail';
 
 /** The limit protects the nodes behind the gateways. */
 export const invariant = defineInvariant<LimitMemo>({

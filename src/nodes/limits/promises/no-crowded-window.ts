@@ -1,6 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { defineInvariant } from '../../../kernel/index';
 import type { LimiterSettings } from '../../../patterns/rate-limiting/index';
 import { counted } from '../../serving/phrases';
+import { blame, blames } from '../../serving/promises/support/trail';
 import {
   chargeIdeal,
   DECIDING_ENTRIES,
@@ -9,7 +10,6 @@ import {
   newVerdicts,
   type LimitMemo,
 } from './support/limiting';
-import { blame, blames } from '../../serving/promises/support/trail';
 
 /** The largest number of requests in any time span as long as the window. */
 function mostOf({ algorithm, limit, burst }: LimiterSettings): number {

@@ -1,7 +1,5 @@
 /** The versions that the control plane has, beside what each sidecar runs. */
-import type { Picture } from '../../../kernel/contract';
-import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Picture, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { canServe, type Sidecar } from '../../serving/service/sidecar';
 import type { Beliefs, Believer, Statement } from '../../serving/shown';
 import { membersOf, sidecarOf } from '../sidecars';

@@ -1,6 +1,5 @@
 /** What a control plane tells its sidecars: routes, the rule file, certificates. */
-import { namesIn } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { namesIn, US_PER_MS } from '../../../kernel/index';
 import { issue, type Certificate } from '../../../patterns/certificates/index';
 import { listedIn } from '../../../patterns/registry/index';
 import type { MeshConfig, Route, Routes } from '../../serving/messages';

@@ -1,6 +1,5 @@
 /** The display of a control plane. */
-import type { Face, MachineView } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import type { Face, MachineView, Plain } from '../../../kernel/index';
 import { rolloutChart } from '../../../patterns/rollout/index';
 import type { ControlParams, ControlState, Mesh } from './state';
 

@@ -2,12 +2,8 @@
  * The control plane of a service mesh. It carries no request. It lists the instances whose sidecars report, gives them
  * routes, policies, a rule file and certificates, and judges a canary.
  */
-import { defineNodeKind, type NodeAction } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Asked, NodeAction, Plain, Received, Timer } from '../../../kernel/index';
 import {
   createListing,
   deregister,
@@ -144,7 +140,7 @@ function fileAction(title: string, help: string, rules: number): ControlAction {
   };
 }
 
-const checks = (help: string) => ({ type: 'counter', unit: 'checks', help, better: 'neither' }) as const;
+const checks = (help: string) => counter('checks', help);
 
 export const kind = defineNodeKind({
   kind: CONTROL_PLANE,
@@ -152,29 +148,12 @@ export const kind = defineNodeKind({
   glyph: 'server',
   params: controlParams,
   metrics: {
-    listed: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'instances',
-      help: 'instances whose sidecars report',
-      better: 'more',
-    },
-    canaryPercent: {
-      type: 'gauge',
-      of: 'disk',
-      unit: '%',
-      help: 'share of the canary in the routes',
-      better: 'neither',
-    },
+    listed: gauge('instances', 'instances whose sidecars report', 'more', 'knowledge'),
+    canaryPercent: gauge('%', 'share of the canary in the routes', 'neither', 'disk'),
     goodChecks: checks('checks with few errors'),
     badChecks: checks('checks with too many errors'),
     unknownChecks: checks('checks with too few requests for a verdict'),
-    rollbacks: {
-      type: 'counter',
-      unit: 'rollbacks',
-      help: 'versions and rule files taken back',
-      better: 'neither',
-    },
+    rollbacks: counter('rollbacks', 'versions and rule files taken back'),
   },
   expects: { received: { report: 'wantsCertificate' } },
   boot,

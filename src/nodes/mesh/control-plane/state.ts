@@ -1,5 +1,4 @@
-import type { Context, ModeChange } from '../../../kernel/contract';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle, ModeChange } from '../../../kernel/index';
 import type { Listing } from '../../../patterns/registry/index';
 import type { Rollout, Tally } from '../../../patterns/rollout/index';
 import type { MeshMessages, Routes, RuleFile } from '../../serving/messages';

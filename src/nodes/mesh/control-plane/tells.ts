@@ -1,6 +1,5 @@
 /** The words of a control plane for the line under the picture. */
-import type { Absence, Tells, Trouble } from '../../../kernel/tells';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Absence, type Tells, type Trouble } from '../../../kernel/index';
 import { counted, linked } from '../../serving/phrases';
 import { membersOf, sidecarOf } from '../sidecars';
 import type { ControlParams, ControlState } from './state';

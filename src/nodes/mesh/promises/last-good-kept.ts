@@ -1,6 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
-import type { LifeEntry } from '../../../kernel/lifecycle';
+import { changedNodes, definePromise, type LifeEntry } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { MOST_RULES } from '../../serving/service/sidecar';
@@ -9,17 +7,16 @@ import { sidecarOf } from '../sidecars';
 interface Memo {
   /** The version of the last good rule file of each sidecar. */
   good: Map<string, number>;
-  broken: string;
   trail: Trail;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'last-good-kept',
   title: 'The last good file is kept',
   explain:
     'A sidecar that is sent a rule file that it cannot run goes on with its last good one, also after a restart.',
   on: ['state', 'node'],
-  init: () => ({ good: new Map(), broken: '', trail: createTrail() }),
+  init: () => ({ good: new Map(), trail: createTrail() }),
   observe: (memo, { node, subject }, world) => {
     if ((subject as LifeEntry).change === 'crashes') mark(memo.trail, world, node);
   },
@@ -35,9 +32,7 @@ export const invariant = defineInvariant<Memo>({
       memo.broken = `The sidecar of ${node.id} refused rule file v${refused}, and had lost v${good} in a restart.`;
       blame(memo.trail, world, node.index);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken, good }) =>
-    broken || `${counted(good.size, 'sidecar has', 'sidecars have')} always had a good rule file.`,
+  holds: ({ good }) => `${counted(good.size, 'sidecar has', 'sidecars have')} always had a good rule file.`,
 });

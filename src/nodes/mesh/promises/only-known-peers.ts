@@ -1,18 +1,16 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { stateOf } from '../../../kernel/kinds';
-import type { Work } from '../../../kernel/message';
+import { definePromise, stateOf, type Work } from '../../../kernel/index';
 import { timeLeftUs } from '../../../patterns/certificates/index';
 import { SERVICE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
 import { shownBy } from '../../serving/service/sidecar-calls';
 
-export const invariant = defineInvariant<{ served: number; broken: string }>({
+export const invariant = definePromise<{ served: number }>({
   id: 'only-known-peers',
   title: 'Only known callers are served',
   explain:
     'A service behind a sidecar works only for callers that have shown a valid certificate with their own name. The exception: a service that is open to users.',
   on: ['work'],
-  init: () => ({ served: 0, broken: '' }),
+  init: () => ({ served: 0 }),
   observe: (memo, entry, world) => {
     const node = world.nodes[entry.node];
     const state = stateOf(node, SERVICE);
@@ -25,6 +23,5 @@ export const invariant = defineInvariant<{ served: number; broken: string }>({
     if (shown?.name !== message.from || timeLeftUs(shown, arrivedAtUs) === 0)
       memo.broken ||= `Without a valid certificate, ${message.from} was served by ${node.id}.`;
   },
-  check: ({ broken }) => broken === '',
-  says: ({ served, broken }) => broken || `${counted(served, 'request')} came with a valid certificate.`,
+  holds: ({ served }) => `${counted(served, 'request')} came with a valid certificate.`,
 });

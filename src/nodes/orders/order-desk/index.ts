@@ -2,11 +2,16 @@
  * An order desk: answers an order with *202 Accepted* as soon as it is safe, in the queue or in its own outbox. Workers
  * report how each order has ended, and clients ask for that status.
  */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import { isGood, type CallEnd, type Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  histogram,
+  isGood,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
+import type { Asked, CallEnd, Face, Plain, Received, Work } from '../../../kernel/index';
 import { createOutboxStore } from '../../../patterns/outbox/index';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -117,28 +122,12 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: deskParams,
   metrics: {
-    accepted: { type: 'counter', unit: 'orders', help: 'orders answered with 202 Accepted', better: 'more' },
-    notQueued: {
-      type: 'counter',
-      unit: 'orders',
-      help: 'orders that failed for want of the queue',
-      better: 'less',
-    },
-    ended: { type: 'counter', unit: 'orders', help: 'orders that are done or declined', better: 'more' },
-    open: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'orders',
-      help: 'orders accepted and not done',
-      better: 'less',
-    },
-    outbox: { type: 'gauge', of: 'disk', unit: 'orders', help: 'orders in the outbox', better: 'less' },
-    openForMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from accepting an order to its end',
-      better: 'less',
-    },
+    accepted: counter('orders', 'orders answered with 202 Accepted', 'more'),
+    notQueued: counter('orders', 'orders that failed for want of the queue', 'less'),
+    ended: counter('orders', 'orders that are done or declined', 'more'),
+    open: gauge('orders', 'orders accepted and not done', 'less', 'disk'),
+    outbox: gauge('orders', 'orders in the outbox', 'less', 'disk'),
+    openForMs: histogram('ms', 'time from accepting an order to its end', 'less'),
   },
   boot,
   restart,

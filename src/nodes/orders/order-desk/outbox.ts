@@ -1,6 +1,5 @@
 /** The outbox of a desk: orders on its disk go to the queue, as often as needed until the queue has them. */
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Message } from '../../../kernel/index';
 import { commit, numberEvent, readLog, tickOff } from '../../../patterns/outbox/index';
 import { forward } from '../../serving/routing';
 import type { DeskContext, DeskState } from './state';

@@ -1,5 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Shared } from '../../../kernel/plain';
+import type { Context, Shared } from '../../../kernel/index';
 import type { OutboxStore } from '../../../patterns/outbox/index';
 import type { OrderMessages, OrderStatus } from '../messages';
 import type { deskParams } from './params';

@@ -1,6 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { definePromise, diskOf, stateOf, US_PER_S, type SeenWorld } from '../../../kernel/index';
 import { SERVICE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
@@ -21,7 +19,7 @@ interface Memo {
 const BETWEEN_SEARCHES_US = US_PER_S;
 
 /** A search looks at all open orders. So it is made only after a crash or a loss, until all of them are safe. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'accepted-ends',
   title: 'Every accepted order ends',
   explain:
@@ -31,7 +29,6 @@ export const invariant = defineInvariant<Memo>({
     searchAtUs: Infinity,
     givenUp: 0,
     missing: new Set<number>(),
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, { kind }, world) => {
@@ -41,10 +38,9 @@ export const invariant = defineInvariant<Memo>({
   },
   check: (memo, world) => {
     if (memo.broken === '' && world.nowUs >= memo.searchAtUs) search(memo, world);
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => broken || 'No accepted order has disappeared.',
+  holds: () => 'No accepted order has disappeared.',
 });
 
 function search(memo: Memo, world: SeenWorld): void {

@@ -1,14 +1,13 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { STATUS_CLIENT } from '../kinds';
 
-export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
+export const invariant = definePromise<{ trail: Trail }>({
   id: 'done-means-done',
   title: 'Done means done',
   explain: 'An order that a client has shown as done is never declined afterwards.',
   on: ['state'],
-  init: () => ({ broken: '', trail: createTrail() }),
+  init: () => ({ trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const wrong = stateOf(node, STATUS_CLIENT)?.wronglyDone;
@@ -16,8 +15,7 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
       memo.broken ||= `Order ${wrong.order} was shown as done by ${node.id}, and then ${wrong.declinedBy} declined it.`;
       blameTimes(memo.trail, wrong.acceptedAtUs);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => broken || 'No order that was shown as done has been declined.',
+  holds: () => 'No order that was shown as done has been declined.',
 });

@@ -2,11 +2,8 @@
  * Clients that send orders and keep two clocks: until an order is answered, and until it is done. After *202 Accepted*
  * they ask for its status until it has ended. Any other good answer ends the order, so both clocks stop at once.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer } from '../../../kernel/message';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { defineNodeKind, isGood, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Timer } from '../../../kernel/index';
 import { ASKING } from '../../serving/step-words';
 import type { RequestBody } from '../../serving/messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';

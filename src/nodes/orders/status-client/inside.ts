@@ -1,5 +1,5 @@
 /** The inside of clients with orders: the phone of one customer, with what became of a recent order. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Piece, Wire } from '../../serving/insides/instruments';
 import type { Screen } from '../../serving/insides/screen';

@@ -1,25 +1,10 @@
-import type { MetricSpec } from '../../../kernel/contract';
+import { counter, histogram, type MetricSpec } from '../../../kernel/index';
 
-const orders = (help: string, better: MetricSpec['better']): MetricSpec => ({
-  type: 'counter',
-  unit: 'orders',
-  help,
-  better,
-});
+const orders = (help: string, better: MetricSpec['better']): MetricSpec => counter('orders', help, better);
 
 export const statusClientMetrics: Readonly<Record<string, MetricSpec>> = {
-  answeredMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time until an order has a good answer',
-    better: 'less',
-  },
-  doneMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time until an order is done, counted when the client learns of it',
-    better: 'less',
-  },
+  answeredMs: histogram('ms', 'time until an order has a good answer', 'less'),
+  doneMs: histogram('ms', 'time until an order is done, counted when the client learns of it', 'less'),
   failures: orders('orders without a good answer', 'less'),
   failuresWithoutPart: orders('orders without a good answer among those that need one part less', 'less'),
   accepted: orders('orders answered with 202 Accepted', 'neither'),

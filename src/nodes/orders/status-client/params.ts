@@ -1,4 +1,4 @@
-import { onOff, real, ref } from '../../../kernel/params';
+import { onOff, real, ref } from '../../../kernel/index';
 import { sourceParams } from '../../serving/traffic-source/params';
 
 const { ratePerSec, arrivals, timeoutMs } = sourceParams;

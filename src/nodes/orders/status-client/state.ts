@@ -1,6 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Shared } from '../../../kernel/plain';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle, Shared } from '../../../kernel/index';
 import type { OrderMessages } from '../messages';
 import type { statusClientParams } from './params';
 

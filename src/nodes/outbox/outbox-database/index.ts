@@ -2,12 +2,18 @@
  * A database with an outbox: commits a change and its event in one transaction. Relays query the table, which costs
  * time, or follow the log, which informs them itself. Committed data survive a crash; other data leave no trace.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Timer, Work } from '../../../kernel/message';
-import type { Plain, Shared } from '../../../kernel/plain';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type {
+  Asked,
+  Context,
+  EventHandle,
+  Face,
+  Plain,
+  Received,
+  Shared,
+  Timer,
+  Work,
+} from '../../../kernel/index';
 import {
   commit,
   createOutboxStore,
@@ -238,15 +244,14 @@ export const kind = defineNodeKind({
   params: outboxDatabaseParams,
   metrics: {
     ...stationMetrics,
-    committed: { type: 'counter', unit: 'changes', help: 'transactions committed', better: 'more' },
-    rolledBack: { type: 'counter', unit: 'changes', help: 'transactions rolled back', better: 'less' },
-    outbox: { type: 'gauge', of: 'disk', unit: 'events', help: 'events in the outbox', better: 'less' },
-    queries: {
-      type: 'counter',
-      unit: 'queries',
-      help: 'queries of the outbox table, to find events or to mark them as published',
-      better: 'less',
-    },
+    committed: counter('changes', 'transactions committed', 'more'),
+    rolledBack: counter('changes', 'transactions rolled back', 'less'),
+    outbox: gauge('events', 'events in the outbox', 'less', 'disk'),
+    queries: counter(
+      'queries',
+      'queries of the outbox table, to find events or to mark them as published',
+      'less',
+    ),
   },
   boot,
   restart,

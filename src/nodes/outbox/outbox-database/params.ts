@@ -1,4 +1,4 @@
-import { real } from '../../../kernel/params';
+import { real } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
 
 export const outboxDatabaseParams = {

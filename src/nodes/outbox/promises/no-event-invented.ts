@@ -1,7 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { defineInvariant } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { createHalves, follow, isUnderWay, type Halves } from './support/outbox';
 import { blame, blames } from '../../serving/promises/support/trail';
+import { createHalves, follow, isUnderWay, type Halves } from './support/outbox';
 
 /** The guarantee for consumers that every event describes a real change. */
 export const invariant = defineInvariant<Halves>({

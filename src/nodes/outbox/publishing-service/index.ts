@@ -2,8 +2,8 @@
  * A service that stores a change and publishes its event. It writes both to its database in one transaction. Or it
  * writes to the database and the broker separately, in a selectable order, and may crash in between.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import { isGood, type CallEnd, type Message, type Work } from '../../../kernel/message';
+import { counter, defineNodeKind, gauge, isGood } from '../../../kernel/index';
+import type { CallEnd, Context, Face, Message, Work } from '../../../kernel/index';
 import { plans, type Change, type PlanName, type Step } from '../../../patterns/outbox/index';
 import { timeUs } from '../../serving/distribution-params';
 import { policy as retryPolicy } from '../../serving/policies/retry/index';
@@ -150,13 +150,12 @@ export const kind = defineNodeKind({
   policies: [retryPolicy, timeoutPolicy],
   params: publishingParams,
   metrics: {
-    inHand: { type: 'gauge', of: 'memory', unit: 'changes', help: 'changes in progress', better: 'less' },
-    halfDone: {
-      type: 'counter',
-      unit: 'changes',
-      help: 'changes given up after only one of two writes had succeeded, as far as the service knows',
-      better: 'less',
-    },
+    inHand: gauge('changes', 'changes in progress', 'less', 'memory'),
+    halfDone: counter(
+      'changes',
+      'changes given up after only one of two writes had succeeded, as far as the service knows',
+      'less',
+    ),
   },
   boot,
   onMessage,

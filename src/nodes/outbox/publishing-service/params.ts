@@ -1,4 +1,4 @@
-import { choice, int, real, ref } from '../../../kernel/params';
+import { choice, int, real, ref } from '../../../kernel/index';
 import { shapeParam } from '../../serving/distribution-params';
 
 const publishes = { param: 'events', is: ['after', 'before', 'together'] };

@@ -2,15 +2,13 @@
  * A relay: reads events from an outbox, publishes them to a broker, and marks those as done that the broker has
  * acknowledged. It stores nothing. After a crash it reads all other events again, so some are published twice.
  */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, histogram, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Face, Timer } from '../../../kernel/index';
 import { createReading } from '../../../patterns/outbox/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { RELAY } from '../kinds';
-import { confirm, followLog, noteLog } from './log';
 import type { OutboxMessages } from '../messages';
+import { confirm, followLog, noteLog } from './log';
 import { relayParams } from './params';
 import { CALLS, readLater, type CallData, type RelayContext, type RelayState } from './state';
 import { endRound, noteTable, noteTicks, readTable } from './table';
@@ -118,31 +116,10 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: relayParams,
   metrics: {
-    published: {
-      type: 'counter',
-      unit: 'events',
-      help: 'events acknowledged by the broker, including repeated ones',
-      better: 'neither',
-    },
-    failures: {
-      type: 'counter',
-      unit: 'events',
-      help: 'events that the broker did not acknowledge in time',
-      better: 'less',
-    },
-    inHand: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'events',
-      help: 'events sent but not acknowledged yet',
-      better: 'neither',
-    },
-    delayMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from the commit of a change to the acknowledgement of its event',
-      better: 'less',
-    },
+    published: counter('events', 'events acknowledged by the broker, including repeated ones'),
+    failures: counter('events', 'events that the broker did not acknowledge in time', 'less'),
+    inHand: gauge('events', 'events sent but not acknowledged yet', 'neither', 'memory'),
+    delayMs: histogram('ms', 'time from the commit of a change to the acknowledgement of its event', 'less'),
   },
   boot,
   expects: { answers: { readTable: 'length', followLog: 'length' } },

@@ -1,6 +1,5 @@
 /** The state of a relay, and the common parts of its two ways of reading. */
-import type { CallOptions, Context } from '../../../kernel/contract';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type CallOptions, type Context } from '../../../kernel/index';
 import type { OutboxRow, Reading } from '../../../patterns/outbox/index';
 import type { OutboxMessages } from '../messages';
 import type { relayParams } from './params';

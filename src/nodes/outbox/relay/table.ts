@@ -1,6 +1,5 @@
 /** A relay that queries the table: it reads some events, publishes them, marks them as done, and waits. */
-import type { OutboxRow } from '../../../patterns/outbox/index';
-import { createReading, ticksOfTable } from '../../../patterns/outbox/index';
+import { createReading, ticksOfTable, type OutboxRow } from '../../../patterns/outbox/index';
 import { databaseCall, publish, readLater, type RelayContext, type RelayState } from './state';
 
 export function readTable(ctx: RelayContext, state: RelayState): void {

@@ -1,42 +1,19 @@
 /** The display of a coordinator and its group. */
-import type { Face, MetricSpec, Picture } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import { counter, gauge, type Face, type MetricSpec, type Picture, type Plain } from '../../../kernel/index';
 import type { TopicPartitions } from '../shown';
 import type { CoordinatorContext, CoordinatorState } from './state';
 
-const counter = (unit: string, help: string, better: MetricSpec['better']): MetricSpec => ({
-  type: 'counter',
-  unit,
-  help,
-  better,
-});
-
 export const metrics: Readonly<Record<string, MetricSpec>> = {
-  lag: {
-    type: 'gauge',
-    unit: 'records',
-    help: 'records written but not yet committed by the group',
-    better: 'less',
-  },
-  members: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'members',
-    help: 'consumers in the group',
-    better: 'neither',
-  },
+  lag: gauge('records', 'records written but not yet committed by the group', 'less'),
+  members: gauge('members', 'consumers in the group', 'neither', 'disk'),
   rebalances: counter('rebalances', 'times partitions were reassigned', 'less'),
-  rounds: counter('rounds', 'generations started', 'neither'),
+  rounds: counter('rounds', 'generations started'),
   stopped: counter('partitions', 'partitions that no consumer read during a rebalance', 'less'),
   sessionsEnded: counter('members', 'members removed because their session timed out', 'less'),
-  commits: counter('offsets', 'offsets committed', 'neither'),
-  commitsRefused: counter(
-    'offsets',
-    'offsets refused because the sender no longer owns the partition',
-    'neither',
-  ),
+  commits: counter('offsets', 'offsets committed'),
+  commitsRefused: counter('offsets', 'offsets refused because the sender no longer owns the partition'),
   movedBack: counter('records', 'distance by which commits moved offsets back', 'less'),
-  replays: counter('replays', 'times an operator reset the offsets of the group', 'neither'),
+  replays: counter('replays', 'times an operator reset the offsets of the group'),
 };
 
 export function face({ durable, note }: CoordinatorState, params: CoordinatorContext['params']): Face {

@@ -2,11 +2,8 @@
  * The coordinator of a consumer group: it receives heartbeats of the members, assigns partitions to them, and stores
  * the offsets that the group has committed.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Asked, Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, type NodeId, type Timer } from '../../../kernel/message';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isAnswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Ended, NodeId, Received, Timer } from '../../../kernel/index';
 import {
   allJoined,
   beginGeneration,
@@ -20,8 +17,8 @@ import {
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { GROUP_COORDINATOR } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
-import { face, inspect, metrics, picture } from './face';
 import type { BeatAnswer, JoinAnswer, LogMessages } from '../messages';
+import { face, inspect, metrics, picture } from './face';
 import { coordinatorParams } from './params';
 import { rulesOf, type CoordinatorContext, type CoordinatorState, type JoinRequest } from './state';
 

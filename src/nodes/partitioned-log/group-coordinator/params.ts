@@ -1,4 +1,4 @@
-import { choice, onOff, real, ref } from '../../../kernel/params';
+import { choice, onOff, real, ref } from '../../../kernel/index';
 
 export const coordinatorParams = {
   controller: ref({

@@ -1,6 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Asked, Context, EventHandle } from '../../../kernel/index';
 import type { ConsumerGroup, GroupRules } from '../../../patterns/partitioned-log/index';
 import type { LogMessages } from '../messages';
 import type { coordinatorParams } from './params';

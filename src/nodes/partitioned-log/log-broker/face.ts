@@ -1,32 +1,18 @@
 /** The display of a broker: its card, the inspector, and the view of partitions. */
-import type { Face, MetricSpec, Picture } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import { counter, gauge, type Face, type MetricSpec, type Picture, type Plain } from '../../../kernel/index';
 import { recordsIn } from '../../../patterns/partitioned-log/index';
 import type { TopicPartitions } from '../shown';
 import type { BrokerContext, BrokerState } from './state';
 
-const counter = (unit: string, help: string, better: MetricSpec['better']): MetricSpec => ({
-  type: 'counter',
-  unit,
-  help,
-  better,
-});
-
 export const metrics: Readonly<Record<string, MetricSpec>> = {
-  leads: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'partitions',
-    help: 'topic partitions that this broker leads',
-    better: 'neither',
-  },
+  leads: gauge('partitions', 'topic partitions that this broker leads', 'neither', 'memory'),
   written: counter('records', 'records written as the leader', 'more'),
-  repeatsKeptOut: counter('records', 'repeated records that were not written again', 'neither'),
+  repeatsKeptOut: counter('records', 'repeated records that were not written again'),
   refusedTooFew: counter('batches', 'writes refused because too few replicas are in sync', 'less'),
   cutOff: counter('records', 'records deleted because the new leader does not have them', 'less'),
   acknowledgedLost: counter('records', 'deleted records that were acknowledged to a producer', 'less'),
-  expired: counter('records', 'records deleted because of their age', 'neither'),
-  compacted: counter('records', 'records deleted because their key has a newer record', 'neither'),
+  expired: counter('records', 'records deleted because of their age'),
+  compacted: counter('records', 'records deleted because their key has a newer record'),
 };
 
 export function face({ map, durable, note }: BrokerState, _params: BrokerContext['params']): Face {

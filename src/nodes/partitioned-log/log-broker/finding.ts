@@ -2,11 +2,7 @@
  * Clients of brokers learn the leaders of topic partitions here. They ask any broker, and also get the map in
  * refusals.
  */
-import type { Context } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood } from '../../../kernel/message';
-import type { ParamSpecs } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type Context, type Ended, type ParamSpecs } from '../../../kernel/index';
 import type { ClusterMap } from '../../../patterns/partitioned-log/index';
 import type { LogMessages, Refusal } from '../messages';
 

@@ -1,7 +1,5 @@
 /** A broker as a follower: it copies the log of the leader, and removes records that the leader does not have. */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, US_PER_MS, type Ended } from '../../../kernel/index';
 import { appendStored, beginAgain, lastEpoch, truncateLog } from '../../../patterns/partitioned-log/index';
 import { counted } from '../../serving/phrases';
 import type { FetchAnswer, FetchBody, LogMessages, Refusal } from '../messages';

@@ -1,7 +1,7 @@
 /**
  * A broker as the leader of a topic partition: the followers that are in sync, and the requests to the controller.
  */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import {
   countedBy,
   mayJoin,

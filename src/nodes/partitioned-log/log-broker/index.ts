@@ -2,24 +2,22 @@
  * A broker of a partitioned log. It keeps copies of topic partitions on its disk and leads some of them. For the
  * others it follows the leader, which it asks for the next records.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Ended, Received, Told } from '../../../kernel/exchange';
-import { isGood, type Timer, type Work } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { defineNodeKind, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Received, Timer, Told, Work } from '../../../kernel/index';
 import { compact, expire } from '../../../patterns/partitioned-log/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LOG_BROKER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
+import type { FetchRequest, LogMessages, ProduceMessage } from '../messages';
+import { withoutBroker } from '../absence';
 import { adopt } from './adopting';
 import { face, inspect, metrics, picture } from './face';
 import { follow, noteFetched, writeCopied, type Copied } from './following';
 import { checkFollowers, noteAsked } from './in-sync';
 import { answerFetch, handOut, receiveFetch, receiveRecords, storeRecords } from './leading';
-import type { FetchRequest, LogMessages, ProduceMessage } from '../messages';
 import { brokerParams } from './params';
 import { sayAlive } from './reporting';
 import { createState, PEER, type BrokerContext, type BrokerDisk, type BrokerState } from './state';
-import { withoutBroker } from '../absence';
 
 export type { BrokerState } from './state';
 

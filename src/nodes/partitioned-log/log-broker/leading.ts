@@ -1,7 +1,7 @@
 /**
  * A broker as the leader of a topic partition: it accepts records, serves them, and knows which replicas have them.
  */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import {
   admits,
   appendRecords,
@@ -9,8 +9,8 @@ import {
   highWatermark,
   readLog,
 } from '../../../patterns/partitioned-log/index';
-import { countedIn, noteFollower } from './in-sync';
 import type { FetchAnswer, FetchRequest, ProduceMessage } from '../messages';
+import { countedIn, noteFollower } from './in-sync';
 import { sayAlive } from './reporting';
 import { isSameEpoch, leads, partitionOf, refuse, type BrokerContext, type BrokerState } from './state';
 

@@ -1,12 +1,12 @@
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import {
   createPartitionLog,
   type ClusterMap,
   type PartitionLog,
   type TopicPartition,
 } from '../../../patterns/partitioned-log/index';
-import type { brokerParams } from './params';
 import type { FetchRequest, LogMessages, ProduceMessage, Refusal } from '../messages';
+import type { brokerParams } from './params';
 
 export type BrokerContext = Context<typeof brokerParams, LogMessages>;
 

@@ -2,16 +2,15 @@
  * A consumer of a partitioned log. As a member of a group, it reads its topic partitions record by record, and
  * commits its offsets.
  */
-import { defineNodeKind, type Face, type Picture } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer, type Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Face, Picture, Timer, Work } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { askForMap, FIND, noteFound, useTimeouts, FIND_EVENT } from '../log-broker/finding';
 import type { TopicPartitions } from '../shown';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { LOG_CONSUMER } from '../kinds';
 import type { LogMessages } from '../messages';
+import { withoutConsumer } from '../absence';
 import { beat, commit, drop, join, noteBeat, noteCommitted, noteJoined } from './membership';
 import { logConsumerParams } from './params';
 import {
@@ -24,7 +23,6 @@ import {
   tryEffectAgain,
 } from './reading';
 import { createState, type LogConsumerContext, type LogConsumerState } from './state';
-import { withoutConsumer } from '../absence';
 
 export type { LogConsumerState } from './state';
 
@@ -162,28 +160,16 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: logConsumerParams,
   metrics: {
-    handled: { type: 'counter', unit: 'records', help: 'records handled', better: 'more' },
-    reads: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'partitions',
-      help: 'topic partitions that the consumer reads',
-      better: 'neither',
-    },
-    inHand: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'records',
-      help: 'records of the batch in progress that are not handled yet',
-      better: 'neither',
-    },
-    resets: {
-      type: 'counter',
-      unit: 'resets',
-      help: 'offsets of the consumer that no longer existed',
-      better: 'less',
-    },
-    hangs: { type: 'counter', unit: 'times', help: 'times one poll took too long', better: 'less' },
+    handled: counter('records', 'records handled', 'more'),
+    reads: gauge('partitions', 'topic partitions that the consumer reads', 'neither', 'memory'),
+    inHand: gauge(
+      'records',
+      'records of the batch in progress that are not handled yet',
+      'neither',
+      'memory',
+    ),
+    resets: counter('resets', 'offsets of the consumer that no longer existed', 'less'),
+    hangs: counter('times', 'times one poll took too long', 'less'),
   },
   boot,
   expects: { answers: { join: 'owned', map: 'partitions', fetch: 'batches' }, refusals: { fetch: 'why' } },

@@ -1,9 +1,7 @@
 /**
  * A consumer as a member of its group: it joins, sends heartbeats, commits, and gives up partitions that others get.
  */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood, type CallEnd } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, isGood, US_PER_MS, type CallEnd, type Ended } from '../../../kernel/index';
 import type { BeatBody, CommitBody, JoinAnswer, JoinBody, LogMessages } from '../messages';
 import { BROKER } from '../log-broker/finding';
 import { fetchMore, goOn } from './reading';

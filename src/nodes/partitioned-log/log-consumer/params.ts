@@ -1,4 +1,4 @@
-import { choice, int, real, ref } from '../../../kernel/params';
+import { choice, int, real, ref } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
 
 const { serviceTimeMs, serviceShape, serviceCv } = stationParams;

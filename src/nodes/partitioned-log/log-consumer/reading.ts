@@ -2,11 +2,8 @@
  * The work of a consumer: it fetches records in advance, processes some records of one partition at a time, and
  * applies their effects.
  */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood, type CallEnd, type Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Ended, Plain, Work } from '../../../kernel/index';
 import { timeUs } from '../../serving/distribution-params';
 import { askForMap, BROKER, leaderOf, noteRefusal } from '../log-broker/finding';
 import type { EffectBody, FetchBody, LogMessages } from '../messages';

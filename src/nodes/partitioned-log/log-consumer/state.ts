@@ -1,5 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
+import { NO_EVENT, type Context, type EventHandle } from '../../../kernel/index';
 import { offsetOf, type StoredBatch } from '../../../patterns/partitioned-log/index';
 import type { JoinAnswer, LogMessages } from '../messages';
 import { createFinder, type Finder } from '../log-broker/finding';

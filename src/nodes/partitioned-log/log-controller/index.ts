@@ -2,13 +2,18 @@
  * The controller of a partitioned log. It receives heartbeats of the brokers, decides on the leader and the in-sync
  * replicas of each topic partition, and informs all brokers. Its decisions are on its disk.
  */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { Sampling } from '../../../kernel/gauges';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { NodeId, Timer } from '../../../kernel/message';
-import { int, onOff, real, ref } from '../../../kernel/params';
-import type { EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, int, onOff, real, ref, US_PER_MS } from '../../../kernel/index';
+import type {
+  Asked,
+  Context,
+  EventHandle,
+  Face,
+  NodeId,
+  Picture,
+  Received,
+  Sampling,
+  Timer,
+} from '../../../kernel/index';
 import {
   firstMap,
   withAlive,
@@ -279,30 +284,10 @@ export const kind = defineNodeKind({
   glyph: 'server',
   params: controllerParams,
   metrics: {
-    elections: {
-      type: 'counter',
-      unit: 'elections',
-      help: 'topic partitions that got a new leader',
-      better: 'neither',
-    },
-    inSyncChanges: {
-      type: 'counter',
-      unit: 'changes',
-      help: 'changes to the in-sync replicas of a partition',
-      better: 'neither',
-    },
-    leaderless: {
-      type: 'gauge',
-      unit: 'partitions',
-      help: 'topic partitions without a leader',
-      better: 'less',
-    },
-    missingCopies: {
-      type: 'gauge',
-      unit: 'replicas',
-      help: 'replicas that are not in sync',
-      better: 'less',
-    },
+    elections: counter('elections', 'topic partitions that got a new leader'),
+    inSyncChanges: counter('changes', 'changes to the in-sync replicas of a partition'),
+    leaderless: gauge('partitions', 'topic partitions without a leader', 'less'),
+    missingCopies: gauge('replicas', 'replicas that are not in sync', 'less'),
   },
   boot,
   sample: showMap,

@@ -2,17 +2,20 @@
  * A producer: creates records, collects them in batches for each topic partition, and sends the batches to the leader
  * until they are acknowledged or too old. Each record is a logical request.
  */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import { zipfTable } from '../../../kernel/distributions';
-import { mix32 } from '../../../kernel/hash';
-import type { Ended } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_S } from '../../../kernel/time';
-import { nextArrivalUs } from '../../../kernel/workload';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  mix32,
+  nextArrivalUs,
+  NO_EVENT,
+  US_PER_S,
+  zipfTable,
+} from '../../../kernel/index';
+import type { Ended, Face, Timer } from '../../../kernel/index';
 import { ASKING } from '../../serving/step-words';
-import { askForMap, createFinder, noteFound, useTimeouts, FIND_EVENT } from '../log-broker/finding';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { askForMap, createFinder, noteFound, useTimeouts, FIND_EVENT } from '../log-broker/finding';
 import { LOG_PRODUCER } from '../kinds';
 import type { LogMessages } from '../messages';
 import {
@@ -186,21 +189,10 @@ export const kind = defineNodeKind({
   isSource: true,
   params: producerParams,
   metrics: {
-    open: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'records',
-      help: 'records produced but not acknowledged yet',
-      better: 'less',
-    },
-    acknowledged: { type: 'counter', unit: 'records', help: 'records that count as written', better: 'more' },
-    givenUp: {
-      type: 'counter',
-      unit: 'records',
-      help: 'records that failed because the delivery timeout ended',
-      better: 'less',
-    },
-    sentAgain: { type: 'counter', unit: 'batches', help: 'batches sent again', better: 'less' },
+    open: gauge('records', 'records produced but not acknowledged yet', 'less', 'knowledge'),
+    acknowledged: counter('records', 'records that count as written', 'more'),
+    givenUp: counter('records', 'records that failed because the delivery timeout ended', 'less'),
+    sentAgain: counter('batches', 'batches sent again', 'less'),
   },
   boot: (ctx) => start(ctx, { made: 0, open: new Set(), failed: new Set() }),
   restart: (ctx, durable) => restart(ctx, durable as ProducerState['durable']),

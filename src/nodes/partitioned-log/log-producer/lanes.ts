@@ -1,9 +1,6 @@
 /** Batches for one topic partition: they are collected, sent, repeated, and given up. */
-import type { Context } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Status, type Timer } from '../../../kernel/message';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Status, Timer } from '../../../kernel/index';
 import type { RecordBatch } from '../../../patterns/partitioned-log/index';
 import { askForMap, BROKER, FIND, leaderOf, noteRefusal, type Finder } from '../log-broker/finding';
 import type { LogMessages, ProduceBody } from '../messages';

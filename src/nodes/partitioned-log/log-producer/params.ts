@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { sourceParams } from '../../serving/traffic-source/params';
 
 /** The most batches in flight per partition among which brokers recognise repetitions. */

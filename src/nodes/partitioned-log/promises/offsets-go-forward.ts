@@ -1,26 +1,24 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { GROUP_COORDINATOR } from '../kinds';
 import { groupOf } from './support/partitioned-log';
-import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: number[];
   /** Number of times that a user had reset the offsets. */
   replays: number;
-  broken: string;
   trail: Trail;
 }
 
 /** The guarantee that the generation of a group protects. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'offsets-go-forward',
   title: 'Committed offsets only go forward',
   explain:
     'The committed offset of a partition never goes back, unless somebody resets the group. Only the owner of a partition commits its offset.',
   on: ['state'],
-  init: () => ({ committed: [], replays: 0, broken: '', trail: createTrail() }),
+  init: () => ({ committed: [], replays: 0, trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const group = groupOf(node);
@@ -38,14 +36,11 @@ export const invariant = defineInvariant<Memo>({
         memo.committed[place] = offset;
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) =>
-    broken === ''
-      ? `${counted(
-          committed.reduce((sum, offset) => sum + Math.max(0, offset), 0),
-          'record',
-        )} committed.`
-      : broken,
+  holds: ({ committed }) =>
+    `${counted(
+      committed.reduce((sum, offset) => sum + Math.max(0, offset), 0),
+      'record',
+    )} committed.`,
 });

@@ -1,26 +1,25 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { diskOf, isBrokerOrController, truthsOf } from './support/partitioned-log';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { diskOf, isBrokerOrController, truthsOf } from './support/partitioned-log';
 
 interface Memo {
   /** For each topic partition, the highest offset up to which consumers could ever read. */
   marks: number[];
-  broken: string;
   trail: Trail;
 }
 
 /** The reason why only in-sync replicas may lead. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'readable-records-stay',
   title: 'Readable records stay',
   explain:
     'Every in-sync replica has the log up to the high watermark. The next leader is one of them, so no record below the mark is ever cut off.',
   on: ['state'],
-  init: () => ({ marks: [], broken: '', trail: createTrail() }),
+  init: () => ({ marks: [], trail: createTrail() }),
   check: (memo, world, only) => {
     // High watermarks are on the disks of brokers, and stay there until another broker leads.
-    if (only >= 0 && !isBrokerOrController(world.nodes[only])) return memo.broken === '';
+    if (only >= 0 && !isBrokerOrController(world.nodes[only])) return;
     for (const node of world.nodes) {
       for (const [place, high] of diskOf(node)?.marks.entries() ?? []) {
         if (high > (memo.marks[place] ?? 0)) mark(memo.trail, world, place);
@@ -33,14 +32,11 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `p${place} was readable up to offset ${memo.marks[place] - 1}; the log of its leader ${rest}.`;
       blame(memo.trail, world, place);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ marks, broken }) =>
-    broken === ''
-      ? `${counted(
-          marks.reduce((sum, mark) => sum + mark, 0),
-          'record',
-        )} on all in-sync replicas.`
-      : broken,
+  holds: ({ marks }) =>
+    `${counted(
+      marks.reduce((sum, mark) => sum + mark, 0),
+      'record',
+    )} on all in-sync replicas.`,
 });

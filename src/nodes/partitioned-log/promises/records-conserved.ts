@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
+import { defineInvariant, type SeenWorld } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { fatesOf, type Fates } from './support/record-fates';
 import { consumerOf, diskOf, groupOf, isResults, producerOf } from './support/partitioned-log';

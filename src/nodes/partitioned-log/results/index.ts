@@ -2,11 +2,8 @@
  * Results: the place where the work of a consumer group takes effect. It identifies each record by its number. So it
  * can distinguish new, repeated and misplaced records.
  */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { real } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, histogram, real, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Context, Face, Picture, Received, Work } from '../../../kernel/index';
 import {
   arrive,
   arrivedCount,
@@ -206,37 +203,12 @@ export const kind = defineNodeKind({
   glyph: 'database',
   params: resultsParams,
   metrics: {
-    effects: {
-      type: 'counter',
-      unit: 'records',
-      help: 'records that took effect for the first time',
-      better: 'more',
-    },
-    repeats: { type: 'counter', unit: 'records', help: 'records that took effect again', better: 'less' },
-    skipped: {
-      type: 'counter',
-      unit: 'offsets',
-      help: 'offsets that had no effect before a later one had',
-      better: 'less',
-    },
-    outOfOrder: {
-      type: 'counter',
-      unit: 'records',
-      help: 'records that took effect after a newer record with the same key',
-      better: 'less',
-    },
-    overtaken: {
-      type: 'counter',
-      unit: 'records',
-      help: 'records that took effect after a newer record, with any key',
-      better: 'neither',
-    },
-    ageMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from producing a record to its effect',
-      better: 'less',
-    },
+    effects: counter('records', 'records that took effect for the first time', 'more'),
+    repeats: counter('records', 'records that took effect again', 'less'),
+    skipped: counter('offsets', 'offsets that had no effect before a later one had', 'less'),
+    outOfOrder: counter('records', 'records that took effect after a newer record with the same key', 'less'),
+    overtaken: counter('records', 'records that took effect after a newer record, with any key'),
+    ageMs: histogram('ms', 'time from producing a record to its effect', 'less'),
   },
   boot: (): ResultsState => ({
     durable: {

@@ -1,6 +1,5 @@
 /** Carries out the effects of the pattern. */
-import type { Received, Sent, Told } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
+import type { Received, Sent, Timer, Told } from '../../../kernel/index';
 import { handle, type Effect, type News, type PaxosEvent } from '../../../patterns/paxos/index';
 import { answerCommand } from '../../serving/commands';
 import { compareEntry } from '../../serving/conflicts';

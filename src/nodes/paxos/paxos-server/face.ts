@@ -1,7 +1,6 @@
 /** The display of a Paxos server. */
-import type { ClusterWords } from '../../../kernel/cluster-words';
-import type { Face, MachineView, Picture, Tone } from '../../../kernel/contract';
-import { logItem, type Plain } from '../../../kernel/plain';
+import { logItem } from '../../../kernel/index';
+import type { ClusterWords, Face, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
 import { quorumOf, roleMachine, type Role } from '../../../patterns/paxos/index';
 import type { Answers, LogEntry, Membership, ReplicatedLog } from '../../serving/shown';
 import { stretchOf } from '../../serving/stretch';

@@ -2,9 +2,8 @@
  * A server of a Multi-Paxos cluster. It answers the same clients as a Raft server. The protocol itself is in
  * `patterns/paxos`.
  */
-import { defineNodeKind, type MetricSpec, type NoteMeaning } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { NO_EVENT } from '../../../kernel/queue';
+import { counter, defineNodeKind, gauge, NO_EVENT } from '../../../kernel/index';
+import type { NoteMeaning, Received } from '../../../kernel/index';
 import { createServer, emptyDisk, type Durable, type PaxosMessage } from '../../../patterns/paxos/index';
 import {
   COMMAND_FIELDS,
@@ -62,31 +61,15 @@ function onMessage(ctx: PaxosContext, state: PaxosNodeState, message: Received<P
   else if (message.role !== 'note') ctx.reply(message, 'failed');
 }
 
-function counter(unit: string, help: string): MetricSpec {
-  return { type: 'counter', unit, help, better: 'neither' };
-}
-
 export const kind = defineNodeKind({
   kind: PAXOS_SERVER,
   title: 'Paxos server',
   glyph: 'server',
   params,
   metrics: {
-    ballot: {
-      type: 'gauge',
-      of: 'disk',
-      unit: '',
-      help: 'round of the promised ballot',
-      better: 'neither',
-    },
-    learnt: { type: 'gauge', of: 'disk', unit: 'slots', help: 'slots that it has learnt', better: 'more' },
-    openSlots: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'slots',
-      help: 'own proposals that it has not learnt',
-      better: 'less',
-    },
+    ballot: gauge('', 'round of the promised ballot', 'neither', 'disk'),
+    learnt: gauge('slots', 'slots that it has learnt', 'more', 'disk'),
+    openSlots: gauge('slots', 'own proposals that it has not learnt', 'less', 'memory'),
     ballotsWon: counter('ballots', 'own ballots that got enough promises'),
     redirects,
   },

@@ -1,6 +1,5 @@
 /** The messages and timers of a server in words. */
-import type { Sent } from '../../../kernel/exchange';
-import type { Letter, StepWords } from '../../../kernel/steps';
+import type { Letter, Sent, StepWords } from '../../../kernel/index';
 import type { PaxosMessage } from '../../../patterns/paxos/index';
 import { DISK_EVENT } from '../../serving/disk';
 import type { PaxosMessages } from '../messages';

@@ -1,5 +1,4 @@
-import { int, onOff, ref, type ParamsOf } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { int, onOff, ref, US_PER_MS, type ParamsOf } from '../../../kernel/index';
 import type { PaxosSettings } from '../../../patterns/paxos/index';
 import { diskParam } from '../../serving/disk';
 

@@ -1,5 +1,5 @@
 /** The state of a Paxos server node: the server of the pattern, and the data of its host. */
-import type { Context, Dial, ModeChange } from '../../../kernel/contract';
+import type { Context, Dial, ModeChange } from '../../../kernel/index';
 import type { Effect, News, PaxosServer, TimerName, Vote } from '../../../patterns/paxos/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { Disk } from '../../serving/disk';

@@ -2,8 +2,7 @@
  * One event of a server in words. What concerns a ballot is always told. What concerns one slot belongs to the case of
  * that slot, since several are open at once.
  */
-import { diskOf, type SeenNode } from '../../../kernel/kinds';
-import type { Step, Wording } from '../../../kernel/steps';
+import { diskOf, type SeenNode, type Step, type Wording } from '../../../kernel/index';
 import { isSame, quorumOf } from '../../../patterns/paxos/index';
 import type { Ballot, Fact, News, PaxosEvent, Vote } from '../../../patterns/paxos/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';

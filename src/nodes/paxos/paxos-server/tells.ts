@@ -1,6 +1,5 @@
 /** What the line under the picture says of a Paxos cluster. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Absence, Acted, Tells } from '../../../kernel/tells';
+import { stateOf, type Absence, type Acted, type Tells } from '../../../kernel/index';
 import { quorumOf } from '../../../patterns/paxos/index';
 import { counted } from '../../serving/phrases';
 import { PAXOS_SERVER } from '../kinds';

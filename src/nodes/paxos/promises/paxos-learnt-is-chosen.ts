@@ -1,21 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { valueText } from '../words';
 import { chosenIn, countVote, createTally, serversIn, type Tally } from './support/tally';
 
-interface Memo {
-  clusters: Map<string, Tally>;
-  broken: string;
-  trail: Trail;
-}
-
 /** This holds because a server learns only from a quorum of votes, or from a server that has learnt. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ clusters: Map<string, Tally>; trail: Trail }>({
   id: 'paxos-learnt-is-chosen',
   title: 'Servers learn only what was chosen',
   explain: 'A server applies a value only when it is the first that a quorum has voted for in that slot.',
   on: ['state'],
-  init: () => ({ clusters: new Map<string, Tally>(), broken: '', trail: createTrail() }),
+  init: () => ({ clusters: new Map<string, Tally>(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const [group, server] of serversIn(world, only)) {
       const tally = memo.clusters.get(group) ?? createTally(server);
@@ -34,8 +28,7 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, news.slot);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => (broken === '' ? 'Every value that a server has learnt had been chosen.' : broken),
+  holds: () => 'Every value that a server has learnt had been chosen.',
 });

@@ -1,6 +1,4 @@
-import type { Picture } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
+import { defineInvariant, type Picture, type SeenWorld } from '../../../kernel/index';
 import type { Vote } from '../../../patterns/paxos/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import type { Board } from '../../serving/shown';

@@ -2,16 +2,11 @@
  * An account ledger: charges customers, one entry after the other. On request it stores the idempotency key of a
  * payment in the same transaction as the charge. A crash loses waiting requests, but no written entry.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import type { Plain, Shared } from '../../../kernel/plain';
+import { counter, defineNodeKind, gauge } from '../../../kernel/index';
+import type { Asked, Context, Face, Plain, Received, Shared, Work } from '../../../kernel/index';
 import { ask, createKeyStore, keepAnswer, type KeyStore } from '../../../patterns/idempotency/index';
 import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
-import { follow, followNone, keyMachine, type FollowedKey } from '../followed-key';
-import type { ChargeAnswer, ChargeBody, Payment, PaymentMessages, Receipt } from '../messages';
-import { fingerprintOf, sayEuros } from '../paying';
 import {
   admit,
   busyMeter,
@@ -26,6 +21,9 @@ import {
   probeStation,
 } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { follow, followNone, keyMachine, type FollowedKey } from '../followed-key';
+import type { ChargeAnswer, ChargeBody, Payment, PaymentMessages, Receipt } from '../messages';
+import { fingerprintOf, sayEuros } from '../paying';
 import { ACCOUNT_LEDGER } from '../kinds';
 
 const ledgerParams = {
@@ -189,31 +187,11 @@ export const kind = defineNodeKind({
   params: ledgerParams,
   metrics: {
     ...stationMetrics,
-    charges: {
-      type: 'counter',
-      unit: 'charges',
-      help: 'charges, including repeated ones',
-      better: 'neither',
-    },
-    ordersCharged: {
-      type: 'counter',
-      unit: 'orders',
-      help: 'orders charged for the first time',
-      better: 'more',
-    },
-    chargedAgain: {
-      type: 'counter',
-      unit: 'charges',
-      help: 'repeated charges of the same order',
-      better: 'less',
-    },
-    repeatsKeptOut: {
-      type: 'counter',
-      unit: 'payments',
-      help: 'payments with a known key, answered without a new charge',
-      better: 'neither',
-    },
-    keysKept: { type: 'gauge', of: 'disk', unit: 'keys', help: 'idempotency keys stored', better: 'neither' },
+    charges: counter('charges', 'charges, including repeated ones'),
+    ordersCharged: counter('orders', 'orders charged for the first time', 'more'),
+    chargedAgain: counter('charges', 'repeated charges of the same order', 'less'),
+    repeatsKeptOut: counter('payments', 'payments with a known key, answered without a new charge'),
+    keysKept: gauge('keys', 'idempotency keys stored', 'neither', 'disk'),
   },
   boot,
   restart,

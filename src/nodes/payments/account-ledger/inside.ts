@@ -1,8 +1,8 @@
 /** The inside of an account ledger: its last charges, with those that repeat an order. */
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
-import { ACCOUNT_LEDGER } from '../kinds';
 import { euros } from '../../serving/phrases';
+import { ACCOUNT_LEDGER } from '../kinds';
 import { followedIn, LISTED, paymentsSeen } from '../payments-seen';
 
 function charges(seen: Watched): LogList {

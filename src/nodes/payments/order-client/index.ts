@@ -2,20 +2,17 @@
  * Customers who pay for orders. Each order gets an idempotency key before it is first sent, and keeps it in all
  * attempts, even after a crash: key and order are on the client's disk.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, isUnanswered, type Status, type Timer } from '../../../kernel/message';
-import type { Plain, Shared } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Plain, Shared, Status, Timer } from '../../../kernel/index';
 import { collisionChance, drawKey } from '../../../patterns/idempotency/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import { timeUs } from '../../serving/distribution-params';
 import { ASKING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
-import type { Payment, PaymentMessages } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
+import type { Payment, PaymentMessages } from '../messages';
 import { orderClientParams } from './params';
 
 type ClientContext = Context<typeof orderClientParams, PaymentMessages>;
@@ -215,25 +212,9 @@ export const kind = defineNodeKind({
   isSource: true,
   params: orderClientParams,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'orders',
-      help: 'orders that are not paid yet',
-      better: 'less',
-    },
-    unanswered: {
-      type: 'counter',
-      unit: 'attempts',
-      help: 'attempts without an answer in time',
-      better: 'less',
-    },
-    retries: {
-      type: 'counter',
-      unit: 'attempts',
-      help: 'repeated attempts to pay an order',
-      better: 'less',
-    },
+    inFlight: gauge('orders', 'orders that are not paid yet', 'less', 'disk'),
+    unanswered: counter('attempts', 'attempts without an answer in time', 'less'),
+    retries: counter('attempts', 'repeated attempts to pay an order', 'less'),
   },
   boot,
   restart,

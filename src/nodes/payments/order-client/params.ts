@@ -1,4 +1,4 @@
-import { int, onOff, real, ref } from '../../../kernel/params';
+import { int, onOff, real, ref } from '../../../kernel/index';
 import { backoffParams } from '../../serving/backoff-params';
 import { shapeParam } from '../../serving/distribution-params';
 

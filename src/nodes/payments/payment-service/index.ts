@@ -2,11 +2,18 @@
  * A payment service: checks a payment, asks the ledger to charge it, and answers the client. It recognises a repeated
  * payment by its idempotency key. The place of that key decides what a lost answer or a crash can cause.
  */
-import { defineNodeKind, type Context, type Face, type Unaffected } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isGood, type Status, type Work } from '../../../kernel/message';
-import type { Plain, Shared } from '../../../kernel/plain';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  Face,
+  Plain,
+  Received,
+  Shared,
+  Status,
+  Unaffected,
+  Work,
+} from '../../../kernel/index';
 import {
   ask,
   createKeyStore,
@@ -18,6 +25,7 @@ import {
   type KeyStore,
 } from '../../../patterns/idempotency/index';
 import { counted } from '../../serving/phrases';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { follow, followNone, keyMachine, type FollowedKey } from '../followed-key';
 import type {
   ChargeBody,
@@ -28,7 +36,6 @@ import type {
   Receipt,
 } from '../messages';
 import { fingerprintOf } from '../paying';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { paymentServiceParams } from './params';
 
 export type ServiceContext = Context<typeof paymentServiceParams, PaymentMessages>;
@@ -267,32 +274,20 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: paymentServiceParams,
   metrics: {
-    underway: { type: 'gauge', of: 'memory', unit: 'payments', help: 'payments in progress', better: 'less' },
-    keysKept: {
-      type: 'gauge',
-      of: ({ keys }) => (keys === 'disk' ? 'disk' : 'memory'),
-      unit: 'keys',
-      help: 'idempotency keys stored in the service',
-      better: 'neither',
-    },
-    repeats: {
-      type: 'counter',
-      unit: 'payments',
-      help: 'repeated payments recognised by their key',
-      better: 'neither',
-    },
-    conflicts: {
-      type: 'counter',
-      unit: 'payments',
-      help: 'payments refused for now because another payment with the same key was in progress (409)',
-      better: 'neither',
-    },
-    mismatches: {
-      type: 'counter',
-      unit: 'payments',
-      help: 'payments refused because their key belongs to a different payment (422)',
-      better: 'less',
-    },
+    underway: gauge('payments', 'payments in progress', 'less', 'memory'),
+    keysKept: gauge('keys', 'idempotency keys stored in the service', 'neither', ({ keys }) =>
+      keys === 'disk' ? 'disk' : 'memory',
+    ),
+    repeats: counter('payments', 'repeated payments recognised by their key'),
+    conflicts: counter(
+      'payments',
+      'payments refused for now because another payment with the same key was in progress (409)',
+    ),
+    mismatches: counter(
+      'payments',
+      'payments refused because their key belongs to a different payment (422)',
+      'less',
+    ),
   },
   boot,
   restart,

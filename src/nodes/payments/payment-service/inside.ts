@@ -1,11 +1,11 @@
 /** The inside of a payment service: its idempotency keys, and what it decided about the payment that is followed. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import type { KeyStore } from '../../../patterns/idempotency/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Wire } from '../../serving/insides/instruments';
 import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/log';
-import { ACCOUNT_LEDGER } from '../kinds';
 import { euros } from '../../serving/phrases';
+import { ACCOUNT_LEDGER } from '../kinds';
 import { followedIn, LISTED, paymentsSeen, shortKey, type SeenPayment } from '../payments-seen';
 import type { PaymentServiceState, ServiceContext } from './index';
 

@@ -1,4 +1,4 @@
-import { choice, onOff, real, ref } from '../../../kernel/params';
+import { choice, onOff, real, ref } from '../../../kernel/index';
 
 const kept = { param: 'keys', is: ['memory', 'disk', 'ledger'] };
 const own = { param: 'keys', is: ['memory', 'disk'] };

@@ -1,22 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { ACCOUNT_LEDGER } from '../kinds';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  orders: number;
-  broken: string;
-  trail: Trail;
-}
+import { ACCOUNT_LEDGER } from '../kinds';
 
 /** The purpose of idempotency keys. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ orders: number; trail: Trail }>({
   id: 'charged-once',
   title: 'At most one charge per order',
   explain: 'No order is charged twice, however often its payment is requested and whatever crashes.',
   on: ['work'],
-  init: () => ({ orders: 0, broken: '', trail: createTrail() }),
+  init: () => ({ orders: 0, trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const { latest = null, durable } = stateOf(node, ACCOUNT_LEDGER) ?? {};
@@ -28,9 +21,7 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, latest.order);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ orders, broken }) =>
-    broken === '' ? `${counted(orders, 'order was', 'orders were')} charged, each once.` : broken,
+  holds: ({ orders }) => `${counted(orders, 'order was', 'orders were')} charged, each once.`,
 });

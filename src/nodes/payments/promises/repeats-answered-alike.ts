@@ -1,25 +1,23 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise, type Sent } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import type { PaymentMessages } from '../messages';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import type { PaymentMessages } from '../messages';
 
 interface Memo {
   /** For each key, the number of the first receipt. */
   first: Map<string, number>;
   repeats: number;
-  broken: string;
   trail: Trail;
 }
 
 /** The reason why a repeated request is harmless for the client too. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'repeats-answered-alike',
   title: 'Same key, same answer',
   explain:
     'When a payment has been answered with a receipt, every repeat with the same key gets the same receipt, whether or not the first answer arrived.',
   on: ['send'],
-  init: () => ({ first: new Map<string, number>(), repeats: 0, broken: '', trail: createTrail() }),
+  init: () => ({ first: new Map<string, number>(), repeats: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { role, type, body } = entry.subject as Sent<PaymentMessages>;
     if (role !== 'reply' || type !== 'payment' || body === null) return;
@@ -38,10 +36,7 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `Key ${key.slice(0, 8)} was answered with receipt ${before} first, and then with ${given}.`;
     blame(memo.trail, world, key);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ repeats, broken }) =>
-    broken === ''
-      ? `${counted(repeats, 'repeat was', 'repeats were')} answered, each like the first time.`
-      : broken,
+  holds: ({ repeats }) =>
+    `${counted(repeats, 'repeat was', 'repeats were')} answered, each like the first time.`,
 });

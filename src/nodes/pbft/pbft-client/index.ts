@@ -1,10 +1,15 @@
 /** A client of a PBFT cluster. It asks the primary, after a timeout everybody, and believes f + 1 equal replies. */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { isAnswered, type Status, type Timer } from '../../../kernel/message';
-import type { Shared } from '../../../kernel/plain';
-import type { EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type {
+  Context,
+  EventHandle,
+  Face,
+  Picture,
+  Received,
+  Shared,
+  Status,
+  Timer,
+} from '../../../kernel/index';
 import {
   countReply,
   primaryOf,
@@ -16,7 +21,7 @@ import {
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { Answers } from '../../serving/shown';
-import { beginAsking, callUsers, endAsking, goOn, type Users } from '../../serving/thinking-users';
+import { beginAsking, callUsers, endAsking, goOn, type Users } from '../../serving/traits/users';
 import { PBFT_CLIENT } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { caseOf, requestText } from '../words';
@@ -197,22 +202,11 @@ export const kind = defineNodeKind({
   isSource: true,
   params,
   metrics: {
-    answered: { type: 'counter', unit: 'requests', help: 'requests with a believed reply', better: 'more' },
-    retries: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests sent again to all replicas',
-      better: 'less',
-    },
-    disputed: { type: 'counter', unit: 'requests', help: 'requests whose replies differed', better: 'less' },
-    sent: { type: 'counter', unit: 'messages', help: 'messages that it has sent', better: 'less' },
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests without an answer',
-      better: 'less',
-    },
+    answered: counter('requests', 'requests with a believed reply', 'more'),
+    retries: counter('requests', 'requests sent again to all replicas', 'less'),
+    disputed: counter('requests', 'requests whose replies differed', 'less'),
+    sent: counter('messages', 'messages that it has sent', 'less'),
+    inFlight: gauge('requests', 'requests without an answer', 'less', 'memory'),
   },
   boot: (ctx: ClientContext) => start(ctx, { replicas: [...ctx.members(ctx.params.to)] }),
   restart: (ctx, durable) => start(ctx, durable as ClientState['durable']),

@@ -1,5 +1,5 @@
 /** What a client does, in words. A request is one case, from its client's question to the answer that it believes. */
-import type { StepWords, Wording } from '../../../kernel/steps';
+import type { StepWords, Wording } from '../../../kernel/index';
 import type { Replies, Request } from '../../../patterns/pbft/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { caseOf, quoted } from '../words';

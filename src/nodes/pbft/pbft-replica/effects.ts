@@ -1,5 +1,5 @@
 /** Carries out the effects of the pattern. */
-import type { Timer } from '../../../kernel/message';
+import type { Timer } from '../../../kernel/index';
 import { handle, type Effect, type News, type PbftEvent, type Reply } from '../../../patterns/pbft/index';
 import type { ReplicaContext, ReplicaState } from './state';
 import { tellSteps } from './steps';

@@ -1,8 +1,6 @@
 /** The display of a replica. */
-import type { ClusterWords } from '../../../kernel/cluster-words';
-import type { Face, MachineView, Picture } from '../../../kernel/contract';
-import { diskOf } from '../../../kernel/kinds';
-import type { Plain } from '../../../kernel/plain';
+import { diskOf } from '../../../kernel/index';
+import type { ClusterWords, Face, MachineView, Picture, Plain } from '../../../kernel/index';
 import {
   isOutvoted,
   liarsOf,

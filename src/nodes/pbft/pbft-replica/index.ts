@@ -1,7 +1,6 @@
 /** A replica of a PBFT cluster, which keeps a sum. The protocol itself is in `patterns/pbft`. */
-import { defineNodeKind, type MetricSpec, type NoteMeaning } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { NO_EVENT } from '../../../kernel/queue';
+import { counter, defineNodeKind, gauge, NO_EVENT } from '../../../kernel/index';
+import type { NoteMeaning, Received } from '../../../kernel/index';
 import { createReplica, emptyDisk, type Durable, type TimerName } from '../../../patterns/pbft/index';
 import { PBFT_REPLICA } from '../kinds';
 import type { PbftMessages } from '../messages';
@@ -49,39 +48,27 @@ function onMessage(ctx: ReplicaContext, state: ReplicaState, message: Received<P
     happen(ctx, state, { type: 'message', from: message.from, message: message.body });
 }
 
-function counter(unit: string, help: string): MetricSpec {
-  return { type: 'counter', unit, help, better: 'less' };
-}
-
 export const kind = defineNodeKind({
   kind: PBFT_REPLICA,
   title: 'PBFT replica',
   glyph: 'server',
   params,
   metrics: {
-    view: {
-      type: 'gauge',
-      of: 'disk',
-      unit: '',
-      help: 'the view that it is in, or wants',
-      better: 'neither',
-    },
-    executed: {
-      type: 'gauge',
-      of: 'disk',
-      unit: '',
-      help: 'the last number that it has executed',
-      better: 'more',
-    },
-    viewsBegun: counter('views', 'new views that it has begun as the primary'),
+    view: gauge('', 'the view that it is in, or wants', 'neither', 'disk'),
+    executed: gauge('', 'the last number that it has executed', 'more', 'disk'),
+    viewsBegun: counter('views', 'new views that it has begun as the primary', 'less'),
   },
   runMetrics: {
-    replicaMessages: counter('messages', 'messages that replicas have sent'),
-    catchUps: counter('checkpoints', 'checkpoints from which a replica has taken its state'),
-    equivocations: counter('numbers', 'numbers that a primary has given to two requests'),
-    rivalsCommitted: counter('numbers', 'numbers under which a lying primary saw two requests committed'),
-    stalls: counter('requests', 'requests that a slow primary has held back'),
-    falseReplies: counter('replies', 'false replies that replicas have sent'),
+    replicaMessages: counter('messages', 'messages that replicas have sent', 'less'),
+    catchUps: counter('checkpoints', 'checkpoints from which a replica has taken its state', 'less'),
+    equivocations: counter('numbers', 'numbers that a primary has given to two requests', 'less'),
+    rivalsCommitted: counter(
+      'numbers',
+      'numbers under which a lying primary saw two requests committed',
+      'less',
+    ),
+    stalls: counter('requests', 'requests that a slow primary has held back', 'less'),
+    falseReplies: counter('replies', 'false replies that replicas have sent', 'less'),
   },
   // A replica that comes later may have signed before, so it is no member.
   boot: (ctx: ReplicaContext) =>

@@ -1,6 +1,5 @@
 /** The messages and timers of a replica in words. */
-import type { Sent } from '../../../kernel/exchange';
-import type { Letter, StepWords } from '../../../kernel/steps';
+import type { Letter, Sent, StepWords } from '../../../kernel/index';
 import type { PbftMessage, Reply } from '../../../patterns/pbft/index';
 import type { PbftMessages } from '../messages';
 import { quoted, requestText } from '../words';

@@ -1,5 +1,4 @@
-import { choice, int, onOff, ref, type ParamsOf } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { choice, int, onOff, ref, US_PER_MS, type ParamsOf } from '../../../kernel/index';
 import type { PbftSettings } from '../../../patterns/pbft/index';
 
 const time = { unit: 'ms', min: 1, max: 60_000, logScale: true };

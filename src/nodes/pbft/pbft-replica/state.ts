@@ -1,6 +1,5 @@
 /** The state of a replica node: the replica of the pattern, and the data of its host. */
-import type { Context, Dial, ModeChange } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
+import type { Asked, Context, Dial, ModeChange } from '../../../kernel/index';
 import type { News, Replica, TimerName } from '../../../patterns/pbft/index';
 import type { PbftMessages } from '../messages';
 import type { params } from './params';

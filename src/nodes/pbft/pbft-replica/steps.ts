@@ -1,6 +1,5 @@
 /** The steps of a request at a replica, in words. Each belongs to the case of its request, since several run at once. */
-import { diskOf, type SeenNode } from '../../../kernel/kinds';
-import type { Step, Wording } from '../../../kernel/steps';
+import { diskOf, type SeenNode, type Step, type Wording } from '../../../kernel/index';
 import { primaryOf, quorumOf, type Phase, type Proposal } from '../../../patterns/pbft/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { PBFT_REPLICA } from '../kinds';

@@ -1,6 +1,5 @@
 /** What the line under the picture says of a PBFT cluster. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Absence, Acted, Tells } from '../../../kernel/tells';
+import { stateOf, type Absence, type Acted, type Tells } from '../../../kernel/index';
 import { primaryOf, quorumOf, type Behaviour } from '../../../patterns/pbft/index';
 import { counted, linked } from '../../serving/phrases';
 import { PBFT_REPLICA } from '../kinds';

@@ -1,5 +1,5 @@
 /** The steps that concern all requests, in words: changes of view, and checkpoints. */
-import type { Step, Wording } from '../../../kernel/steps';
+import type { Step, Wording } from '../../../kernel/index';
 import { liarsOf, primaryOf, quorumOf } from '../../../patterns/pbft/index';
 import { counted, ofNeeded } from '../../serving/phrases';
 import { andSends, factsOf, hasNews, type Happened, type Of } from './happened';

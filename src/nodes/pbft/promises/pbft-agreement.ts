@@ -1,6 +1,4 @@
-import type { Picture } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf, type SeenWorld } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
 import type { Request } from '../../../patterns/pbft/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import type { Board } from '../../serving/shown';
@@ -49,12 +47,12 @@ const picture: Picture<Board, Memo> = {
 };
 
 /** This holds because any two quorums share an honest replica, which signs one request for a number. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'pbft-agreement',
   title: 'Honest replicas agree',
   explain: 'All honest replicas execute the same request under each number.',
   on: ['state'],
-  init: () => ({ clusters: new Map<string, Cluster>(), broken: '', trail: createTrail() }),
+  init: () => ({ clusters: new Map<string, Cluster>(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const replica = stateOf(node, PBFT_REPLICA);
@@ -74,10 +72,8 @@ export const invariant = defineInvariant<Memo>({
           compare(memo, cluster, { $shared: true, seq: news.seq, request: news.request, by: id }, world);
       }
     }
-    return memo.broken === '';
   },
   blames,
   picture,
-  says: ({ broken }) =>
-    broken === '' ? 'Honest replicas have executed the same request under each number.' : broken,
+  holds: () => 'Honest replicas have executed the same request under each number.',
 });

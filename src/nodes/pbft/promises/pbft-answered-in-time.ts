@@ -1,16 +1,14 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { changedNodes, definePromise, stateOf, US_PER_S } from '../../../kernel/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { PBFT_CLIENT } from '../kinds';
 
 /** A verdict on progress. PBFT promises it only with at most f faulty replicas, and a network that delivers in time. */
-export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
+export const invariant = definePromise<{ trail: Trail }>({
   id: 'pbft-answered-in-time',
   title: 'Every request is answered in time',
   explain: 'A client gets enough equal replies before it gives up. That needs a quorum that it can reach.',
   on: ['state'],
-  init: () => ({ broken: '', trail: createTrail() }),
+  init: () => ({ trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const last = stateOf(node, PBFT_CLIENT)?.last;
@@ -19,8 +17,7 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
       memo.broken = `The client ${node.id} gave up after ${waited} s without enough equal replies.`;
       blameTimes(memo.trail, last.startedAtUs);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => (broken === '' ? 'No client has given a request up.' : broken),
+  holds: () => 'No client has given a request up.',
 });

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf } from '../../../kernel/index';
 import type { Request } from '../../../patterns/pbft/index';
 import { listed } from '../../serving/phrases';
 import { PBFT_CLIENT, PBFT_REPLICA } from '../kinds';
@@ -20,12 +19,12 @@ function note({ computed }: Memo, { id, session }: Request, sum: number): void {
 }
 
 /** This holds because one of f + 1 equal replies is from an honest replica. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'pbft-true-replies',
   title: 'No client believes a false reply',
   explain: 'A client believes only a sum that the execution of its request has given.',
   on: ['state'],
-  init: () => ({ computed: new Map(), checked: new Map<string, number>(), broken: '' }),
+  init: () => ({ computed: new Map(), checked: new Map<string, number>() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       for (const news of stateOf(node, PBFT_REPLICA)?.news ?? [])
@@ -38,7 +37,6 @@ export const invariant = defineInvariant<Memo>({
       if (known?.id === request.id && known.sums.includes(sum)) continue;
       memo.broken ||= `The client ${node.id} believed ${listed(from)} that the sum after “${requestText(request)}” is ${sum}, which is false.`;
     }
-    return memo.broken === '';
   },
-  says: ({ broken }) => (broken === '' ? 'Every reply that a client has believed was true.' : broken),
+  holds: () => 'Every reply that a client has believed was true.',
 });

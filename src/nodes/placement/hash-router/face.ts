@@ -1,7 +1,5 @@
 /** The card of a hash router, its data in the inspector, and the picture of its ring. */
-import type { Face, Picture } from '../../../kernel/contract';
-import type { ParamsOf } from '../../../kernel/params';
-import type { Plain } from '../../../kernel/plain';
+import type { Face, ParamsOf, Picture, Plain } from '../../../kernel/index';
 import { hashOf } from '../../../patterns/consistent-hashing/index';
 import type { HashRing, RingPicture } from '../shown';
 import { keyName, sharesOf } from './layout';

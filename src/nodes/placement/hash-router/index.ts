@@ -2,8 +2,7 @@
  * A hash router: forwards each request to the node that owns the key of the request. When nodes join or leave, the
  * router places the keys again, and counts the keys that move.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Timer } from '../../../kernel/message';
+import { counter, defineNodeKind, gauge, type Timer } from '../../../kernel/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { HASH_ROUTER } from '../kinds';
 import { enrol, rearrange, showShares } from './arrange';
@@ -57,75 +56,18 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: hashRouterParams,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for a node',
-      better: 'less',
-    },
-    keysMoved: { type: 'counter', unit: 'keys', help: 'keys that changed their owner', better: 'less' },
-    keysMovedNeedlessly: {
-      type: 'counter',
-      unit: 'keys',
-      help: 'keys that moved between two nodes that both stayed',
-      better: 'less',
-    },
-    movedRatio: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: '',
-      help: 'share of keys that the last change moved',
-      better: 'less',
-    },
-    neededRatio: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: '',
-      help: 'share of keys that the last change of nodes had to move',
-      better: 'neither',
-    },
-    spread: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: '',
-      help: 'standard deviation of the keys per node, divided by the mean',
-      better: 'less',
-    },
-    expectedSpread: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: '',
-      help: 'spread to expect from random placement',
-      better: 'neither',
-    },
-    mostKeys: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'keys',
-      help: 'keys of the node with the most keys',
-      better: 'less',
-    },
-    fullest: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: '× mean',
-      help: 'keys of the node with the most keys, divided by the mean',
-      better: 'less',
-    },
-    passedOver: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests sent to another node than the owner of their key',
-      better: 'neither',
-    },
-    lookups: { type: 'counter', unit: 'reads', help: 'reads answered by caches', better: 'neither' },
-    hits: {
-      type: 'counter',
-      unit: 'reads',
-      help: 'reads answered from the memory of a cache',
-      better: 'more',
-    },
+    inFlight: gauge('requests', 'requests that wait for a node', 'less', 'memory'),
+    keysMoved: counter('keys', 'keys that changed their owner', 'less'),
+    keysMovedNeedlessly: counter('keys', 'keys that moved between two nodes that both stayed', 'less'),
+    movedRatio: gauge('', 'share of keys that the last change moved', 'less', 'knowledge'),
+    neededRatio: gauge('', 'share of keys that the last change of nodes had to move', 'neither', 'knowledge'),
+    spread: gauge('', 'standard deviation of the keys per node, divided by the mean', 'less', 'knowledge'),
+    expectedSpread: gauge('', 'spread to expect from random placement', 'neither', 'knowledge'),
+    mostKeys: gauge('keys', 'keys of the node with the most keys', 'less', 'knowledge'),
+    fullest: gauge('× mean', 'keys of the node with the most keys, divided by the mean', 'less', 'knowledge'),
+    passedOver: counter('requests', 'requests sent to another node than the owner of their key'),
+    lookups: counter('reads', 'reads answered by caches'),
+    hits: counter('reads', 'reads answered from the memory of a cache', 'more'),
   },
   boot,
   onMessage: passOn,

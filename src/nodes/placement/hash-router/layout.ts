@@ -1,5 +1,5 @@
 /** The current layout: the nodes, and the owner of each key. */
-import type { Shared } from '../../../kernel/plain';
+import type { Shared } from '../../../kernel/index';
 import {
   countsOf,
   createPlacement,

@@ -1,7 +1,5 @@
 /** Requests: the router chooses a node for each request, and counts the failures of the node. */
-import type { Ended } from '../../../kernel/exchange';
-import { isGood } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type Ended } from '../../../kernel/index';
 import { capacityOf, firstThatTakes, holdersOf } from '../../../patterns/consistent-hashing/index';
 import { counted } from '../../serving/phrases';
 import type { RouterMessages, RouterRequest } from '../messages';

@@ -1,4 +1,4 @@
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import type { RouterMessages } from '../messages';
 import type { Layout } from './layout';
 import type { hashRouterParams } from './params';

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { defineInvariant, type Message } from '../../../kernel/index';
 import { capacityOf } from '../../../patterns/consistent-hashing/index';
 import { counted } from '../../serving/phrases';
 import { routerSending } from './support/hash-router';

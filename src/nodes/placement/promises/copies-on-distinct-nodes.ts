@@ -1,21 +1,16 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { holdersOf } from '../../../patterns/consistent-hashing/index';
 import { counted } from '../../serving/phrases';
 import type { RouterRequest } from '../messages';
 import { keyOf, routerSending } from './support/hash-router';
 
-interface Memo {
-  asked: number;
-  broken: string;
-}
-
 /** Copies on the same node are lost together. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ asked: number }>({
   id: 'copies-on-distinct-nodes',
   title: 'Copies are on different nodes',
   explain: 'The copies of a key are on different nodes, as long as there are enough nodes.',
   on: ['send'],
-  init: () => ({ asked: 0, broken: '' }),
+  init: () => ({ asked: 0 }),
   observe: (memo, entry, world) => {
     const message = entry.subject as RouterRequest;
     const router = routerSending(world, message);
@@ -32,7 +27,5 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `The ${counted(Number(copies), 'copy', 'copies')} of ${name} are on ${[...new Set(holders)].join(' and ')} alone.`;
     }
   },
-  check: ({ broken }) => broken === '',
-  says: ({ asked, broken }) =>
-    broken === '' ? `Requests for keys with copies: ${asked}. Each has them on different nodes.` : broken,
+  holds: ({ asked }) => `Requests for keys with copies: ${asked}. Each has them on different nodes.`,
 });

@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import type { Layout } from '../hash-router/layout';
 import { routersOf } from './support/hash-router';
@@ -12,12 +12,12 @@ interface Memo {
 }
 
 /** Consistent hashing moves few keys. A layout never changes, so the promise can keep it without a copy. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'only-needed-keys-move',
   title: 'Only keys that must move, move',
   explain: 'When nodes join or leave, a key moves only if its node has left or if a new node takes it.',
   on: ['node', 'log'],
-  init: () => ({ known: new Map<string, Layout>(), changes: 0, moved: 0, broken: '' }),
+  init: () => ({ known: new Map<string, Layout>(), changes: 0, moved: 0 }),
   check: (memo, world) => {
     for (const { node, layout } of routersOf(world)) {
       const before = memo.known.get(node.id);
@@ -25,12 +25,9 @@ export const invariant = defineInvariant<Memo>({
       memo.known.set(node.id, layout);
       if (before?.made === layout.made) compare(memo, before, layout);
     }
-    return memo.broken === '';
   },
-  says: ({ changes, moved, broken }) =>
-    broken === ''
-      ? `Changes of nodes: ${changes}. They moved ${counted(moved, 'key')}, each for a reason.`
-      : broken,
+  holds: ({ changes, moved }) =>
+    `Changes of nodes: ${changes}. They moved ${counted(moved, 'key')}, each for a reason.`,
 });
 
 function compare(memo: Memo, before: Layout, after: Layout): void {

@@ -2,11 +2,8 @@
  * A broker of publish and subscribe pushes a copy of each message to every subscription whose filter matches. A push is
  * a call, and its answer is the acknowledgement.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import { isClosed, isGood, type CallEnd, type Message, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isClosed, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, CallEnd, Context, Face, Message, Plain, Received, Timer } from '../../../kernel/index';
 import {
   acknowledge,
   createTopic,
@@ -25,9 +22,9 @@ import {
   type Topic,
 } from '../../../patterns/pub-sub/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { BROKER } from '../kinds';
 import { clientFields } from '../../serving/client-fields';
 import type { NewsBody } from '../../serving/messages';
+import { BROKER } from '../kinds';
 import type { PubSubMessages } from '../messages';
 import { brokerMetrics } from './metrics';
 import { brokerParams } from './params';

@@ -1,5 +1,5 @@
 /** The inside of a broker: the last messages of its topic, and those that it keeps for subscribers who are away. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, noteOver, type LogEntry, type LogRow, type LogRows } from '../../serving/insides/log';
 import { listed } from '../../serving/phrases';

@@ -1,27 +1,10 @@
-import type { MetricSpec } from '../../../kernel/contract';
+import { counter, gauge } from '../../../kernel/index';
 
 export const brokerMetrics = {
-  published: { type: 'counter', unit: 'messages', help: 'messages received from publishers', better: 'more' },
-  pushed: { type: 'counter', unit: 'messages', help: 'copies sent to subscribers', better: 'neither' },
-  delivered: { type: 'counter', unit: 'messages', help: 'copies acknowledged', better: 'more' },
-  lost: {
-    type: 'counter',
-    unit: 'messages',
-    help: 'copies lost before a subscriber received them',
-    better: 'less',
-  },
-  waiting: {
-    type: 'gauge',
-    of: 'knowledge',
-    unit: 'messages',
-    help: 'copies that wait to be sent',
-    better: 'less',
-  },
-  away: {
-    type: 'gauge',
-    of: 'knowledge',
-    unit: 'subscribers',
-    help: 'subscribers that are not connected',
-    better: 'less',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  published: counter('messages', 'messages received from publishers', 'more'),
+  pushed: counter('messages', 'copies sent to subscribers'),
+  delivered: counter('messages', 'copies acknowledged', 'more'),
+  lost: counter('messages', 'copies lost before a subscriber received them', 'less'),
+  waiting: gauge('messages', 'copies that wait to be sent', 'less', 'knowledge'),
+  away: gauge('subscribers', 'subscribers that are not connected', 'less', 'knowledge'),
+};

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message } from '../../../kernel/index';
 import { countPassing } from '../../../patterns/pub-sub/index';
 import { counted } from '../../serving/phrases';
 import { brokerBooks } from './support/pub-sub';
@@ -9,17 +8,16 @@ interface Memo {
   acknowledged: Map<number, number>;
   copies: number;
   lost: number;
-  broken: string;
 }
 
 /** Every message acknowledged to publishers is accounted for, once for each subscription that wants it. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'copies-conserved',
   title: 'No copy disappears',
   explain:
     'For each subscription: messages published = delivered + waiting + in flight + lost. A copy is lost only where nothing stores it, and it is counted.',
   on: ['send', 'state'],
-  init: () => ({ acknowledged: new Map<number, number>(), copies: 0, lost: 0, broken: '' }),
+  init: () => ({ acknowledged: new Map<number, number>(), copies: 0, lost: 0 }),
   observe: ({ acknowledged }, { kind, subject }, world) => {
     if (kind !== 'send') return;
     const { role, status, type, link } = subject as Message;
@@ -48,10 +46,7 @@ export const invariant = defineInvariant<Memo>({
         }
       }
     }
-    return memo.broken === '';
   },
-  says: ({ copies, lost, broken }) =>
-    broken === ''
-      ? `${counted(copies, 'copy is', 'copies are')} accounted for, ${lost} of them lost.`
-      : broken,
+  holds: ({ copies, lost }) =>
+    `${counted(copies, 'copy is', 'copies are')} accounted for, ${lost} of them lost.`,
 });

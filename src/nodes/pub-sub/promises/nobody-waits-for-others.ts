@@ -1,21 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { ParamsOf } from '../../../kernel/params';
+import { definePromise, type ParamsOf } from '../../../kernel/index';
+import { waitingFor } from '../../../patterns/pub-sub/index';
 import { counted } from '../../serving/phrases';
 import type { brokerParams } from '../broker/params';
-import { waitingFor } from '../../../patterns/pub-sub/index';
 import { brokerBooks } from './support/pub-sub';
 
-interface Memo {
-  broken: string;
-}
-
 /** A subscriber that keeps up gets messages at once, however slow the others are. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise({
   id: 'nobody-waits-for-others',
   title: 'No subscriber waits for another',
   explain: 'No message waits at the broker for a subscriber that is up and has room for it.',
   on: ['state'],
-  init: () => ({ broken: '' }),
   check: (memo, world) => {
     for (const node of world.nodes) {
       const books = node.up ? brokerBooks(node) : null;
@@ -26,7 +20,6 @@ export const invariant = defineInvariant<Memo>({
         memo.broken ||= `${counted(waitingFor(one), 'message waits', 'messages wait')} for ${subscriber}, which has room for them.`;
       }
     }
-    return memo.broken === '';
   },
-  says: ({ broken }) => (broken === '' ? 'Each subscriber goes at its own pace.' : broken),
+  holds: () => 'Each subscriber goes at its own pace.',
 });

@@ -2,14 +2,10 @@
  * A subscriber: connects to its broker, takes the messages it is pushed one after the other, and sees by their numbers
  * whether one is missing.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Timer, type Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Context, Ended, Face, Plain, Received, Timer, Work } from '../../../kernel/index';
 import { passes, type Numbers } from '../../../patterns/pub-sub/index';
 import type { NewsBody, SubscribeBody } from '../../serving/messages';
-import type { PubSubMessages } from '../messages';
 import { timeUs } from '../../serving/distribution-params';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
@@ -21,6 +17,7 @@ import {
   takeWaiting,
   type Station,
 } from '../../serving/station';
+import type { PubSubMessages } from '../messages';
 import { SUBSCRIBER } from '../kinds';
 import { subscriberParams } from './params';
 
@@ -216,31 +213,11 @@ export const kind = defineNodeKind({
   params: subscriberParams,
   metrics: {
     ...stationMetrics,
-    got: { type: 'counter', unit: 'messages', help: 'messages handled for the first time', better: 'more' },
-    missed: {
-      type: 'counter',
-      unit: 'messages',
-      help: 'messages that never arrived, found by gaps in their numbers',
-      better: 'less',
-    },
-    repeated: {
-      type: 'counter',
-      unit: 'messages',
-      help: 'messages that arrived twice or out of order',
-      better: 'less',
-    },
-    unwanted: {
-      type: 'counter',
-      unit: 'messages',
-      help: 'messages with subjects that the subscriber did not ask for',
-      better: 'less',
-    },
-    ageMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from publishing a message to handling it',
-      better: 'less',
-    },
+    got: counter('messages', 'messages handled for the first time', 'more'),
+    missed: counter('messages', 'messages that never arrived, found by gaps in their numbers', 'less'),
+    repeated: counter('messages', 'messages that arrived twice or out of order', 'less'),
+    unwanted: counter('messages', 'messages with subjects that the subscriber did not ask for', 'less'),
+    ageMs: histogram('ms', 'time from publishing a message to handling it', 'less'),
   },
   boot,
   restart,

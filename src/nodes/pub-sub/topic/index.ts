@@ -1,6 +1,5 @@
 /** A topic: passes every message it gets on to all members of a group that are there. It keeps nothing. */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import { ref } from '../../../kernel/params';
+import { counter, defineNodeKind, ref, type Context } from '../../../kernel/index';
 
 const topicParams = {
   subscribers: ref({
@@ -20,8 +19,8 @@ export const kind = defineNodeKind({
   glyph: 'queue',
   params: topicParams,
   metrics: {
-    published: { type: 'counter', unit: 'messages', help: 'messages received', better: 'neither' },
-    passedOn: { type: 'counter', unit: 'messages', help: 'copies sent to subscribers', better: 'neither' },
+    published: counter('messages', 'messages received'),
+    passedOn: counter('messages', 'copies sent to subscribers'),
   },
   boot: (): TopicState => ({ passedOn: 0 }),
   onMessage: (ctx: Context<typeof topicParams>, state: TopicState, { from, type, body, role }) => {

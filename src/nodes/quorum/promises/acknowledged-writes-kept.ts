@@ -1,6 +1,6 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
+import { definePromise, type SeenWorld } from '../../../kernel/index';
 import { valuesOf, type Version } from '../../../patterns/quorum/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import {
   answered,
   asking,
@@ -11,7 +11,6 @@ import {
   versionsOnDisks,
   type StoreMessage,
 } from './support/quorum';
-import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Owed {
   key: number;
@@ -33,7 +32,7 @@ interface Memo {
 }
 
 /** The meaning of an acknowledgement. Different clocks, failed disks and quorums that do not overlap break it. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'acknowledged-writes-kept',
   title: 'Acknowledged writes are kept',
   explain:
@@ -45,7 +44,6 @@ export const invariant = defineInvariant<Memo>({
     ackedUs: new Map<number, number>(),
     owed: [],
     stirred: false,
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -70,11 +68,9 @@ export const invariant = defineInvariant<Memo>({
   check: (memo, world) => {
     if (memo.stirred && memo.broken === '') lookForOwed(memo, world);
     memo.stirred = false;
-    return memo.broken === '';
   },
   blames,
-  says: ({ acknowledged, broken }) =>
-    broken === '' ? `Writes acknowledged: ${acknowledged}. None is lost.` : broken,
+  holds: ({ acknowledged }) => `Writes acknowledged: ${acknowledged}. None is lost.`,
 });
 
 /** Removes the writes that later ones have correctly superseded, and finds those that are on no disk. */

@@ -1,8 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { appendToLog, createLog, logItem, type AppendLog, type Shared } from '../../../kernel/plain';
+import { appendToLog, createLog, definePromise, logItem } from '../../../kernel/index';
+import type { AppendLog, Shared } from '../../../kernel/index';
 import { valuesOf, type Version } from '../../../patterns/quorum/index';
-import { answered, asking, type ClientExchange, type StoreMessage } from './support/quorum';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import { answered, asking, type ClientExchange, type StoreMessage } from './support/quorum';
 
 /** An acknowledged write or delete of a key. */
 interface Written extends Shared {
@@ -26,7 +26,7 @@ interface Memo {
 }
 
 /** The guarantee of R + W > N, while clocks agree, disks do not fail, and no stand-in counts. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-stale-quorum-read',
   title: 'Reads find the newest write',
   explain:
@@ -37,7 +37,6 @@ export const invariant = defineInvariant<Memo>({
     ackedUs: new Map<number, number>(),
     begunUs: new Map<number, number>(),
     reads: 0,
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -54,9 +53,8 @@ export const invariant = defineInvariant<Memo>({
     if (exchange.kind === 'write') noteWritten(memo, exchange, begunUs, entry.atUs);
     else judge(memo, exchange, begunUs, versions, from);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ reads, broken }) => (broken === '' ? `Reads answered: ${reads}. None was stale.` : broken),
+  holds: ({ reads }) => `Reads answered: ${reads}. None was stale.`,
 });
 
 function noteWritten(

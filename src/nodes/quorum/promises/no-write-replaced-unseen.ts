@@ -1,9 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
+import { definePromise, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { countIn, type Version } from '../../../patterns/quorum/index';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { answered, disksOf, isOnDisks, versionsOn } from './support/quorum';
 import { groupAsked, nodesOfStore } from './support/scores';
-import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Owed {
   store: string;
@@ -25,13 +24,13 @@ interface Memo {
  * The guarantee of a store that accepts writes on both sides of a partition: it may have two versions, but it loses
  * none.
  */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-write-replaced-unseen',
   title: 'No write is replaced unseen',
   explain:
     'In a store that accepts writes on both sides of a partition, an acknowledged write stays until it is replaced by somebody who knew of it: the writer of a newer value, or whoever resolved the conflict.',
   on: ['reply', 'work'],
-  init: () => ({ acknowledged: 0, owed: [], stirred: false, broken: '', trail: createTrail() }),
+  init: () => ({ acknowledged: 0, owed: [], stirred: false, trail: createTrail() }),
   observe: (memo, entry, world) => {
     // Disks change when data are written, and when hints have been delivered.
     memo.stirred ||= goesOn(world.nodes[entry.node]);
@@ -48,11 +47,9 @@ export const invariant = defineInvariant<Memo>({
   check: (memo, world) => {
     if (memo.stirred && memo.broken === '') lookForOwed(memo, world);
     memo.stirred = false;
-    return memo.broken === '';
   },
   blames,
-  says: ({ acknowledged, broken }) =>
-    broken === '' ? `Writes acknowledged: ${acknowledged}. None was replaced unseen.` : broken,
+  holds: ({ acknowledged }) => `Writes acknowledged: ${acknowledged}. None was replaced unseen.`,
 });
 
 function goesOn({ params }: SeenNode): boolean {

@@ -1,10 +1,8 @@
-import type { Picture } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
+import { defineInvariant, type Picture, type SeenWorld } from '../../../kernel/index';
+import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import type { Scoreboard } from '../shown';
 import { historyOf } from './support/quorum';
 import { countTold, createScores, nodesOfStore, timesOfWrites, type Scores } from './support/scores';
-import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   scores: Scores;

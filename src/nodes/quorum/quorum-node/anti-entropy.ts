@@ -1,7 +1,5 @@
 /** Anti-entropy: two replicas compare Merkle trees of their common keys, and exchange the data that differ. */
-import { murmur3 } from '../../../kernel/hash';
-import type { Asked, Ended } from '../../../kernel/exchange';
-import { isAnswered } from '../../../kernel/message';
+import { isAnswered, murmur3, type Asked, type Ended } from '../../../kernel/index';
 import {
   childrenOf,
   createTree,

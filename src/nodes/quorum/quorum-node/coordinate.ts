@@ -2,8 +2,7 @@
  * The common parts of reads and writes at their coordinator: the choice of nodes, and the nodes that are assumed to
  * be down.
  */
-import type { CallEnd, Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type CallEnd, type Message } from '../../../kernel/index';
 import { arrive, createArrivals } from '../../../patterns/partitioned-log/index';
 import { createTally, noteAllAsked, noteAsked, type Standing } from '../../../patterns/quorum/index';
 import type { ClientAnswer, ClientRequest, ReplicaBody } from '../messages';

@@ -1,6 +1,5 @@
 /** After the tombstone lifetime, a node removes tombstones, and hints of the same age. */
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import { forgetHints, forgetTombstones, hintsUpTo, oldestTombstoneUs } from '../../../patterns/quorum/index';
 import { keepAsOwn, showCounts } from './replica';
 import { countsOf, ruleOf, type QuorumContext, type QuorumNodeState } from './state';

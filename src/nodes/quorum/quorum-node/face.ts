@@ -1,6 +1,4 @@
-import type { Face, Picture, Tone } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
-import type { Trouble } from '../../../kernel/tells';
+import type { Face, Picture, Plain, Tone, Trouble } from '../../../kernel/index';
 import { clockOf, hintCount, showClock, type Version } from '../../../patterns/quorum/index';
 import type { Taken } from '../../../patterns/partition-detector/index';
 import { TRAFFIC_SOURCE } from '../../serving/kinds';

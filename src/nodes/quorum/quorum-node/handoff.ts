@@ -1,5 +1,5 @@
 /** Sends hints to their replicas. This also shows whether the replicas are up again. */
-import { isGood, type CallEnd } from '../../../kernel/message';
+import { isGood, type CallEnd } from '../../../kernel/index';
 import { forgetHints, hintCount } from '../../../patterns/quorum/index';
 import { counted } from '../../serving/phrases';
 import type { Entries } from '../messages';

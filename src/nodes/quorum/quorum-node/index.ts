@@ -2,11 +2,8 @@
  * A node of a quorum store: replica of the keys that the ring assigns to it, and coordinator of the requests of its
  * clients. Its disk, including hints, survives a crash. Versions, tallies and hints are in `patterns/quorum`.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, histogram, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Plain, Received, Timer } from '../../../kernel/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { QUORUM_NODE } from '../kinds';
 import type { QuorumMessages } from '../messages';
@@ -152,9 +149,6 @@ function onWork(ctx: QuorumContext, state: QuorumNodeState): void {
   else noteOwnRepair(ctx, state, operation);
 }
 
-const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
-  ({ type: 'counter', unit, help, better }) as const;
-
 export const kind = defineNodeKind({
   kind: QUORUM_NODE,
   title: 'Quorum node',
@@ -169,16 +163,16 @@ export const kind = defineNodeKind({
       'less',
     ),
     quorumsMissed: counter('requests', 'requests that too few replicas answered', 'less'),
-    repairs: counter('versions', 'replicas repaired after a read', 'neither'),
-    hintsKept: counter('hints', 'writes stored for other nodes', 'neither'),
+    repairs: counter('versions', 'replicas repaired after a read'),
+    hintsKept: counter('hints', 'writes stored for other nodes'),
     hintsNotWritten: counter(
       'hints',
       'writes not stored for a replica that had not answered for longer than the hint window',
       'less',
     ),
-    hintsDelivered: counter('hints', 'stored versions sent to their owners', 'neither'),
+    hintsDelivered: counter('hints', 'stored versions sent to their owners'),
     digestsSent: counter('digests', 'Merkle tree digests sent', 'less'),
-    keysExchanged: counter('keys', 'keys received because Merkle trees differed', 'neither'),
+    keysExchanged: counter('keys', 'keys received because Merkle trees differed'),
     refusedSplit: counter('requests', 'requests refused because of a network partition', 'less'),
     markedReads: counter(
       'reads',
@@ -187,48 +181,13 @@ export const kind = defineNodeKind({
     ),
     conflicts: counter('conflicts', 'keys with conflicting versions', 'less'),
     conflictsSettled: counter('conflicts', 'conflicts resolved', 'more'),
-    conflictsWaiting: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'conflicts',
-      help: 'conflicts that wait to be resolved',
-      better: 'less',
-    },
-    hintsWaiting: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'hints',
-      help: 'versions stored for other nodes',
-      better: 'less',
-    },
-    siblings: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'versions',
-      help: 'versions beyond the first one of each key',
-      better: 'less',
-    },
-    tombstones: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'tombstones',
-      help: 'tombstones stored',
-      better: 'neither',
-    },
+    conflictsWaiting: gauge('conflicts', 'conflicts that wait to be resolved', 'less', 'memory'),
+    hintsWaiting: gauge('hints', 'versions stored for other nodes', 'less', 'disk'),
+    siblings: gauge('versions', 'versions beyond the first one of each key', 'less', 'disk'),
+    tombstones: gauge('tombstones', 'tombstones stored', 'neither', 'disk'),
     revived: counter('values', 'deleted values that returned because their tombstone was gone', 'less'),
-    diskQueue: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'writes',
-      help: 'writes that wait for the disk',
-      better: 'less',
-    },
-    lagMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from sending a write until it is on the disk of this node',
-      better: 'less',
-    },
+    diskQueue: gauge('writes', 'writes that wait for the disk', 'less', 'memory'),
+    lagMs: histogram('ms', 'time from sending a write until it is on the disk of this node', 'less'),
   },
   boot,
   restart,

@@ -1,5 +1,5 @@
 /** A node of a store that detects partitions: its rule, its last values of one key, and what it does on its side. */
-import { stateOf, type SeenNode } from '../../../kernel/kinds';
+import { stateOf, type SeenNode } from '../../../kernel/index';
 import type { Watched } from '../../serving/insides/contract';
 import type { LogEntry, LogList, LogStep } from '../../serving/insides/log';
 import { QUORUM_NODE } from '../kinds';

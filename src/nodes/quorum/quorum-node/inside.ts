@@ -1,5 +1,5 @@
 /** The inside of a node of a quorum store: its part in one write of a key, and in the read after it. */
-import { stateOf } from '../../../kernel/kinds';
+import { stateOf } from '../../../kernel/index';
 import { neededFor } from '../../../patterns/quorum/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER, type LogRow, type LogRows, type LogStep } from '../../serving/insides/log';

@@ -1,6 +1,5 @@
 /** A read at its coordinator. */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood, type CallEnd } from '../../../kernel/message';
+import { isAnswered, isGood, type CallEnd, type Ended } from '../../../kernel/index';
 import {
   decide,
   includes,

@@ -1,6 +1,5 @@
 /** A node as a replica: the data on its disk, and its answers to coordinators. */
-import type { Asked } from '../../../kernel/exchange';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Asked } from '../../../kernel/index';
 import {
   hintCount,
   includes,

@@ -1,6 +1,5 @@
 /** Settles conflicts: concurrent versions are replaced by a single one that supersedes all of them. */
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import { contextOf, issue, keepHint, versionsIn, type Version } from '../../../patterns/quorum/index';
 import { handOver } from './handoff';
 import { writeToDisk } from './replica';

@@ -1,4 +1,4 @@
-import { choice, int, onOff } from '../../../kernel/params';
+import { choice, int, onOff } from '../../../kernel/index';
 
 const looksForSplits = { param: 'whenSplit', is: ['goOn', 'majority', 'readOnly', 'stop'] };
 

@@ -1,7 +1,5 @@
 /** Detects network partitions, and refuses requests that this side must not accept. */
-import type { Told } from '../../../kernel/exchange';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { NO_EVENT, US_PER_MS, type Told } from '../../../kernel/index';
 import {
   createDetector,
   noteReports,

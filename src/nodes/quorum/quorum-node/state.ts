@@ -1,8 +1,5 @@
 /** The state of a node of a quorum store. */
-import type { Context } from '../../../kernel/contract';
-import type { ParamsOf } from '../../../kernel/params';
-import type { Shared } from '../../../kernel/plain';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
+import { NO_EVENT, type Context, type EventHandle, type ParamsOf, type Shared } from '../../../kernel/index';
 import type { Placement } from '../../../patterns/consistent-hashing/index';
 import {
   createIssuer,

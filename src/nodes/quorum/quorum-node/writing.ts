@@ -1,5 +1,5 @@
 /** A write at its coordinator. */
-import { isGood, type CallEnd } from '../../../kernel/message';
+import { isGood, type CallEnd } from '../../../kernel/index';
 import {
   contextOf,
   issue,

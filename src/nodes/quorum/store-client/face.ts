@@ -1,7 +1,5 @@
 /** The display of a client of a store. */
-import type { Face } from '../../../kernel/contract';
-import type { ParamsOf } from '../../../kernel/params';
-import { logItem, type Plain } from '../../../kernel/plain';
+import { logItem, type Face, type ParamsOf, type Plain } from '../../../kernel/index';
 import { inspectHistory, type ClientHistory, type ClientOutcome } from '../../serving/client-history';
 import type { StoreClientState } from './index';
 import type { storeClientParams } from './params';

@@ -3,11 +3,8 @@
  * continues. All operations are recorded as a history for the promises about clients. Requests are never repeated,
  * because a write that is sent twice could take effect twice.
  */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Plain, Timer } from '../../../kernel/index';
 import {
   contextOf,
   includes,
@@ -33,8 +30,8 @@ import {
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
 import { askable } from '../../serving/routing';
+import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
 import { STORE_CLIENT } from '../kinds';
 import { face, inspect } from './face';
 import { allHistories, countWrongAnswers, observedOf, storeAsked } from './observed';
@@ -268,9 +265,6 @@ function freely({ script }: StoreContext['params']): boolean {
   return script === 0;
 }
 
-const counter = (unit: string, help: string, better: 'more' | 'less' | 'neither') =>
-  ({ type: 'counter', unit, help, better }) as const;
-
 export const kind = defineNodeKind({
   kind: STORE_CLIENT,
   title: 'Store client',
@@ -284,12 +278,7 @@ export const kind = defineNodeKind({
     answered: counter('operations', 'operations with a successful answer', 'more'),
     failed: counter('operations', 'operations that had no effect', 'less'),
     unknown: counter('operations', 'writes whose result is unknown', 'less'),
-    tookMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from a request to its successful answer',
-      better: 'less',
-    },
+    tookMs: histogram('ms', 'time from a request to its successful answer', 'less'),
     reads: counter('reads', 'reads answered', 'more'),
     staleReads: counter(
       'reads',

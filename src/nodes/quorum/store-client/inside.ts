@@ -1,5 +1,5 @@
 /** The inside of the clients of a store: the phone of one who reads a key. */
-import type { SeenNode } from '../../../kernel/kinds';
+import type { SeenNode } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Piece, Wire } from '../../serving/insides/instruments';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';

@@ -1,7 +1,5 @@
 /** What an observer knows of all clients of a store together. It is for metrics only. */
-import type { Context } from '../../../kernel/contract';
-import { diskOf } from '../../../kernel/kinds';
-import { logItem, type AppendLog } from '../../../kernel/plain';
+import { diskOf, logItem, type AppendLog, type Context } from '../../../kernel/index';
 import type { OperationRecord } from '../../serving/client-history';
 import { createJudged, judgeRecord, type Judged } from '../anomalies';
 import { STORE_CLIENT } from '../kinds';

@@ -1,8 +1,7 @@
 /**
  * Clients that follow one script. All of them have the same operations at the same times, independent of the answers.
  */
-import type { Context } from '../../../kernel/contract';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Context } from '../../../kernel/index';
 import { scripted } from '../../serving/client-sessions';
 import { timeUs } from '../../serving/distribution-params';
 import type { StoreClientState } from './index';

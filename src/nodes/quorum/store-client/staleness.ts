@@ -1,6 +1,5 @@
 /** Detects answers that are older than the writes that a client knows. */
-import type { AppendLog, Shared } from '../../../kernel/plain';
-import { logItem } from '../../../kernel/plain';
+import { logItem, type AppendLog, type Shared } from '../../../kernel/index';
 import type { Version } from '../../../patterns/quorum/index';
 import type { OperationRecord } from '../../serving/client-history';
 

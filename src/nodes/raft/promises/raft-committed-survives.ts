@@ -1,8 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
-import { logItem } from '../../../kernel/plain';
+import { changedNodes, definePromise, logItem, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { lastIndex, quorumOf, type Durable, type Entry } from '../../../patterns/raft/index';
 import { counted } from '../../serving/phrases';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 import {
   diskOf,
   entryText,
@@ -14,7 +13,6 @@ import {
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
-import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: Committed;
@@ -25,25 +23,22 @@ interface Memo {
 }
 
 /** A command that was acknowledged to a client stays in the log, as long as disks do not lose data. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-committed-survives',
   title: 'Committed entries survive',
   explain: 'A majority of the members always has every committed entry on disk, in the log or in a snapshot.',
   on: WHEN_SERVERS_CHANGE,
-  init: () => ({ committed: nothingCommitted(), held: [], broken: '', trail: createTrail() }),
+  init: () => ({ committed: nothingCommitted(), held: [], trail: createTrail() }),
   check: (memo, world, only) => {
     const { entries } = memo.committed;
     const before = entries.length;
     followCommits(memo.committed, world, only);
     // When more entries are committed, the result can change for every disk.
     for (const node of changedNodes(world, entries.length === before ? only : -1)) look(memo, world, node);
-    return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) =>
-    broken === ''
-      ? `Committed: ${counted(committed.entries.length, 'entry', 'entries')}. None is lost.`
-      : broken,
+  holds: ({ committed }) =>
+    `Committed: ${counted(committed.entries.length, 'entry', 'entries')}. None is lost.`,
 });
 
 /** Updates the number of committed entries on the disk of a node. */

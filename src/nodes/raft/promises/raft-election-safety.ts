@@ -1,22 +1,20 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { ModeChange } from '../../../kernel/contract';
-import { serverOf } from './support/raft';
+import { definePromise, type ModeChange } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { serverOf } from './support/raft';
 
 interface Memo {
   /** The leader of each term. */
   leaders: Map<number, string>;
-  broken: string;
   trail: Trail;
 }
 
 /** This holds because every server has one vote per term, and a leader needs a majority. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-election-safety',
   title: 'At most one leader per term',
   explain: 'In every term at most one server is elected leader.',
   on: ['mode'],
-  init: () => ({ leaders: new Map<number, string>(), broken: '', trail: createTrail() }),
+  init: () => ({ leaders: new Map<number, string>(), trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { change } = entry.subject as { change: ModeChange };
     if (change.to !== 'leader' || change.from === 'leader') return;
@@ -31,8 +29,6 @@ export const invariant = defineInvariant<Memo>({
     memo.leaders.set(term, server.id);
     mark(memo.trail, world, term);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ leaders, broken }) =>
-    broken === '' ? `Terms with a leader: ${leaders.size}. Each had one.` : broken,
+  holds: ({ leaders }) => `Terms with a leader: ${leaders.size}. Each had one.`,
 });

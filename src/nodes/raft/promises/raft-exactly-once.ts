@@ -1,7 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
-import { appendToLog, createLog, logItem, type AppendLog } from '../../../kernel/plain';
+import { appendToLog, changedNodes, createLog, definePromise, logItem } from '../../../kernel/index';
+import type { AppendLog } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 import {
   blameCommit,
   followCommits,
@@ -10,7 +10,6 @@ import {
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
-import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: Committed;
@@ -23,7 +22,7 @@ interface Memo {
 }
 
 /** This holds because the replicated state contains the last command of every session. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-exactly-once',
   title: 'Commands take effect exactly once',
   explain:
@@ -33,7 +32,6 @@ export const invariant = defineInvariant<Memo>({
     committed: nothingCommitted(),
     serials: new Map<string, number>(),
     commands: createLog<number>(),
-    broken: '',
     trail: createTrail(),
   }),
   check: (memo, world, only) => {
@@ -49,11 +47,9 @@ export const invariant = defineInvariant<Memo>({
         blameCommit(memo, server.commitIndex);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ commands, broken }) =>
-    broken === '' ? `Commands: ${commands.items[commands.length - 1] ?? 0}. Each took effect once.` : broken,
+  holds: ({ commands }) => `Commands: ${commands.items[commands.length - 1] ?? 0}. Each took effect once.`,
 });
 
 function countNext({ committed, serials, commands }: Memo): void {

@@ -1,9 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
-import type { RaftNodeState } from '../raft-server/index';
+import { changedNodes, definePromise, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { entryAt, lastIndex, type Entry } from '../../../patterns/raft/index';
-import { entryText, serverOf, WHEN_SERVERS_CHANGE } from './support/raft';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import type { RaftNodeState } from '../raft-server/index';
+import { entryText, serverOf, WHEN_SERVERS_CHANGE } from './support/raft';
 
 interface Memo {
   /**
@@ -16,18 +15,17 @@ interface Memo {
 }
 
 /** This holds because only followers accept entries from other servers. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-leader-append-only',
   title: 'A leader only appends',
   explain: 'A leader never removes or changes an entry of its own log.',
   on: WHEN_SERVERS_CHANGE,
-  init: () => ({ led: [], broken: '', trail: createTrail() }),
+  init: () => ({ led: [], trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) look(memo, world, node, serverOf(node));
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => (broken === '' ? 'No leader has changed its own log.' : broken),
+  holds: () => 'No leader has changed its own log.',
 });
 
 function look(memo: Memo, world: SeenWorld, { index }: SeenNode, server: RaftNodeState | null): void {

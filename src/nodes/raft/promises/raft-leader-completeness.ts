@@ -1,9 +1,9 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
-import { appendToLog, createLog, logItem, type AppendLog } from '../../../kernel/plain';
-import { counted } from '../../serving/phrases';
-import type { RaftNodeState } from '../raft-server/index';
+import { appendToLog, changedNodes, createLog, definePromise, logItem } from '../../../kernel/index';
+import type { AppendLog } from '../../../kernel/index';
 import type { Entry } from '../../../patterns/raft/index';
+import { counted } from '../../serving/phrases';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
+import type { RaftNodeState } from '../raft-server/index';
 import {
   entryText,
   blameCommit,
@@ -14,7 +14,6 @@ import {
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
-import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   committed: Committed;
@@ -29,7 +28,7 @@ interface Memo {
 }
 
 /** This holds because a server does not vote for a candidate whose log lacks entries that its own log has. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-leader-completeness',
   title: 'Leaders have all committed entries',
   explain: 'An entry that was committed in one term is in the log of every leader of a later term.',
@@ -39,7 +38,6 @@ export const invariant = defineInvariant<Memo>({
     terms: createLog<number>(),
     length: 0,
     led: [],
-    broken: '',
     trail: createTrail(),
   }),
   check: (memo, world, only) => {
@@ -56,13 +54,9 @@ export const invariant = defineInvariant<Memo>({
       memo.led[node.index] = term;
     }
     memo.length = length;
-    return memo.broken === '';
   },
   blames,
-  says: ({ length, broken }) =>
-    broken === ''
-      ? `Committed: ${counted(length, 'entry', 'entries')}. Every later leader has them.`
-      : broken,
+  holds: ({ length }) => `Committed: ${counted(length, 'entry', 'entries')}. Every later leader has them.`,
 });
 
 function lookAtLeader(memo: Memo, { id, durable }: RaftNodeState): void {

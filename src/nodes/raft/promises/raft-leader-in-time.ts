@@ -1,11 +1,9 @@
-import type { ModeChange } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
-import type { LinkRule } from '../../../kernel/world';
-import type { RaftNodeState } from '../raft-server/index';
+import { definePromise } from '../../../kernel/index';
+import type { LinkRule, ModeChange, SeenNode, SeenWorld } from '../../../kernel/index';
 import { quorumOf } from '../../../patterns/raft/index';
-import { serverOf } from './support/raft';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import type { RaftNodeState } from '../raft-server/index';
+import { serverOf } from './support/raft';
 
 interface Memo {
   /**
@@ -25,7 +23,7 @@ interface Memo {
 const TIMEOUTS = 10;
 
 /** The liveness guarantee of the protocol, as long as messages are faster than the timeouts. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-leader-in-time',
   title: 'A leader in time',
   explain:
@@ -36,7 +34,6 @@ export const invariant = defineInvariant<Memo>({
     sinceUs: 0,
     patienceUs: 0,
     stirred: false,
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry) => {
@@ -51,10 +48,9 @@ export const invariant = defineInvariant<Memo>({
       blameTimes(memo.trail, memo.sinceUs);
     }
     if (memo.stirred) lookAround(memo, world);
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => (broken === '' ? 'Whenever there could be a leader, one was found in time.' : broken),
+  holds: () => 'Whenever there could be a leader, one was found in time.',
 });
 
 function lookAround(memo: Memo, world: SeenWorld): void {

@@ -1,10 +1,9 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenWorld } from '../../../kernel/kinds';
-import { appendToLog, createLog, logItem, type AppendLog, type Shared } from '../../../kernel/plain';
-import type { RaftNodeState } from '../raft-server/index';
+import { appendToLog, changedNodes, createLog, definePromise, logItem } from '../../../kernel/index';
+import type { AppendLog, SeenWorld, Shared } from '../../../kernel/index';
 import { entryAt, lastIndex, termAt, type Durable, type Entry } from '../../../patterns/raft/index';
-import { entryText, serverOf, WHEN_SERVERS_CHANGE } from './support/raft';
 import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
+import type { RaftNodeState } from '../raft-server/index';
+import { entryText, serverOf, WHEN_SERVERS_CHANGE } from './support/raft';
 
 /** An entry, and the term of the one before it in the same log. */
 interface Place extends Shared {
@@ -34,7 +33,7 @@ interface Memo {
 /**
  * This holds because a leader creates one entry per index, and followers only accept entries after a matching one.
  */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-log-matching',
   title: 'Logs match',
   explain:
@@ -44,7 +43,6 @@ export const invariant = defineInvariant<Memo>({
     first: createLog<Place>(),
     others: new Map<string, Place>(),
     seen: [],
-    broken: '',
     trail: createTrail(),
   }),
   check: (memo, world, only) => {
@@ -52,11 +50,9 @@ export const invariant = defineInvariant<Memo>({
       const server = serverOf(node);
       if (server !== null) look(memo, world, node.index, server);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ first, broken }) =>
-    broken === '' ? `Entries compared: up to index ${first.length}. All agree.` : broken,
+  holds: ({ first }) => `Entries compared: up to index ${first.length}. All agree.`,
 });
 
 /** Checks the new entries in the log of a server. */

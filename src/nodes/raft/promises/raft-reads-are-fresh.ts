@@ -1,12 +1,9 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { appendToLog, createLog, logItem, type AppendLog, type Shared } from '../../../kernel/plain';
-import type { TraceEntry } from '../../../kernel/trace';
-import { findCall } from '../../../kernel/world';
-import type { CommandBody } from '../../serving/commands';
-import type { RaftMessages } from '../messages';
+import { appendToLog, createLog, definePromise, findCall, logItem } from '../../../kernel/index';
+import type { AppendLog, SeenWorld, Sent, Shared, TraceEntry } from '../../../kernel/index';
 import { applyCommand, createStore, type Entry, type Store } from '../../../patterns/raft/index';
+import type { CommandBody } from '../../serving/commands';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
+import type { RaftMessages } from '../messages';
 import {
   blameCommit,
   followCommits,
@@ -14,7 +11,6 @@ import {
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
-import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 
 /** The value of a key from an index on. */
 interface Version extends Shared {
@@ -38,7 +34,7 @@ interface Memo {
 type ReadReply = Extract<Sent<RaftMessages>, { type: 'read'; role: 'reply' }>;
 
 /** A leader checks that it is still the leader before it answers a read. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'raft-reads-are-fresh',
   title: 'Reads are never stale',
   explain:
@@ -51,7 +47,6 @@ export const invariant = defineInvariant<Memo>({
     versions: new Map<number, AppendLog<Version>>(),
     asked: new Map<string, { serial: number; atLeast: number }>(),
     reads: 0,
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -64,10 +59,9 @@ export const invariant = defineInvariant<Memo>({
   check: (memo, world, only) => {
     followCommits(memo.committed, world, only);
     while (memo.carriedOut < memo.committed.entries.length) carryOut(memo);
-    return memo.broken === '';
   },
   blames,
-  says: ({ reads, broken }) => (broken === '' ? `Reads answered: ${reads}. All were up to date.` : broken),
+  holds: ({ reads }) => `Reads answered: ${reads}. All were up to date.`,
 });
 
 function carryOut(memo: Memo): void {

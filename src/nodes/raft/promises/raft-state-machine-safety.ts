@@ -1,5 +1,6 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
 import {
   entryText,
   blameCommit,
@@ -8,22 +9,15 @@ import {
   WHEN_SERVERS_CHANGE,
   type Committed,
 } from './support/raft';
-import { blames, createTrail, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  committed: Committed;
-  broken: string;
-  trail: Trail;
-}
 
 /** The purpose of the whole protocol. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ committed: Committed; trail: Trail }>({
   id: 'raft-state-machine-safety',
   title: 'All servers apply the same entries',
   explain:
     'When a server has applied an entry at an index, no server ever applies another entry at this index.',
   on: WHEN_SERVERS_CHANGE,
-  init: () => ({ committed: nothingCommitted(), broken: '', trail: createTrail() }),
+  init: () => ({ committed: nothingCommitted(), trail: createTrail() }),
   check: (memo, world, only) => {
     followCommits(memo.committed, world, only, ({ id }, entry, first) => {
       if (entry !== first) {
@@ -31,11 +25,8 @@ export const invariant = defineInvariant<Memo>({
         blameCommit(memo, first.index);
       }
     });
-    return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) =>
-    broken === ''
-      ? `Applied: ${counted(committed.entries.length, 'entry', 'entries')}, the same everywhere.`
-      : broken,
+  holds: ({ committed }) =>
+    `Applied: ${counted(committed.entries.length, 'entry', 'entries')}, the same everywhere.`,
 });

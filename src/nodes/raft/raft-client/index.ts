@@ -2,14 +2,11 @@
  * A client of any cluster with a leader. Each of its sessions thinks, sends a command, and repeats it until a
  * leader answers. All operations are recorded as a history for the promises about clients.
  */
-import { defineNodeKind, type Face, type Picture } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isClosed, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, isClosed, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Face, Picture, Plain, Timer } from '../../../kernel/index';
 import type { Operation } from '../../../patterns/raft/index';
 import { closeOperation, inspectHistory } from '../../serving/client-history';
-import { commandLetter } from '../../serving/commands';
+import { commandLetter, type CommandAnswer } from '../../serving/commands';
 import {
   beginOperation,
   byHand,
@@ -21,11 +18,10 @@ import {
   think,
 } from '../../serving/client-sessions';
 import { timeUs } from '../../serving/distribution-params';
-import type { CommandAnswer } from '../../serving/commands';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
-import type { RaftMessages } from '../messages';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { OwnServer } from '../../serving/shown';
+import type { RaftMessages } from '../messages';
 import { RAFT_CLIENT } from '../kinds';
 import { raftClientParams } from './params';
 import { createClient, type ClientContext, type ClientState } from './state';
@@ -221,20 +217,10 @@ export const kind = defineNodeKind({
   data: READS_AND_WRITES,
   params: raftClientParams,
   metrics: {
-    answered: { type: 'counter', unit: 'operations', help: 'operations with an answer', better: 'more' },
-    unknown: {
-      type: 'counter',
-      unit: 'operations',
-      help: 'operations without an answer, whose result is unknown',
-      better: 'less',
-    },
-    retries: { type: 'counter', unit: 'attempts', help: 'repeated attempts', better: 'less' },
-    refusedSwaps: {
-      type: 'counter',
-      unit: 'operations',
-      help: 'compare-and-set operations that found a different value',
-      better: 'neither',
-    },
+    answered: counter('operations', 'operations with an answer', 'more'),
+    unknown: counter('operations', 'operations without an answer, whose result is unknown', 'less'),
+    retries: counter('attempts', 'repeated attempts', 'less'),
+    refusedSwaps: counter('operations', 'compare-and-set operations that found a different value'),
   },
   boot,
   restart,

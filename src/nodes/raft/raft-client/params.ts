@@ -1,4 +1,4 @@
-import { real, ref } from '../../../kernel/params';
+import { real, ref } from '../../../kernel/index';
 import { keysParam, sessionParams } from '../../serving/client-sessions';
 
 export const raftClientParams = {

@@ -1,5 +1,5 @@
 /** The state of a client of a Raft cluster: its sessions, and the history of their operations. */
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import { createClientHistory } from '../../serving/client-history';
 import type { Sessions } from '../../serving/client-sessions';
 import type { RaftMessages } from '../messages';

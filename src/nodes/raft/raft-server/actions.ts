@@ -1,6 +1,5 @@
 /** The actions of a user on a Raft server, besides faults. */
-import type { NodeAction } from '../../../kernel/contract';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type NodeAction } from '../../../kernel/index';
 import { isMember, votersOf } from '../../../patterns/raft/index';
 import type { RaftMessages } from '../messages';
 import { happen } from './effects';

@@ -2,11 +2,8 @@
  * Carries out the effects of the pattern. While the disk writes, the server sends nothing that may depend on the
  * write.
  */
-import type { ModeChange } from '../../../kernel/contract';
-import type { Sent, Told } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import { DEFAULT_BYTES } from '../../../kernel/network';
-import { NO_EVENT } from '../../../kernel/queue';
+import { DEFAULT_BYTES, NO_EVENT } from '../../../kernel/index';
+import type { ModeChange, Sent, Timer, Told } from '../../../kernel/index';
 import {
   entryAt,
   handle,

@@ -1,6 +1,5 @@
 /** The steps of an election in words. */
-import { diskOf, stateOf, type SeenNode } from '../../../kernel/kinds';
-import type { Step } from '../../../kernel/steps';
+import { diskOf, stateOf, type SeenNode, type Step } from '../../../kernel/index';
 import { quorumOf, type Count, type Fact, type Verdict } from '../../../patterns/raft/index';
 import { linked, ofNeeded } from '../../serving/phrases';
 import { RAFT_SERVER } from '../kinds';

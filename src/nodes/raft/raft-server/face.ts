@@ -1,7 +1,5 @@
 /** The display of a Raft server. */
-import type { Dial, Face, MachineView, Picture, Tone } from '../../../kernel/contract';
-import type { ParamsOf } from '../../../kernel/params';
-import type { Plain } from '../../../kernel/plain';
+import type { Dial, Face, MachineView, ParamsOf, Picture, Plain, Tone } from '../../../kernel/index';
 import {
   entryAt,
   lastIndex,
@@ -10,8 +8,8 @@ import {
   type Entry,
   type Role,
 } from '../../../patterns/raft/index';
-import { keyName } from '../../serving/commands';
 import { optionsOn } from '../../../patterns/machine/index';
+import { keyName } from '../../serving/commands';
 import { counted } from '../../serving/phrases';
 import type { LogEntry, LogPicture, Membership, ReplicatedLog } from '../../serving/shown';
 import { stretchOf } from '../../serving/stretch';

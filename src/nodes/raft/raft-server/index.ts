@@ -2,11 +2,8 @@
  * A server of a Raft cluster. Term, vote, log and snapshot are on its disk and survive a crash; all else is volatile.
  * The protocol itself is in `patterns/raft`.
  */
-import { defineNodeKind, type NoteMeaning } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { NO_EVENT } from '../../../kernel/queue';
+import { counter, defineNodeKind, gauge, NO_EVENT } from '../../../kernel/index';
+import type { NoteMeaning, Plain, Received, Timer } from '../../../kernel/index';
 import { createServer, emptyDisk, votersOf, type Durable } from '../../../patterns/raft/index';
 import { COMMAND_FIELDS, commitLatencyMs, redirects, serverMessages } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
@@ -94,64 +91,25 @@ export const kind = defineNodeKind({
   glyph: 'server',
   params: raftServerParams,
   metrics: {
-    elections: {
-      type: 'counter',
-      unit: 'elections',
-      help: 'elections in which this server was a candidate',
-      better: 'less',
-    },
-    leaders: {
-      type: 'counter',
-      unit: 'elections',
-      help: 'elections that this server won',
-      better: 'neither',
-    },
-    splitVotes: {
-      type: 'counter',
-      unit: 'elections',
-      help: 'elections with this server as a candidate that ended without a leader',
-      better: 'less',
-    },
-    stepDowns: {
-      type: 'counter',
-      unit: 'times',
-      help: 'times this server lost its leadership',
-      better: 'less',
-    },
-    term: { type: 'gauge', of: 'disk', unit: '', help: 'current term of this server', better: 'neither' },
-    commitIndex: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'entries',
-      help: 'entries that this server knows to be committed',
-      better: 'more',
-    },
-    logEntries: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'entries',
-      help: 'entries in the log of this server',
-      better: 'less',
-    },
+    elections: counter('elections', 'elections in which this server was a candidate', 'less'),
+    leaders: counter('elections', 'elections that this server won'),
+    splitVotes: counter(
+      'elections',
+      'elections with this server as a candidate that ended without a leader',
+      'less',
+    ),
+    stepDowns: counter('times', 'times this server lost its leadership', 'less'),
+    term: gauge('', 'current term of this server', 'neither', 'disk'),
+    commitIndex: gauge('entries', 'entries that this server knows to be committed', 'more', 'knowledge'),
+    logEntries: gauge('entries', 'entries in the log of this server', 'less', 'disk'),
     redirects,
-    refusedAppends: {
-      type: 'counter',
-      unit: 'messages',
-      help: 'entries or heartbeats refused because of an old term or a log mismatch',
-      better: 'less',
-    },
-    snapshots: {
-      type: 'counter',
-      unit: 'snapshots',
-      help: 'snapshots created or received',
-      better: 'neither',
-    },
-    snapshotsSent: {
-      type: 'counter',
-      unit: 'snapshots',
-      help: 'snapshots sent to followers',
-      better: 'less',
-    },
+    refusedAppends: counter(
+      'messages',
+      'entries or heartbeats refused because of an old term or a log mismatch',
+      'less',
+    ),
+    snapshots: counter('snapshots', 'snapshots created or received'),
+    snapshotsSent: counter('snapshots', 'snapshots sent to followers', 'less'),
   },
   runMetrics: { conflicts, commitLatencyMs, serverMessages },
   boot,

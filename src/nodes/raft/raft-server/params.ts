@@ -1,5 +1,4 @@
-import { choice, int, onOff, real, ref, type ParamsOf } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { choice, int, onOff, real, ref, US_PER_MS, type ParamsOf } from '../../../kernel/index';
 import type { RaftSettings } from '../../../patterns/raft/index';
 import { diskParam } from '../../serving/disk';
 

@@ -1,7 +1,5 @@
 /** The state of a Raft server node: the server of the pattern, and the data of its host. */
-import type { Context, ModeChange } from '../../../kernel/contract';
-import type { Asked as Question } from '../../../kernel/exchange';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Asked as Question, Context, EventHandle, ModeChange } from '../../../kernel/index';
 import type { Effect, RaftServer } from '../../../patterns/raft/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { Disk } from '../../serving/disk';

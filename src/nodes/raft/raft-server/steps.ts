@@ -1,6 +1,5 @@
 /** One event of a server in words, from the facts that the algorithm has returned. */
-import type { Step, Wording } from '../../../kernel/steps';
-import type { SeenNode } from '../../../kernel/kinds';
+import type { SeenNode, Step, Wording } from '../../../kernel/index';
 import type { Fact } from '../../../patterns/raft/index';
 import { ofNeeded } from '../../serving/phrases';
 import { counted, stood, voted, won } from './election-steps';

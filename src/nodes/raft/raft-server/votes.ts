@@ -1,7 +1,5 @@
 /** The newest election of a cluster, as an observer sees it: each server's vote with its reason, and the counts. */
-import type { Picture } from '../../../kernel/contract';
-import { diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
-import { forEachInFlight } from '../../../kernel/network';
+import { diskOf, forEachInFlight, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
 import {
   configAt,
   lastIndex,

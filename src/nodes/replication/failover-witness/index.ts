@@ -2,18 +2,19 @@
  * A witness: names the primary of a group of replicas, for as long as a lease runs. When it runs out, another is chosen:
  * the replica whose log reaches furthest.
  */
-import {
-  defineNodeKind,
-  type Context,
-  type Face,
-  type ModeChange,
-  type Tone,
-} from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import type { SeenNode } from '../../../kernel/kinds';
-import { isAnswered, isGood, isUnanswered, type NodeId, type Timer } from '../../../kernel/message';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isAnswered, isGood, isUnanswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  EventHandle,
+  Face,
+  ModeChange,
+  NodeId,
+  Received,
+  SeenNode,
+  Timer,
+  Tone,
+} from '../../../kernel/index';
 import { changeOf, nextMode } from '../../../patterns/machine/index';
 import {
   choose,

@@ -1,4 +1,4 @@
-import { choice, int, onOff, ref } from '../../../kernel/params';
+import { choice, int, onOff, ref } from '../../../kernel/index';
 
 export const witnessParams = {
   replicas: ref({ title: 'Replicas', help: 'The group whose primary the witness chooses.', restarts: true }),

@@ -2,11 +2,8 @@
  * A name service with health checks. It tells users their region. When the leader fails its checks, it asks for a
  * failover, and names the new leader as soon as that takes writes.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered } from '../../../kernel/message';
-import { int, ref } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, int, isAnswered, ref, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Received } from '../../../kernel/index';
 import { createServerHealth, probeEnded, type HealthRules } from '../../../patterns/health/index';
 import { addressFor } from '../../../patterns/regions/index';
 import { counted } from '../../serving/phrases';
@@ -179,19 +176,9 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params,
   metrics: {
-    lookups: {
-      type: 'counter',
-      unit: 'lookups',
-      help: 'questions of users for their region',
-      better: 'neither',
-    },
-    alarms: { type: 'counter', unit: 'times', help: 'times that a region became unhealthy', better: 'less' },
-    switches: {
-      type: 'counter',
-      unit: 'times',
-      help: 'times that another region was named as the leader',
-      better: 'less',
-    },
+    lookups: counter('lookups', 'questions of users for their region'),
+    alarms: counter('times', 'times that a region became unhealthy', 'less'),
+    switches: counter('times', 'times that another region was named as the leader', 'less'),
   },
   boot: (ctx: NamesContext) => start(ctx, { leader: ctx.places(ctx.params.regions).at(0) ?? '', term: 1 }),
   restart: (ctx, durable) => start(ctx, durable as NameServiceState['durable']),

@@ -1,5 +1,5 @@
 /** The inside of a name service: its health checks of each region over time, and how fast it can move users. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/log';
 import { triesOf, type Lanes } from '../../serving/insides/tries';

@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { defineInvariant } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { droppedWrites } from './support/replicas';
 

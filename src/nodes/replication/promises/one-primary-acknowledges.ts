@@ -1,24 +1,23 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { acknowledgement } from './support/replicas';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { acknowledgement } from './support/replicas';
 
 interface Memo {
   acknowledged: number;
   /** The newest term in which a write was acknowledged, and by whom. */
   term: number;
   primary: string;
-  broken: string;
   trail: Trail;
 }
 
 /** The purpose of fencing. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'one-primary-acknowledges',
   title: 'One primary at a time',
   explain: 'When a new primary has acknowledged a write, the old primary acknowledges no more writes.',
   on: ['send'],
-  init: () => ({ acknowledged: 0, term: 0, primary: '', broken: '', trail: createTrail() }),
+  init: () => ({ acknowledged: 0, term: 0, primary: '', trail: createTrail() }),
   observe: (memo, entry, world) => {
     const found = acknowledgement(world, entry);
     if (found === null) return;
@@ -32,10 +31,7 @@ export const invariant = defineInvariant<Memo>({
       blame(memo.trail, world, memo.term);
     }
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ acknowledged, term, broken }) =>
-    broken === ''
-      ? `${counted(acknowledged, 'write was', 'writes were')} acknowledged, the last in term ${term}, and never by two at a time.`
-      : broken,
+  holds: ({ acknowledged, term }) =>
+    `${counted(acknowledged, 'write was', 'writes were')} acknowledged, the last in term ${term}, and never by two at a time.`,
 });

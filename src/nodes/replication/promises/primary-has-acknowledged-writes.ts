@@ -1,9 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
+import { defineInvariant, type SeenWorld } from '../../../kernel/index';
 import { lastIndex, termAt } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';
-import { acknowledgement, copyOn, newestPrimary } from './support/replicas';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { acknowledgement, copyOn, newestPrimary } from './support/replicas';
 
 interface Memo {
   acknowledged: number;

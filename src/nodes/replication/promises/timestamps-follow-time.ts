@@ -1,8 +1,4 @@
-import type { Picture } from '../../../kernel/contract';
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineInvariant, US_PER_MS, type Picture, type SeenWorld, type Sent } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { REGION_USERS } from '../kinds';

@@ -1,7 +1,4 @@
-import type { Picture } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import { stateOf } from '../../../kernel/kinds';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { definePromise, stateOf, US_PER_MS, US_PER_S, type Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { NAME_SERVICE, REGION } from '../kinds';
 import { isOffered } from '../name-service/record';
@@ -30,7 +27,7 @@ const picture: Picture<Recovery, Memo> = {
 };
 
 /** A failover by name reaches only those who ask again. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'users-follow-the-name',
   title: 'Users move within the TTL',
   explain: 'When the name service drops a region, all users leave it within the time to live and one second.',
@@ -40,7 +37,6 @@ export const invariant = defineInvariant<Memo>({
     ttlUs: 0,
     recovery: null,
     now: { regions: [], droppedWrites: null },
-    broken: '',
   }),
   check: (memo, world) => {
     const regions = world.nodes.filter(({ kind }) => kind === REGION);
@@ -50,7 +46,7 @@ export const invariant = defineInvariant<Memo>({
     };
     const names = world.nodes.find(({ kind }) => kind === NAME_SERVICE);
     const record = names && stateOf(names, NAME_SERVICE);
-    if (!record) return memo.broken === '';
+    if (!record) return;
     memo.recovery = watchRecovery(memo.recovery, world, record);
     memo.ttlUs = Math.max(memo.ttlUs, Number(names.params.ttlMs) * US_PER_MS);
     for (const id of record.regions.keys()) {
@@ -61,8 +57,7 @@ export const invariant = defineInvariant<Memo>({
       if (left > 0)
         memo.broken ||= `${counted(left, 'user still goes', 'users still go')} to ${id}, although the TTL is over.`;
     }
-    return memo.broken === '';
   },
-  says: ({ broken }) => broken || 'No user has stayed at a dropped region for longer than the TTL.',
+  holds: () => 'No user has stayed at a dropped region for longer than the TTL.',
   picture,
 });

@@ -1,4 +1,4 @@
-import { stateOf, type SeenNode } from '../../../kernel/kinds';
+import { stateOf, type SeenNode } from '../../../kernel/index';
 import { REGION_USERS } from '../kinds';
 
 /** The number of users who send their requests to a region. */

@@ -1,10 +1,18 @@
 /** Users who ask a name service for their region, and keep the answer for its time to live. They send in turn. */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Timer } from '../../../kernel/message';
-import { int, real, ref } from '../../../kernel/params';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  histogram,
+  int,
+  isAnswered,
+  isGood,
+  NO_EVENT,
+  real,
+  ref,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Face, Timer } from '../../../kernel/index';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -155,21 +163,11 @@ export const kind = defineNodeKind({
   data: READS_AND_WRITES,
   params,
   metrics: {
-    moves: { type: 'counter', unit: 'users', help: 'users who have got another region', better: 'neither' },
+    moves: counter('users', 'users who have got another region'),
   },
   runMetrics: {
-    writesAcknowledged: {
-      type: 'counter',
-      unit: 'writes',
-      help: 'writes acknowledged to a client',
-      better: 'more',
-    },
-    writeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time until a user has the acknowledgement of a write',
-      better: 'less',
-    },
+    writesAcknowledged: counter('writes', 'writes acknowledged to a client', 'more'),
+    writeMs: histogram('ms', 'time until a user has the acknowledgement of a write', 'less'),
   },
   boot,
   onMessage: () => undefined,

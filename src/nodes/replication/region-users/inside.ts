@@ -1,6 +1,5 @@
 /** The inside of users: for each region a field, with a dot for each user who has its address. */
-import { stateOf } from '../../../kernel/kinds';
-import { US_PER_MS } from '../../../kernel/time';
+import { stateOf, US_PER_MS } from '../../../kernel/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';
 import type { Strip } from '../../serving/insides/instruments';

@@ -1,6 +1,5 @@
 /** A deletion by mistake, and the restore from a backup. */
-import type { NodeAction } from '../../../kernel/contract';
-import type { Sampling } from '../../../kernel/gauges';
+import type { NodeAction, Sampling } from '../../../kernel/index';
 import { DELETED, liveRows, planRestore } from '../../../patterns/regions/index';
 import { applyNext, write, type Entry } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';

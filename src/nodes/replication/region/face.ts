@@ -1,8 +1,6 @@
 /** The card of a region, its metrics, and its words for the line. */
-import type { Face, MetricSpec } from '../../../kernel/contract';
-import { stateOf } from '../../../kernel/kinds';
-import { NO_EVENT } from '../../../kernel/queue';
-import type { Absence, Tells } from '../../../kernel/tells';
+import { counter, gauge, NO_EVENT, stateOf } from '../../../kernel/index';
+import type { Absence, Face, Tells } from '../../../kernel/index';
 import type { Role } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';
 import { waitingCount } from '../../serving/station';
@@ -13,55 +11,20 @@ import { replicaMetrics } from '../replica/face';
 import { hasPrimary } from './params';
 import type { RegionContext, RegionState } from './state';
 
-const rows = { type: 'counter', unit: 'rows' } as const;
-
 export const regionMetrics = {
   ...replicaMetrics,
-  load: {
-    type: 'counter',
-    unit: '%',
-    help: 'work that arrives, in per cent of what the running servers can do in a second',
-    better: 'neither',
-  },
-  overloaded: {
-    type: 'counter',
-    unit: 'requests',
-    help: 'requests refused for lack of servers',
-    better: 'less',
-  },
-  droppedWrites: {
-    type: 'counter',
-    unit: 'writes',
-    help: 'writes of this region that lost to a later timestamp',
-    better: 'less',
-  },
-  runningServers: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'servers',
-    help: 'servers that run',
-    better: 'neither',
-  },
-  busyServers: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'servers',
-    help: 'servers that work on a request',
-    better: 'neither',
-  },
-  waitingForServers: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'requests',
-    help: 'requests that wait for a server',
-    better: 'less',
-  },
-  rows: { type: 'gauge', of: 'disk', unit: 'rows', help: 'rows that readers find', better: 'neither' },
-  deletedRows: { type: 'gauge', of: 'disk', unit: 'rows', help: 'rows that are deleted', better: 'less' },
-  rowsDeleted: { ...rows, help: 'rows deleted by mistake', better: 'less' },
-  rowsRestored: { ...rows, help: 'rows written again from a backup', better: 'neither' },
-  rowsNotInBackup: { ...rows, help: 'deleted rows whose last write no backup has', better: 'less' },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  load: counter('%', 'work that arrives, in per cent of what the running servers can do in a second'),
+  overloaded: counter('requests', 'requests refused for lack of servers', 'less'),
+  droppedWrites: counter('writes', 'writes of this region that lost to a later timestamp', 'less'),
+  runningServers: gauge('servers', 'servers that run', 'neither', 'memory'),
+  busyServers: gauge('servers', 'servers that work on a request', 'neither', 'memory'),
+  waitingForServers: gauge('requests', 'requests that wait for a server', 'less', 'memory'),
+  rows: gauge('rows', 'rows that readers find', 'neither', 'disk'),
+  deletedRows: gauge('rows', 'rows that are deleted', 'less', 'disk'),
+  rowsDeleted: counter('rows', 'rows deleted by mistake', 'less'),
+  rowsRestored: counter('rows', 'rows written again from a backup'),
+  rowsNotInBackup: counter('rows', 'deleted rows whose last write no backup has', 'less'),
+};
 
 const CHIPS: Readonly<Record<Role, Face['chip']>> = {
   replica: { text: 'standby', tone: 'calm' },

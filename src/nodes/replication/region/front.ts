@@ -1,16 +1,14 @@
 /** The servers of a region. They work on each request, and then ask the database: for a write, maybe that of another region. */
-import type { Context } from '../../../kernel/contract';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { NO_EVENT, US_PER_MS, type Context } from '../../../kernel/index';
 import { homeOf, serversFor } from '../../../patterns/regions/index';
 import { admit, dequeue, release, resizeStation, takeWaiting } from '../../serving/station';
 import type { ClientRequest } from '../messages';
-import * as database from '../replica/handlers';
 import { refuse } from '../replica/serving';
 import { othersOf, say } from '../replica/state';
 import { hasPrimary } from './params';
 import type { RegionContext, RegionState } from './state';
 import { takeWrite } from './writing';
+import * as database from '../replica/handlers';
 
 /** The names of the work on a request and of the timer that adds servers, and the key of forwarded calls. */
 export const SERVING = 'serve';

@@ -2,11 +2,8 @@
  * A region as one node: servers, a replica of the database, and backups. The region whose replica is the primary leads.
  * Where all regions take writes, each is the primary of its own database, and `writing.ts` joins them.
  */
-import { defineNodeKind, type NoteMeaning } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Timer, type Work } from '../../../kernel/message';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { defineNodeKind, isAnswered, isGood, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, NoteMeaning, Received, Timer, Work } from '../../../kernel/index';
 import { createCopy } from '../../../patterns/consistency/index';
 import { backUp } from '../../../patterns/regions/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -16,7 +13,6 @@ import { MESSAGE_NAMES } from '../message-names';
 import { stampOf, type ClientRequest, type RegionStatus, type ReplicationMessages } from '../messages';
 import { shipAll, shipEveryUs } from '../replica/copying';
 import { inspect, log, machines, member, replicaRunMetrics } from '../replica/face';
-import * as database from '../replica/handlers';
 import { REPLICA_EVENTS } from '../replica/handlers';
 import { extendLease, hearOf, noteRenewal, renew, takeOver, WITNESS } from '../replica/leading';
 import { refuse } from '../replica/serving';
@@ -34,6 +30,7 @@ import { accept, askDatabase, finish, FORWARD, GROWING, resize, scale, SERVING }
 import { asksWitness, hasPrimary, regionParams } from './params';
 import type { RegionContext, RegionDisk, RegionState } from './state';
 import { acknowledge, COMMIT_WAIT, confirm, exchange, EXCHANGING, onExchangeTimer } from './writing';
+import * as database from '../replica/handlers';
 
 const FORWARD_TIMEOUT_MS = 1000;
 const BACKUPS_KEPT = 6;

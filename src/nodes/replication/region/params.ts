@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref, type ParamValue } from '../../../kernel/params';
+import { choice, int, onOff, real, ref, type ParamValue } from '../../../kernel/index';
 import { replicaParams } from '../replica/params';
 
 const MS = { unit: 'ms', min: 0, max: 600_000, logScale: true } as const;

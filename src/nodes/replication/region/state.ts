@@ -1,5 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle } from '../../../kernel/index';
 import type { Copy } from '../../../patterns/consistency/index';
 import type { Backup } from '../../../patterns/regions/index';
 import type { Station } from '../../serving/station';

@@ -1,7 +1,5 @@
 /** A region where all regions take writes: it stamps them, exchanges them with the others, and acknowledges them. */
-import type { Asked, Told } from '../../../kernel/exchange';
-import type { Message, Timer } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Asked, type Message, type Timer, type Told } from '../../../kernel/index';
 import { beyond, type Write } from '../../../patterns/consistency/index';
 import { merge, safeAtUs, stamped } from '../../../patterns/regions/index';
 import { applyNext, write as append } from '../../../patterns/replication/index';

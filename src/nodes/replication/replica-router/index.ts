@@ -2,9 +2,16 @@
  * The part of an application that knows its databases: writes go to the primary, reads to replicas. Each answer names
  * the primary. A read is sent again when it fails. A write is sent again only when it was refused.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import { isAnswered, isGood, isUnanswered, type Status } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  isAnswered,
+  isGood,
+  isUnanswered,
+  US_PER_MS,
+} from '../../../kernel/index';
+import type { Context, Face, Status } from '../../../kernel/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { DatabaseEnd, Lead, ReadBody, ReplicaAnswer, RoutedRequest, RouterMessages } from '../messages';
 import { replicaRouterParams } from './params';
@@ -198,8 +205,6 @@ function face({ lead, note: problem }: ReplicaRouterState): Face {
   };
 }
 
-const reads = { type: 'counter', unit: 'reads' } as const;
-
 export const kind = defineNodeKind({
   kind: 'replica-router',
   title: 'Application server',
@@ -207,25 +212,18 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: replicaRouterParams,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for a database',
-      better: 'less',
-    },
-    askedAgain: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests sent to another database because the first one refused or did not answer',
-      better: 'less',
-    },
-    ownReads: { ...reads, help: 'reads of a key that the same client wrote before', better: 'neither' },
-    ownWritesMissed: {
-      ...reads,
-      help: 'reads of a key that missed an earlier write of the same client',
-      better: 'less',
-    },
+    inFlight: gauge('requests', 'requests that wait for a database', 'less', 'memory'),
+    askedAgain: counter(
+      'requests',
+      'requests sent to another database because the first one refused or did not answer',
+      'less',
+    ),
+    ownReads: counter('reads', 'reads of a key that the same client wrote before'),
+    ownWritesMissed: counter(
+      'reads',
+      'reads of a key that missed an earlier write of the same client',
+      'less',
+    ),
   },
   boot,
   onMessage,

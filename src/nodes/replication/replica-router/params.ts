@@ -1,4 +1,4 @@
-import { choice, int, ref } from '../../../kernel/params';
+import { choice, int, ref } from '../../../kernel/index';
 
 const MS = { unit: 'ms', max: 600_000, logScale: true } as const;
 

@@ -1,6 +1,5 @@
 /** Replication of the log: a primary sends records, and replicas store and confirm them. */
-import type { Told } from '../../../kernel/exchange';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Told } from '../../../kernel/index';
 import {
   applyNext,
   confirm,

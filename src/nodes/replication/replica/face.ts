@@ -1,6 +1,6 @@
 /** The face of a replica. */
-import type { Face, MachineView, MetricSpec, Picture, Tone } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import { counter, gauge, histogram } from '../../../kernel/index';
+import type { Face, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
 import { entryAt, lastIndex, roles, type Entry, type Role } from '../../../patterns/replication/index';
 import type { LogEntry, Membership, ReplicatedLog } from '../../serving/shown';
 import { busyMeter, stationMetrics, waitingCount } from '../../serving/station';
@@ -19,58 +19,38 @@ const TITLES: Readonly<Record<string, string>> = Object.fromEntries(
   roles.chart.modes.map(({ id, title }) => [id, title.toLowerCase()]),
 );
 
-const writes = { type: 'counter', unit: 'writes' } as const;
-const ms = { type: 'histogram', unit: 'ms', better: 'less' } as const;
-
 export const replicaMetrics = {
   ...stationMetrics,
-  writes: { ...writes, help: 'writes accepted as primary', better: 'neither' },
-  discarded: { ...writes, help: 'writes deleted because the new primary lacks them', better: 'less' },
-  unsent: {
-    type: 'gauge',
-    of: 'knowledge',
-    unit: 'writes',
-    help: 'writes that it has acknowledged as primary and has not sent to any replica',
-    better: 'less',
-  },
-  toApply: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'writes',
-    help: 'writes received but not visible to readers yet',
-    better: 'less',
-  },
-  waiting: {
-    type: 'gauge',
-    of: 'memory',
-    unit: 'writes',
-    help: 'writes that wait for an acknowledgement from replicas',
-    better: 'less',
-  },
-  tooFarBehind: {
-    type: 'counter',
-    unit: 'reads',
-    help: 'reads refused because the client had already seen newer data',
-    better: 'less',
-  },
-  lagMs: { ...ms, help: 'time from a write at the primary until readers see it on this replica' },
-  waitsForReplicasMs: { ...ms, help: 'time from a write at the primary until enough replicas have it' },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  writes: counter('writes', 'writes accepted as primary'),
+  discarded: counter('writes', 'writes deleted because the new primary lacks them', 'less'),
+  unsent: gauge(
+    'writes',
+    'writes that it has acknowledged as primary and has not sent to any replica',
+    'less',
+    'knowledge',
+  ),
+  toApply: gauge('writes', 'writes received but not visible to readers yet', 'less', 'disk'),
+  waiting: gauge('writes', 'writes that wait for an acknowledgement from replicas', 'less', 'memory'),
+  tooFarBehind: counter('reads', 'reads refused because the client had already seen newer data', 'less'),
+  lagMs: histogram('ms', 'time from a write at the primary until readers see it on this replica', 'less'),
+  waitsForReplicasMs: histogram(
+    'ms',
+    'time from a write at the primary until enough replicas have it',
+    'less',
+  ),
+};
 
 export const replicaRunMetrics = {
-  lostWrites: {
-    ...writes,
-    help: 'acknowledged writes that a new primary lacks',
-    better: 'less',
-  },
-  outageMs: {
-    ...ms,
-    help: 'time from the last write of the old primary to the first acknowledged write of the new one',
-  },
-  detectionMs: { ...ms, help: 'first part of the outage: until the old primary is considered down' },
-  promotionMs: { ...ms, help: 'second part of the outage: until a new primary is chosen and told' },
-  warmUpMs: { ...ms, help: 'last part of the outage: until the new primary acknowledges a write' },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  lostWrites: counter('writes', 'acknowledged writes that a new primary lacks', 'less'),
+  outageMs: histogram(
+    'ms',
+    'time from the last write of the old primary to the first acknowledged write of the new one',
+    'less',
+  ),
+  detectionMs: histogram('ms', 'first part of the outage: until the old primary is considered down', 'less'),
+  promotionMs: histogram('ms', 'second part of the outage: until a new primary is chosen and told', 'less'),
+  warmUpMs: histogram('ms', 'last part of the outage: until the new primary acknowledges a write', 'less'),
+};
 
 export function face(state: ReplicaState, params: ReplicaContext['params']): Face {
   const { role, durable, station, waiting, alone, note } = state;

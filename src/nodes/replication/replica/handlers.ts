@@ -1,13 +1,11 @@
 /** What a replica does at each event. A region does the same with its database. */
-import type { NoteMeaning } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Timer, Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
+import type { NoteMeaning, Plain, Received, Timer, Work } from '../../../kernel/index';
 import { createProgress } from '../../../patterns/replication/index';
 import { timeUs } from '../../serving/distribution-params';
 import { STORING } from '../../serving/step-words';
 import { admit, release, resizeStation, takeWaiting, type Job } from '../../serving/station';
+import type { ReplicationMessages, WitnessRequest } from '../messages';
 import { APPLYING, hearOfCopy, noteApplied, shipAll, shipEveryUs, takeRecords } from './copying';
 import {
   endLease,
@@ -19,7 +17,6 @@ import {
   WARMING_UP,
   WITNESS,
 } from './leading';
-import type { ReplicationMessages, WitnessRequest } from '../messages';
 import { answerRead, giveUpWaiting, refuse, settle, takesWrites, takeWrite } from './serving';
 import {
   createState,

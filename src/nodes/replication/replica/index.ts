@@ -2,7 +2,7 @@
  * A replica of a database. The primary takes writes and sends its log. The others copy the log and answer reads.
  * A witness appoints the primary, and gives it a lease.
  */
-import { defineNodeKind } from '../../../kernel/contract';
+import { defineNodeKind } from '../../../kernel/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { probeStation } from '../../serving/station';
 import { REPLICA } from '../kinds';

@@ -1,5 +1,5 @@
 /** The inside of a replica: its log, in the same columns as those of its group. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { lastIndex, type Entry } from '../../../patterns/replication/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';

@@ -1,10 +1,8 @@
 /** The primary: its lease, its promotion, and the end of its term. */
-import type { Asked, Ended } from '../../../kernel/exchange';
-import { isAnswered } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, US_PER_MS, type Asked, type Ended } from '../../../kernel/index';
 import { createProgress, entryAt, lastIndex, positionOf } from '../../../patterns/replication/index';
-import { shipAll } from './copying';
 import type { Lead, Outage, Promotion, Renewal, ReplicationMessages, WitnessRequest } from '../messages';
+import { shipAll } from './copying';
 import { countLostAtPromotion } from './losses';
 import { failWaiting, refuse, settle } from './serving';
 import { become, othersOf, say, type ReplicaContext, type ReplicaState } from './state';

@@ -1,5 +1,5 @@
 /** Counts an acknowledged write as lost as soon as a newer primary lacks it, also while the old one is down. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import { lastIndex, meetingPoint } from '../../../patterns/replication/index';
 import { REGION, REPLICA } from '../kinds';
 import type { ReplicaContext, ReplicaDisk } from './state';

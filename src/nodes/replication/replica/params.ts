@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { cvParam, shapeParam } from '../../serving/distribution-params';
 import { stationParams } from '../../serving/station-params';
 

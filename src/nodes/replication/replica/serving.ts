@@ -1,7 +1,5 @@
 /** Reads and writes. A write is acknowledged when as many replicas have it as it waits for. */
-import type { Asked } from '../../../kernel/exchange';
-import type { Message, Status } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type Asked, type Message, type Status } from '../../../kernel/index';
 import {
   applyNext,
   awaited,
@@ -11,9 +9,9 @@ import {
   write,
   type Entry,
 } from '../../../patterns/replication/index';
+import type { Lead, ReplicaAnswer, ReplicationMessages } from '../messages';
 import { ship, showUnsent } from './copying';
 import { holdsLease, noteResumed } from './leading';
-import type { Lead, ReplicaAnswer, ReplicationMessages } from '../messages';
 import { countLostAtAnswer } from './losses';
 import type { ReplicaContext, ReplicaState } from './state';
 

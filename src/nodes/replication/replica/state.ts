@@ -1,6 +1,5 @@
-import type { Context, ModeChange } from '../../../kernel/contract';
-import type { Message } from '../../../kernel/message';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
+import { NO_EVENT } from '../../../kernel/index';
+import type { Context, EventHandle, Message, ModeChange } from '../../../kernel/index';
 import { changeOf, nextMode } from '../../../patterns/machine/index';
 import {
   createReplicaStore,

@@ -1,26 +1,19 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
+import { definePromise, diskOf, stateOf, type SeenWorld } from '../../../kernel/index';
 import { DATABASE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
-import { UPDATERS } from '../kinds';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  acknowledged: number;
-  broken: string;
-  trail: Trail;
-}
+import { UPDATERS } from '../kinds';
 
 /** The guarantee of compare-and-set for clients that add to the same row. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ acknowledged: number; trail: Trail }>({
   id: 'no-lost-update',
   title: 'No update is lost',
   explain: 'Each update adds one to a row. The row is never lower than the number of acknowledged updates.',
   on: ['deliver'],
-  init: () => ({ acknowledged: 0, broken: '', trail: createTrail() }),
+  init: () => ({ acknowledged: 0, trail: createTrail() }),
   check: (memo, world, only) => {
     // Only an acknowledgement can break the promise, because the value of the row never decreases.
-    if (only >= 0 && stateOf(world.nodes[only], UPDATERS) === null) return memo.broken === '';
+    if (only >= 0 && stateOf(world.nodes[only], UPDATERS) === null) return;
     const acknowledged = acknowledgedByRow(world);
     const before = memo.acknowledged;
     memo.acknowledged = [...acknowledged.values()].reduce((sum, count) => sum + count, 0);
@@ -32,13 +25,10 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, 'acknowledged');
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ acknowledged, broken }) =>
-    broken === ''
-      ? `${counted(acknowledged, 'update was', 'updates were')} acknowledged, and all are there.`
-      : broken,
+  holds: ({ acknowledged }) =>
+    `${counted(acknowledged, 'update was', 'updates were')} acknowledged, and all are there.`,
 });
 
 /** Number of acknowledged updates, by store and key. */

@@ -3,10 +3,16 @@
  * that the row has not changed. After a refusal it waits for its backoff and reads again. The updaters run in rounds,
  * as in the contest of Marc Brooker, *Exponential Backoff And Jitter* (AWS Architecture Blog, 2015).
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  histogram,
+  isGood,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
+import type { Context, Ended, Face, Timer } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import type { Row } from '../../serving/messages';
@@ -169,32 +175,11 @@ export const kind = defineNodeKind({
   isSource: true,
   params: updatersParams,
   metrics: {
-    unfinished: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'updaters',
-      help: 'updaters that have not finished their update',
-      better: 'less',
-    },
-    conflicts: {
-      type: 'counter',
-      unit: 'writes',
-      help: 'writes refused because another write came first',
-      better: 'less',
-    },
-    noAnswers: {
-      type: 'counter',
-      unit: 'calls',
-      help: 'calls to the store that failed for another reason',
-      better: 'less',
-    },
-    roundTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from the start of a round to its last update',
-      better: 'less',
-    },
-    roundWrites: { type: 'histogram', unit: 'writes', help: 'writes sent in one round', better: 'less' },
+    unfinished: gauge('updaters', 'updaters that have not finished their update', 'less', 'knowledge'),
+    conflicts: counter('writes', 'writes refused because another write came first', 'less'),
+    noAnswers: counter('calls', 'calls to the store that failed for another reason', 'less'),
+    roundTimeMs: histogram('ms', 'time from the start of a round to its last update', 'less'),
+    roundWrites: histogram('writes', 'writes sent in one round', 'less'),
   },
   boot,
   onMessage: () => undefined,

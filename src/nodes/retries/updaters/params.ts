@@ -1,4 +1,4 @@
-import { int, real, ref } from '../../../kernel/params';
+import { int, real, ref } from '../../../kernel/index';
 import { backoffParams } from '../../serving/backoff-params';
 
 export const updatersParams = {

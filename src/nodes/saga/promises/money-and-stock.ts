@@ -1,8 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, defineInvariant } from '../../../kernel/index';
 import { worthOf } from '../../../patterns/saga/index';
-import { diskOf } from './support/saga';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { diskOf } from './support/saga';
 
 interface Memo {
   held: Map<string, number>;

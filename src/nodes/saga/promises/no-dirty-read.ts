@@ -1,23 +1,16 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
-import type { Sent } from '../../../kernel/exchange';
+import { changedNodes, definePromise, type Sent } from '../../../kernel/index';
 import { clientOf } from '../../serving/promises/support/client-of';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import type { SagaMessages } from '../messages';
 import { diskOf, latestEffect } from './support/saga';
-import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  broken: string;
-  trail: Trail;
-}
 
 /** The guarantee of a semantic lock. It replaces the isolation that a saga does not have. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ trail: Trail }>({
   id: 'no-dirty-read',
   title: 'No dirty read',
   explain: 'No reader is shown an order as final that is cancelled later. An open order is shown as pending.',
   on: ['work', 'send'],
-  init: () => ({ broken: '', trail: createTrail() }),
+  init: () => ({ trail: createTrail() }),
   observe: (memo, { kind, subject }, world) => {
     if (kind !== 'send') return;
     const message = subject as Sent<SagaMessages>;
@@ -34,8 +27,7 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, latest.saga);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => (broken === '' ? 'Nobody was shown what was undone later.' : broken),
+  holds: () => 'Nobody was shown what was undone later.',
 });

@@ -1,11 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import type { Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineInvariant, US_PER_MS, type SeenWorld, type Work } from '../../../kernel/index';
 import type { Books, Holding } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
-import { diskOf, handsIn, isOnList, orchestratorOf } from './support/saga';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import { diskOf, handsIn, isOnList, orchestratorOf } from './support/saga';
 
 interface Memo {
   /** The time since which there is no problem; −1 while there is one. */

@@ -1,10 +1,8 @@
-import type { CallTimer } from '../../../kernel/events';
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode, type SeenWorld } from '../../../kernel/kinds';
-import type { Message, Work } from '../../../kernel/message';
-import type { TraceEntry } from '../../../kernel/trace';
+import { changedNodes, definePromise } from '../../../kernel/index';
+import type { CallTimer, Message, SeenNode, SeenWorld, TraceEntry, Work } from '../../../kernel/index';
 import { leftAfter, leftOf, ORDER_SAGA, type Books } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import {
   booksByRole,
   diskOf,
@@ -15,7 +13,6 @@ import {
   standingSteps,
   strayRoles,
 } from './support/saga';
-import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** Sagas that may have changed since the last check of their orchestrator. */
@@ -43,7 +40,7 @@ interface Memo {
 const WATCHED = 500;
 
 /** The purpose of a saga. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'sagas-end-whole',
   title: 'All or nothing, or on the list',
   explain:
@@ -57,7 +54,6 @@ export const invariant = defineInvariant<Memo>({
     ended: new Map<number, boolean>(),
     done: 0,
     compensated: 0,
-    broken: '',
     trail: createTrail(),
   }),
   observe: ({ touched, stirred }, entry, world) => {
@@ -70,13 +66,10 @@ export const invariant = defineInvariant<Memo>({
       lookAtOrchestrator(memo, world, node, only < 0);
       lookAtParticipant(memo, world, node, only < 0);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ done, compensated, broken }) =>
-    broken === ''
-      ? `${counted(done, 'saga is', 'sagas are')} done and ${compensated} compensated, all of them whole.`
-      : broken,
+  holds: ({ done, compensated }) =>
+    `${counted(done, 'saga is', 'sagas are')} done and ${compensated} compensated, all of them whole.`,
 });
 
 /** The saga of an event. The work of a participant does not name the saga, but its accounts do. */

@@ -1,9 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenWorld } from '../../../kernel/kinds';
+import { changedNodes, definePromise, type SeenWorld } from '../../../kernel/index';
 import { ORDER_SAGA } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
-import { latestEffect } from './support/saga';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { latestEffect } from './support/saga';
 
 interface Memo {
   /** Effects of sagas that may still be undone, in the order of their occurrence. */
@@ -16,7 +15,7 @@ interface Memo {
 }
 
 /** An effect must not be undone while a later step depends on it. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'undone-in-reverse',
   title: 'Compensation in reverse order',
   explain:
@@ -26,7 +25,6 @@ export const invariant = defineInvariant<Memo>({
     stacks: new Map<number, number[]>(),
     seen: new Map<number, string>(),
     undone: 0,
-    broken: '',
     trail: createTrail(),
   }),
   check: (memo, world, only) => {
@@ -41,13 +39,9 @@ export const invariant = defineInvariant<Memo>({
       if (undo) pop(memo, world, saga, step);
       else push(memo, saga, step);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ undone, broken }) =>
-    broken === ''
-      ? `${counted(undone, 'step was', 'steps were')} undone, each as the last of its saga.`
-      : broken,
+  holds: ({ undone }) => `${counted(undone, 'step was', 'steps were')} undone, each as the last of its saga.`,
 });
 
 function push({ stacks }: Memo, saga: number, step: number): void {

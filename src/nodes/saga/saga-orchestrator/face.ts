@@ -1,13 +1,9 @@
 /** The display of an orchestrator. */
-import type { Face, MachineView, MetricSpec, Picture } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import { counter, gauge, histogram } from '../../../kernel/index';
+import type { Face, MachineView, Picture, Plain } from '../../../kernel/index';
 import { leftOf, ORDER_SAGA, sagaChart, type Saga } from '../../../patterns/saga/index';
 import type { OrchestratorPicture, Sagas } from '../shown';
 import { createState, needingPerson, type OrchestratorContext, type OrchestratorState } from './state';
-
-function counter(unit: string, help: string, better: MetricSpec['better'] = 'neither'): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
 
 export const orchestratorMetrics = {
   sagasBegun: counter('sagas', 'sagas started'),
@@ -17,22 +13,10 @@ export const orchestratorMetrics = {
   abandoned: counter('orders', 'orders that were given up, and whose steps nobody undoes', 'less'),
   sagasResumed: counter('sagas', 'sagas continued after a crash'),
   retries: counter('attempts', 'steps requested again because of a failure or a missing answer'),
-  sagaMs: { type: 'histogram', unit: 'ms', help: 'time from the start of a saga to its end', better: 'less' },
-  underway: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'sagas',
-    help: 'sagas that have not ended',
-    better: 'less',
-  },
-  needPerson: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'sagas',
-    help: 'sagas that need a person',
-    better: 'less',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  sagaMs: histogram('ms', 'time from the start of a saga to its end', 'less'),
+  underway: gauge('sagas', 'sagas that have not ended', 'less', 'disk'),
+  needPerson: gauge('sagas', 'sagas that need a person', 'less', 'disk'),
+};
 
 /** The remaining work of a saga that needs a person, in words: `undo hold`. */
 export function sayLeft(saga: Saga): string[] {

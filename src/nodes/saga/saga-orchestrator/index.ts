@@ -2,12 +2,8 @@
  * An orchestrator of sagas. It sends requests to one participant after the other, and writes each result to its log
  * before the next step. After a crash it continues from the log.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { isGood, type CallEnd, type Timer, type Work } from '../../../kernel/message';
-import { createLog, type AppendLog, type Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
-import type { NoteFacts } from '../../../kernel/trace';
+import { createLog, defineNodeKind, isGood, US_PER_MS } from '../../../kernel/index';
+import type { AppendLog, CallEnd, NoteFacts, Plain, Received, Timer, Work } from '../../../kernel/index';
 import {
   asksOf,
   happen,
@@ -20,10 +16,12 @@ import {
   type SagaEventType,
 } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { Order, SagaMessages, Told } from '../messages';
 import { orderOf, waitUs } from '../ordering';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { SAGA_ORCHESTRATOR } from '../kinds';
+import { orchestratorIsBack, withoutOrchestrator } from '../absence';
+import { placeOf } from '../wording';
 import { face, inspect, machines, orchestratorMetrics, picture, sayLeft } from './face';
 import { orchestratorParams } from './params';
 import {
@@ -37,8 +35,6 @@ import {
   type OrchestratorState,
 } from './state';
 import { sayAgain, sayAnswered, sayEntered, sayFailed, sayOrdered, sayResumed, steps } from './steps';
-import { orchestratorIsBack, withoutOrchestrator } from '../absence';
-import { placeOf } from '../wording';
 
 /** Key of the policies of requests to participants. */
 const STEP = 'step';

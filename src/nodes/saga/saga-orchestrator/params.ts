@@ -1,4 +1,4 @@
-import { choice, int, onOff, real } from '../../../kernel/params';
+import { choice, int, onOff, real } from '../../../kernel/index';
 import { compensates, placeParams, repeatParams } from '../ordering';
 
 export const orchestratorParams = {

@@ -1,6 +1,5 @@
 /** The state of an orchestrator: its log, and in memory the sagas that result from it. */
-import type { Context, ModeChange } from '../../../kernel/contract';
-import { appendToLog, createLog, type AppendLog } from '../../../kernel/plain';
+import { appendToLog, createLog, type AppendLog, type Context, type ModeChange } from '../../../kernel/index';
 import {
   createSaga,
   happen,

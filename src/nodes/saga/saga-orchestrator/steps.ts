@@ -1,7 +1,5 @@
 /** The events of an orchestrator in words, from the changes that the algorithm has returned. */
-import type { Sent } from '../../../kernel/exchange';
-import type { NodeId } from '../../../kernel/message';
-import type { Step, StepWords, Wording } from '../../../kernel/steps';
+import type { NodeId, Sent, Step, StepWords, Wording } from '../../../kernel/index';
 import {
   asksOf,
   hasEnded,

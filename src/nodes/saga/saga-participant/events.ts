@@ -2,8 +2,7 @@
  * Events of choreographed sagas. They are written together with the effect, and sent until the receiver acknowledges
  * them.
  */
-import { isGood, type CallEnd } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type CallEnd } from '../../../kernel/index';
 import { leftAfter, ORDER_SAGA, type SagaNews } from '../../../patterns/saga/index';
 import type { Order, Told } from '../messages';
 import { waitUs } from '../ordering';

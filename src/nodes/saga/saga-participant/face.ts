@@ -1,16 +1,11 @@
 /** The display of a participant. */
-import type { Face, MetricSpec, Picture } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import { counter, gauge, histogram, type Face, type Picture, type Plain } from '../../../kernel/index';
 import { ORDER_SAGA, worthOf, type Holding } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
 import { busyMeter, queueSlots, stationMetrics, waitingCount } from '../../serving/station';
 import type { ParticipantPicture, Sagas } from '../shown';
 import { sayLeft, sayNews } from './events';
 import type { ParticipantContext, ParticipantState } from './state';
-
-function counter(unit: string, help: string, better: MetricSpec['better'] = 'neither'): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
 
 export const participantMetrics = {
   ...stationMetrics,
@@ -31,34 +26,11 @@ export const participantMetrics = {
   sagasBegun: counter('sagas', 'choreographed orders started here'),
   sagasDone: counter('sagas', 'choreographed orders confirmed here', 'more'),
   sagasCompensated: counter('sagas', 'choreographed orders cancelled here', 'less'),
-  sagaMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time from the start of a choreographed order to its end',
-    better: 'less',
-  },
-  held: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'sagas',
-    help: 'sagas for which this participant holds something',
-    better: 'neither',
-  },
-  outbox: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'events',
-    help: 'events without an answer yet',
-    better: 'less',
-  },
-  needPerson: {
-    type: 'gauge',
-    of: 'disk',
-    unit: 'events',
-    help: 'events that need a person',
-    better: 'less',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  sagaMs: histogram('ms', 'time from the start of a choreographed order to its end', 'less'),
+  held: gauge('sagas', 'sagas for which this participant holds something', 'neither', 'disk'),
+  outbox: gauge('events', 'events without an answer yet', 'less', 'disk'),
+  needPerson: gauge('events', 'events that need a person', 'less', 'disk'),
+};
 
 export function face(state: ParticipantState, params: ParticipantContext['params']): Face {
   const { station, durable, note } = state;

@@ -2,11 +2,8 @@
  * A participant of sagas with accounts for orders, money, goods or parcels. It does and undoes its steps on request
  * of an orchestrator (commands), or after another participant has done or undone its own step (events).
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import { murmur3 } from '../../../kernel/hash';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { NodeId, Timer, Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
+import { defineNodeKind, murmur3 } from '../../../kernel/index';
+import type { Asked, NodeId, Plain, Received, Timer, Work } from '../../../kernel/index';
 import {
   isDirty,
   newsAfter,
@@ -17,10 +14,12 @@ import {
   type Performed,
 } from '../../../patterns/saga/index';
 import { timeUs } from '../../serving/distribution-params';
-import type { OrderRequest, SagaMessages, Told } from '../messages';
-import { orderOf } from '../ordering';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { admit, release, resizeStation, takeWaiting } from '../../serving/station';
+import type { OrderRequest, SagaMessages, Told } from '../messages';
+import { orderOf } from '../ordering';
+import { SAGA_PARTICIPANT } from '../kinds';
+import { withoutService } from '../absence';
 import {
   observeEnd,
   onEventEnd,
@@ -31,12 +30,10 @@ import {
   tell,
   useEventPolicies,
 } from './events';
-import { SAGA_PARTICIPANT } from '../kinds';
 import { face, inspect, participantMetrics, picture } from './face';
 import { participantParams } from './params';
 import { createState, showBooks, withDurable, type ParticipantContext, type ParticipantState } from './state';
 import { sayArrived, sayBooked, sayFails, sayRead, steps } from './steps';
-import { withoutService } from '../absence';
 
 function boot(ctx: ParticipantContext): ParticipantState {
   useEventPolicies(ctx);

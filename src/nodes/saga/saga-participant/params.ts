@@ -1,6 +1,6 @@
-import { choice, int, onOff, real } from '../../../kernel/params';
-import { compensates, placeParams, repeatParams } from '../ordering';
+import { choice, int, onOff, real } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
+import { compensates, placeParams, repeatParams } from '../ordering';
 
 function share(title: string, help: string) {
   return real({

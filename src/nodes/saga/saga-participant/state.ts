@@ -1,10 +1,8 @@
 /** The state of a participant: its accounts and its unsent events, both on its disk. */
-import type { Context } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
-import type { Shared } from '../../../kernel/plain';
+import type { Asked, Context, Shared } from '../../../kernel/index';
 import { createBooks, type Books, type SagaNews } from '../../../patterns/saga/index';
-import type { Order, SagaMessages } from '../messages';
 import { createStation, type Station } from '../../serving/station';
+import type { Order, SagaMessages } from '../messages';
 import type { participantParams } from './params';
 
 export type ParticipantContext = Context<typeof participantParams, SagaMessages>;

@@ -1,8 +1,5 @@
 /** The events of a participant in words, from the results that the algorithm has returned. */
-import type { Sent } from '../../../kernel/exchange';
-import type { SeenNode } from '../../../kernel/kinds';
-import type { NodeId } from '../../../kernel/message';
-import type { Step, StepWords, Wording } from '../../../kernel/steps';
+import type { NodeId, SeenNode, Sent, Step, StepWords, Wording } from '../../../kernel/index';
 import {
   ORDER_SAGA,
   type Holding,

@@ -3,10 +3,8 @@
  * when there is much to do, and takes one out when there is little. One that goes is given nothing more, and finishes
  * what it has.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Timer } from '../../../kernel/index';
 import {
   changeOfWorkers,
   noteLook,
@@ -287,25 +285,9 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: autoscalerParams,
   metrics: {
-    consumers: {
-      type: 'gauge',
-      of: 'members',
-      unit: 'nodes',
-      help: 'nodes in the group, also those that are down',
-      better: 'neither',
-    },
-    utilisation: {
-      type: 'gauge',
-      unit: '',
-      help: 'average share of time in which the servers are busy',
-      better: 'neither',
-    },
-    changes: {
-      type: 'counter',
-      unit: 'nodes',
-      help: 'nodes added or removed by the autoscaler',
-      better: 'less',
-    },
+    consumers: gauge('nodes', 'nodes in the group, also those that are down', 'neither', 'members'),
+    utilisation: gauge('', 'average share of time in which the servers are busy'),
+    changes: counter('nodes', 'nodes added or removed by the autoscaler', 'less'),
   },
   boot,
   onMessage: () => undefined,

@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 
 const on = { param: 'on', is: [true] };
 const byBacklog = { param: 'rule', is: ['backlog'] };

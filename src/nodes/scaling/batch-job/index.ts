@@ -3,10 +3,16 @@
  * servers exchange results, and says how many times as fast it was as on one server. It may run on two systems at
  * once, to compare them.
  */
-import { defineNodeKind, type Context, type Face, type MetricSpec } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Timer } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  isAnswered,
+  isGood,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
+import type { Context, Ended, Face, MetricSpec, Timer } from '../../../kernel/index';
 import { bestServers, phasesOf, speedUp as lawOf, type Phase } from '../../../patterns/batch-job/index';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
@@ -159,13 +165,8 @@ const FIGURES = [
 
 function figuresOf(where: string): Record<'jobs' | 'speedUp', MetricSpec> {
   return {
-    jobs: { type: 'counter', unit: 'jobs', help: `jobs done on the ${where} system`, better: 'more' },
-    speedUp: {
-      type: 'gauge',
-      unit: '×',
-      help: `speed of the last job on the ${where} system, compared with one server`,
-      better: 'more',
-    },
+    jobs: counter('jobs', `jobs done on the ${where} system`, 'more'),
+    speedUp: gauge('×', `speed of the last job on the ${where} system, compared with one server`, 'more'),
   };
 }
 
@@ -204,7 +205,7 @@ export const kind = defineNodeKind({
     ...figuresOf('first'),
     otherJobs: figuresOf('second').jobs,
     otherSpeedUp: figuresOf('second').speedUp,
-    partsRepeated: { type: 'counter', unit: 'parts', help: 'parts sent again', better: 'less' },
+    partsRepeated: counter('parts', 'parts sent again', 'less'),
   },
   boot,
   onMessage: () => undefined,

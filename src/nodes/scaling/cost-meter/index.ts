@@ -2,8 +2,7 @@
  * A cost meter: what two groups of machines cost, by the hour. A machine is paid for as long as it is there, whether
  * it works, idles or lies crashed.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import { real, ref } from '../../../kernel/params';
+import { defineNodeKind, gauge, real, ref, type Context, type Face } from '../../../kernel/index';
 
 function price(title: string, help: string, usual: number) {
   return real({
@@ -77,20 +76,8 @@ export const kind = defineNodeKind({
   glyph: 'service',
   params: costMeterParams,
   metrics: {
-    firstCost: {
-      type: 'gauge',
-      of: 'members',
-      unit: '¢/h',
-      help: 'price of the first group',
-      better: 'less',
-    },
-    secondCost: {
-      type: 'gauge',
-      of: 'members',
-      unit: '¢/h',
-      help: 'price of the second group',
-      better: 'less',
-    },
+    firstCost: gauge('¢/h', 'price of the first group', 'less', 'members'),
+    secondCost: gauge('¢/h', 'price of the second group', 'less', 'members'),
   },
   boot,
   onMessage: () => undefined,

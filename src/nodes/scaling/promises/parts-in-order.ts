@@ -1,6 +1,4 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import { isGood } from '../../../kernel/message';
+import { definePromise, isGood, type Sent } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { BATCH_JOB } from '../kinds';
 import type { JobMessages, PartBody } from '../messages';
@@ -13,13 +11,13 @@ interface Memo {
 }
 
 /** A barrier between two phases keeps this promise. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'parts-in-order',
   title: 'Phases run in order',
   explain:
     'A phase of a batch job begins only when every part of the phase before has been answered, since it needs their results.',
   on: ['send', 'deliver'],
-  init: () => ({ jobs: new Map(), parts: 0, broken: '' }),
+  init: () => ({ jobs: new Map(), parts: 0 }),
   observe: (memo, entry, world) => {
     const { type, role, from, to, status, body, link } = entry.subject as Sent<JobMessages>;
     if (type !== 'task' || body === null) return;
@@ -30,9 +28,7 @@ export const invariant = defineInvariant<Memo>({
       begin(memo, nameOf(from, to), body);
     }
   },
-  check: ({ broken }) => broken === '',
-  says: ({ parts, broken }) =>
-    broken === '' ? `${counted(parts, 'part')} of jobs began when what they need was there.` : broken,
+  holds: ({ parts }) => `${counted(parts, 'part')} of jobs began when what they need was there.`,
 });
 
 function nameOf(job: string, system: string): string {

@@ -1,24 +1,17 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
+import { definePromise, type Sent } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { clientOf } from '../../serving/promises/support/client-of';
-import type { ServedMessages } from '../messages';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
-
-interface Memo {
-  known: number;
-  broken: string;
-  trail: Trail;
-}
+import type { ServedMessages } from '../messages';
 
 /** Servers keep this promise when their sessions are in a store. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ known: number; trail: Trail }>({
   id: 'sessions-kept',
   title: 'Nobody is logged out',
   explain:
     'A client that has logged in is recognised at every later request, whichever server answers and whichever has crashed. Sessions in the memory of servers do not promise this.',
   on: ['send'],
-  init: () => ({ known: 0, broken: '', trail: createTrail() }),
+  init: () => ({ known: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Sent<ServedMessages>;
     const { role, body, from, request } = message;
@@ -32,10 +25,6 @@ export const invariant = defineInvariant<Memo>({
       blame(memo.trail, world, client ?? -1);
     }
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ known, broken }) =>
-    broken === ''
-      ? `${counted(known, 'request')} of clients who were logged in found their session.`
-      : broken,
+  holds: ({ known }) => `${counted(known, 'request')} of clients who were logged in found their session.`,
 });

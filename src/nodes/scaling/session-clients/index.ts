@@ -3,12 +3,18 @@
  * session. They may send every request to two systems, so that both bear the same traffic; each has sessions and
  * figures of its own.
  */
-import { defineNodeKind, type Context, type Face, type MetricSpec } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isGood, type Timer } from '../../../kernel/message';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
-import { nextArrivalUs } from '../../../kernel/workload';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  histogram,
+  isGood,
+  nextArrivalUs,
+  NO_EVENT,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Face, MetricSpec, Timer } from '../../../kernel/index';
 import { ASKING } from '../../serving/step-words';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { SessionMessages } from '../messages';
@@ -133,20 +139,10 @@ function face({ inFlight }: ClientsState, { alsoTo }: ClientsContext['params']):
 /** The figures of one system; `where` says which. */
 function figuresOf(where: string): readonly MetricSpec[] {
   return [
-    { type: 'counter', unit: 'requests', help: `successful answers of the ${where} system`, better: 'more' },
-    { type: 'counter', unit: 'requests', help: `failed answers of the ${where} system`, better: 'less' },
-    {
-      type: 'histogram',
-      unit: 'ms',
-      help: `time to a successful answer of the ${where} system`,
-      better: 'less',
-    },
-    {
-      type: 'counter',
-      unit: 'sessions',
-      help: `clients logged out because the ${where} system had lost their session`,
-      better: 'less',
-    },
+    counter('requests', `successful answers of the ${where} system`, 'more'),
+    counter('requests', `failed answers of the ${where} system`, 'less'),
+    histogram('ms', `time to a successful answer of the ${where} system`, 'less'),
+    counter('sessions', `clients logged out because the ${where} system had lost their session`, 'less'),
   ];
 }
 
@@ -158,13 +154,7 @@ export const kind = defineNodeKind({
   isSource: true,
   params: sessionClientsParams,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for an answer',
-      better: 'less',
-    },
+    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
     ...Object.fromEntries(
       ['first', 'second'].flatMap((where, system) => {
         const specs = figuresOf(where);

@@ -1,4 +1,4 @@
-import { ref } from '../../../kernel/params';
+import { ref } from '../../../kernel/index';
 import { sourceParams } from '../../serving/traffic-source/params';
 
 const { ratePerSec, shape, peak, periodSec, clients, timeoutMs } = sourceParams;

@@ -3,10 +3,8 @@
  * store that all servers ask; with a store, each server can serve each client. The server also does parts of batch
  * jobs, which need no session. A faster server does the same work in less time.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import { isAnswered, isGood, type Work } from '../../../kernel/message';
-import type { Probe } from '../../../kernel/probe';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Context, Face, Probe, Work } from '../../../kernel/index';
 import { timeUs } from '../../serving/distribution-params';
 import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
@@ -226,12 +224,7 @@ export const kind = defineNodeKind({
   params: sessionServerParams,
   metrics: {
     ...stationMetrics,
-    responseTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time that a request spends in this node',
-      better: 'less',
-    },
+    responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
   },
   boot,
   onMessage,

@@ -1,5 +1,5 @@
 /** The inside of a server with sessions: the logins that it has, and its workers. */
-import { kindName } from '../../../kernel/kinds';
+import { kindName } from '../../../kernel/index';
 import { clientFields } from '../../serving/client-fields';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Inside, Piece, Said } from '../../serving/insides/instruments';

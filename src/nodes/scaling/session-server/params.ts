@@ -1,4 +1,4 @@
-import { onOff, real, ref } from '../../../kernel/params';
+import { onOff, real, ref } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
 
 const inStore = { param: 'inMemory', is: [false] };

@@ -2,10 +2,8 @@
  * The job store: the jobs with their schedules, and the notes of launches, all on its disk. It takes notes only from
  * the scheduler with the highest token.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { choice, int, onOff } from '../../../kernel/params';
+import { choice, counter, defineNodeKind, int, onOff } from '../../../kernel/index';
+import type { Asked, Context, Face, Received, Work } from '../../../kernel/index';
 import {
   AUTUMN_DAY,
   clockText,
@@ -183,14 +181,9 @@ export const kind = defineNodeKind({
   params: storeParams,
   metrics: {
     ...stationMetrics,
-    notes: { type: 'counter', unit: 'notes', help: 'notes written to the disk', better: 'neither' },
-    skipped: {
-      type: 'counter',
-      unit: 'due times',
-      help: 'due times skipped because the last run still went',
-      better: 'less',
-    },
-    missed: { type: 'counter', unit: 'due times', help: 'due times counted as missed', better: 'less' },
+    notes: counter('notes', 'notes written to the disk'),
+    skipped: counter('due times', 'due times skipped because the last run still went', 'less'),
+    missed: counter('due times', 'due times counted as missed', 'less'),
   },
   expects: { received: { jobs: 'token', aboutTo: 'step', launched: 'due' } },
   boot,

@@ -1,6 +1,4 @@
-import type { Picture } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, defineInvariant, type Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blames, createTrail } from '../../serving/promises/support/trail';
 import type { Schedule } from '../shown';

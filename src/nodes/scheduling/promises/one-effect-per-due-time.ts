@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, diskOf } from '../../../kernel/index';
 import { dueOf, localAt, timeText } from '../../../patterns/scheduling/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
@@ -9,17 +8,16 @@ interface Memo {
   /** By index of a storage: the number of its newest effect or refusal. */
   seen: Map<number, number>;
   effects: number;
-  broken: string;
   trail: Trail;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'one-effect-per-due-time',
   title: 'No job takes effect twice',
   explain:
     'A job takes effect at most once for each due time, although it may start twice. A daily job has one due time in a calendar day.',
   on: ['state'],
-  init: () => ({ seen: new Map<number, number>(), effects: 0, broken: '', trail: createTrail() }),
+  init: () => ({ seen: new Map<number, number>(), effects: 0, trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const latest = diskOf(node, RESULT_STORAGE)?.latest;
@@ -39,8 +37,7 @@ export const invariant = defineInvariant<Memo>({
       }
       mark(memo.trail, world, key);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ effects, broken }) => broken || `${counted(effects, 'run')} took effect, each once.`,
+  holds: ({ effects }) => `${counted(effects, 'run')} took effect, each once.`,
 });

@@ -1,9 +1,6 @@
 /** The storage in which runs take effect. Every other request is a read of the newest result. */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { onOff } from '../../../kernel/params';
-import { US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, histogram, onOff, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, Face, Received, Work } from '../../../kernel/index';
 import { admitRead, takeWrite } from '../../../patterns/lease/index';
 import { runName, type Job } from '../../../patterns/scheduling/index';
 import { SERVING } from '../../serving/step-words';
@@ -173,20 +170,15 @@ export const kind = defineNodeKind({
   params: storageParams,
   metrics: {
     ...stationMetrics,
-    effects: { type: 'counter', unit: 'runs', help: 'runs that took effect', better: 'neither' },
-    late: { type: 'counter', unit: 'runs', help: 'runs that were a minute late or more', better: 'less' },
-    doubles: { type: 'counter', unit: 'runs', help: 'further effects for one due time', better: 'less' },
-    repeats: { type: 'counter', unit: 'runs', help: 'repeated launches without effect', better: 'neither' },
-    fencedOff: { type: 'counter', unit: 'runs', help: 'launches refused as too old', better: 'neither' },
-    replaced: { type: 'counter', unit: 'runs', help: 'runs replaced by the next one', better: 'less' },
-    staleReads: {
-      type: 'counter',
-      unit: 'reads',
-      help: 'reads of a result that was 2 minutes old or more',
-      better: 'less',
-    },
-    ageMin: { type: 'gauge', unit: 'min', help: 'age of the result that a read gets', better: 'less' },
-    delayMin: { type: 'histogram', unit: 'min', help: 'time from due time to effect', better: 'less' },
+    effects: counter('runs', 'runs that took effect'),
+    late: counter('runs', 'runs that were a minute late or more', 'less'),
+    doubles: counter('runs', 'further effects for one due time', 'less'),
+    repeats: counter('runs', 'repeated launches without effect'),
+    fencedOff: counter('runs', 'launches refused as too old'),
+    replaced: counter('runs', 'runs replaced by the next one', 'less'),
+    staleReads: counter('reads', 'reads of a result that was 2 minutes old or more', 'less'),
+    ageMin: gauge('min', 'age of the result that a read gets', 'less'),
+    delayMin: histogram('min', 'time from due time to effect', 'less'),
   },
   expects: { received: { findRun: 'runName', lastRun: 'replaces', booking: 'key' } },
   boot: (ctx: StorageContext): ResultStorageState => ({

@@ -1,6 +1,5 @@
 /** What the line under the picture says while a scheduler, or a node that it needs, is gone. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Absence, Trouble } from '../../../kernel/tells';
+import { stateOf, type Absence, type Trouble } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { JOB_STORE, RESULT_STORAGE, SCHEDULER } from '../kinds';
 import type { SchedulerContext, SchedulerState } from './state';

@@ -2,10 +2,8 @@
  * One of several schedulers that compete for a lease. The leader reads the job store, and launches the jobs that are
  * due. A second of its clock is a minute of the schedule.
  */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Timer } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, isAnswered, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Face, Timer } from '../../../kernel/index';
 import { termsOf } from '../../leases/lease-params';
 import {
   awaitLocksFor,
@@ -133,24 +131,9 @@ export const kind = defineNodeKind({
   params: schedulerParams,
   metrics: {
     ...leaseMetrics,
-    launches: {
-      type: 'counter',
-      unit: 'launches',
-      help: 'launches that the queue confirmed',
-      better: 'neither',
-    },
-    launchesFailed: {
-      type: 'counter',
-      unit: 'launches',
-      help: 'launches that the queue did not confirm',
-      better: 'less',
-    },
-    halfLaunched: {
-      type: 'counter',
-      unit: 'runs',
-      help: 'runs that a new leader found between their two notes',
-      better: 'less',
-    },
+    launches: counter('launches', 'launches that the queue confirmed'),
+    launchesFailed: counter('launches', 'launches that the queue did not confirm', 'less'),
+    halfLaunched: counter('runs', 'runs that a new leader found between their two notes', 'less'),
   },
   expects: { answers: { jobs: 'notes', findRun: 'tookEffect', lastRun: 'isGoing' } },
   boot,

@@ -1,5 +1,5 @@
 /** The steps of a launch: note *about to*, give the run to the queue, note *launched*. */
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { US_PER_MS, US_PER_S } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
 import { dueTimes, nextStep, runName, type Job, type JobNotes } from '../../../patterns/scheduling/index';
 import type { Run } from '../messages';

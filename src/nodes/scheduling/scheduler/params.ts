@@ -1,4 +1,4 @@
-import { choice, onOff, real, ref } from '../../../kernel/params';
+import { choice, onOff, real, ref } from '../../../kernel/index';
 import { MOST_CAUGHT_UP } from '../../../patterns/scheduling/index';
 import { candidateParams } from '../../leases/lease-candidate/params';
 

@@ -1,4 +1,4 @@
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import type { Job, Step } from '../../../patterns/scheduling/index';
 import type { Leasing } from '../../leases/leasing';
 import type { Run, SchedulerMessages } from '../messages';

@@ -3,11 +3,17 @@
  * batch brings the versions of its writes. A conditional write takes effect only if the version that its writer has
  * read is still the newest. A crash loses waiting requests, but no written data.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { appendToLog, createLog, logItem, type AppendLog, type Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import {
+  appendToLog,
+  counter,
+  createLog,
+  defineNodeKind,
+  gauge,
+  histogram,
+  logItem,
+  US_PER_MS,
+} from '../../../kernel/index';
+import type { AppendLog, Asked, Context, Face, Plain, Received, Work } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { timeUs } from '../distribution-params';
 import { SERVING } from '../step-words';
@@ -207,33 +213,16 @@ export const kind = defineNodeKind({
   glyph: 'database',
   params: databaseParams,
   metrics: {
-    queueLength: { type: 'gauge', of: 'memory', unit: 'queries', help: 'queries that wait', better: 'less' },
-    busyWorkers: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'workers',
-      help: 'workers that process a query',
-      better: 'neither',
-    },
-    responseTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time that a query spends in this node',
-      better: 'less',
-    },
-    reads: { type: 'counter', unit: 'reads', help: 'reads served', better: 'less' },
-    writes: {
-      type: 'counter',
-      unit: 'writes',
-      help: 'writes that took effect; each write in a batch counts',
-      better: 'neither',
-    },
-    conflicts: {
-      type: 'counter',
-      unit: 'writes',
-      help: 'writes refused because the row had changed since their writer read it',
-      better: 'less',
-    },
+    queueLength: gauge('queries', 'queries that wait', 'less', 'memory'),
+    busyWorkers: gauge('workers', 'workers that process a query', 'neither', 'memory'),
+    responseTimeMs: histogram('ms', 'time that a query spends in this node', 'less'),
+    reads: counter('reads', 'reads served', 'less'),
+    writes: counter('writes', 'writes that took effect; each write in a batch counts'),
+    conflicts: counter(
+      'writes',
+      'writes refused because the row had changed since their writer read it',
+      'less',
+    ),
   },
   boot,
   restart,

@@ -1,5 +1,5 @@
 /** A database as a session store: a row is a login. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import type { Watched } from '../insides/contract';
 import { remark } from '../insides/notes';
 import { MOST_ITEMS, type Vessel } from '../insides/vessel';

@@ -1,7 +1,5 @@
 /** The inside of a database: the keys of the queries that it works on, and the values that it has. */
-import { diskOf } from '../../../kernel/kinds';
-import type { LostMessage, Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { diskOf, US_PER_MS, type LostMessage, type Message, type ParamsOf } from '../../../kernel/index';
 import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';
 import { defineInside, type KindInside, type Seen, type Watched } from '../insides/contract';
@@ -9,10 +7,9 @@ import type { Inside, Wire } from '../insides/instruments';
 import { NO_NUMBER } from '../insides/notes';
 import { seatsOf, type Seats } from '../insides/seats';
 import { firstKeys, keysAsked, keyWord, rowOf, valueWord, type Slot, type Slots } from '../insides/slots';
-import { logins } from './inside-logins';
 import { DATABASE } from '../kinds';
 import { grouped, lasting } from '../phrases';
-import type { ParamsOf } from '../../../kernel/params';
+import { logins } from './inside-logins';
 import type { DatabaseState } from './index';
 import type { databaseParams } from './params';
 

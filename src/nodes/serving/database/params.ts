@@ -1,4 +1,4 @@
-import { int, onOff, real } from '../../../kernel/params';
+import { int, onOff, real } from '../../../kernel/index';
 import { stationParams } from '../station-params';
 
 export const databaseParams = {

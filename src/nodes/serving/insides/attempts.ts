@@ -1,5 +1,5 @@
 /** The instrument *attempts*: the calls of a node over time, with all their tries. */
-import { isGood, type Message } from '../../../kernel/message';
+import { isGood, type Message } from '../../../kernel/index';
 import type { Watched } from './contract';
 
 export type Bar = {

@@ -2,9 +2,7 @@
  * How a kind shows its inside: in the file `inside.ts` of its folder, which is loaded when a card of the kind is opened.
  * These functions change nothing and draw no random number, so a moment looks the same however the run came there.
  */
-import type { KindName, SeenNode, SeenWorld } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import type { TraceEntry } from '../../../kernel/trace';
+import type { KindName, Message, SeenNode, SeenWorld, TraceEntry } from '../../../kernel/index';
 import type { Inside, Instrument, Piece, Wire } from './instruments';
 
 /** The words that a lab gives to the numbers of the engine. */

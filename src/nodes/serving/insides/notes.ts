@@ -1,5 +1,5 @@
 /** A few plain words in an opened card about what goes on there, and what an observer needs to know for them. */
-import type { SeenNode, SeenWorld } from '../../../kernel/kinds';
+import type { SeenNode, SeenWorld } from '../../../kernel/index';
 import type { Said, Stress } from './instruments';
 
 /** Its wordings go from the longest to the shortest. Without any, it keeps its place free. */

@@ -1,7 +1,5 @@
 /** The part of the recent trace that is about one node. */
-import type { SeenNode } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import type { TraceEntry } from '../../../kernel/trace';
+import type { Message, SeenNode, TraceEntry } from '../../../kernel/index';
 import type { Watched } from './contract';
 
 /** Its events, what it has sent and noted, and its changes; the oldest first. */

@@ -1,5 +1,5 @@
 /** Requests and answers as pieces. */
-import { isGood, type Message } from '../../../kernel/message';
+import { isGood, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { senderOf } from '../senders';
 import type { Watched } from './contract';

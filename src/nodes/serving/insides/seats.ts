@@ -1,5 +1,5 @@
 /** The instrument *seats*: workers, and the queue in front of them. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { waitingCount, type Job, type Station } from '../station';
 import type { Piece } from './instruments';
 import type { Remark } from './notes';

@@ -1,7 +1,5 @@
 /** The instrument *slots*: named things in their places, such as the keys of a cache. */
-import { diskOf, type SeenNode } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { diskOf, US_PER_S, type Message, type SeenNode } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { DATABASE, TRAFFIC_SOURCE } from '../kinds';
 import type { Watched } from './contract';

@@ -1,6 +1,5 @@
 /** Times in opened cards. */
-import type { SeenNode } from '../../../kernel/kinds';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type SeenNode } from '../../../kernel/index';
 import { lasting } from '../phrases';
 
 /** The true time at which the clock of a node shows a time, if it goes on as it does. */

@@ -1,5 +1,5 @@
 /** The tries that nodes have sent lately, and three forms of the instrument *attempts* that are made of them. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { endOf, type Bar } from './attempts';
 import type { Watched } from './contract';
 import type { Said } from './instruments';

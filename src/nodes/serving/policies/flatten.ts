@@ -1,16 +1,16 @@
 /**
  * Adds the parameters of a policy to those of the node that uses it: `breaker` on or off, `breakerOpenMs` and so on.
  */
-import type { PolicyUse } from '../../../kernel/contract';
-import {
-  conditionsOf,
-  type Bound,
-  type NumberSpec,
-  type ParamSpec,
-  type ParamSpecs,
-  type ParamValue,
-  type SwitchSpec,
-} from '../../../kernel/params';
+import { conditionsOf } from '../../../kernel/index';
+import type {
+  Bound,
+  NumberSpec,
+  ParamSpec,
+  ParamSpecs,
+  ParamValue,
+  PolicyUse,
+  SwitchSpec,
+} from '../../../kernel/index';
 
 /** The switch with the name of the prefix, and each parameter with the prefix in front of its name. */
 export type Flattened<Prefix extends string, P extends ParamSpecs> = {

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message } from '../../../kernel/index';
 import { counted } from '../phrases';
 import { bulkheadOf, callsOut } from './support/bulkhead';
 import { blames, blameTimes, createTrail, type Trail } from './support/trail';
@@ -7,17 +6,16 @@ import { blames, blameTimes, createTrail, type Trail } from './support/trail';
 interface Memo {
   /** The highest number of open calls of one bulkhead. */
   most: number;
-  broken: string;
   trail: Trail;
 }
 
 /** The guarantee of a bulkhead for the rest of the node. Open calls are counted with the kernel's own records. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'bulkhead-permits',
   title: 'No more calls than permits',
   explain: 'A bulkhead never has more calls in flight than permits.',
   on: ['send'],
-  init: () => ({ most: 0, broken: '', trail: createTrail() }),
+  init: () => ({ most: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const { role, link, callSlot, from, to } = entry.subject as Message;
     if (role !== 'request') return;
@@ -33,8 +31,6 @@ export const invariant = defineInvariant<Memo>({
       blameTimes(memo.trail, ...others.map(({ startedAtUs }) => startedAtUs));
     } else if (out > memo.most) memo.most = out;
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ most, broken }) =>
-    broken === '' ? `At most ${counted(most, 'call was', 'calls were')} out behind one bulkhead.` : broken,
+  holds: ({ most }) => `At most ${counted(most, 'call was', 'calls were')} out behind one bulkhead.`,
 });

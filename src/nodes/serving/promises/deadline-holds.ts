@@ -1,22 +1,14 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { definePromise, US_PER_MS, type Message } from '../../../kernel/index';
 import { counted } from '../phrases';
 import { blames, blameTimes, createTrail, type Trail } from './support/trail';
 
-interface Memo {
-  sent: number;
-  broken: string;
-  trail: Trail;
-}
-
 /** The guarantee of a deadline for a waiting caller: the call ends, however often it is repeated. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ sent: number; trail: Trail }>({
   id: 'deadline-holds',
   title: 'The deadline holds',
   explain: 'No attempt of a call gets more time than the call has left until its deadline.',
   on: ['send'],
-  init: () => ({ sent: 0, broken: '', trail: createTrail() }),
+  init: () => ({ sent: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     if (message.role !== 'request') return;
@@ -31,10 +23,7 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `Attempt ${message.attempt} of a call of ${message.from} may last ${overMs} ms beyond its deadline.`;
     blameTimes(memo.trail, call.startedAtUs);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ sent, broken }) =>
-    broken === ''
-      ? `${counted(sent, 'attempt was', 'attempts were')} sent, all within the deadline of their call.`
-      : broken,
+  holds: ({ sent }) =>
+    `${counted(sent, 'attempt was', 'attempts were')} sent, all within the deadline of their call.`,
 });

@@ -1,25 +1,18 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message } from '../../../kernel/index';
 import { counted } from '../phrases';
 import { callsOut, guardOf } from './support/breaker';
 import { blame, blames, createTrail, mark, type Trail } from './support/trail';
-
-interface Memo {
-  trials: number;
-  broken: string;
-  trail: Trail;
-}
 
 /**
  * The guarantee of a half-open breaker for a callee that may have just recovered. Open trial calls are counted with
  * the kernel's own records. If permits do not become free again, ended trial calls count too.
  */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ trials: number; trail: Trail }>({
   id: 'half-open-permits',
   title: 'Half-open allows few calls',
   explain: 'A half-open circuit breaker lets no more trial calls through than it has permits.',
   on: ['send'],
-  init: () => ({ trials: 0, broken: '', trail: createTrail() }),
+  init: () => ({ trials: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     const guard = guardOf(world, message);
@@ -33,8 +26,6 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `${message.from} sent ${message.to} trial call number ${used}, and has ${permits} permits.`;
     blame(memo.trail, world, message.link);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ trials, broken }) =>
-    broken === '' ? `${counted(trials, 'trial call')}, never more than there were permits.` : broken,
+  holds: ({ trials }) => `${counted(trials, 'trial call')}, never more than there were permits.`,
 });

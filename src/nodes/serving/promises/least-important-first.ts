@@ -1,7 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import { findCall } from '../../../kernel/world';
+import { definePromise, findCall, stateOf, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { SERVICE } from '../kinds';
 import { blames, blameTimes, createTrail, type Trail } from './support/trail';
@@ -13,18 +10,17 @@ interface Memo {
    */
   event: number;
   refused: number;
-  broken: string;
   trail: Trail;
 }
 
 /** The guarantee of load shedding by priority for important requests. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'least-important-first',
   title: 'The least important requests are refused first',
   explain:
     'A service that sheds load by priority refuses no new request while a less important one waits inside.',
   on: ['deliver', 'send'],
-  init: () => ({ event: 0, refused: 0, broken: '', trail: createTrail() }),
+  init: () => ({ event: 0, refused: 0, trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     if (entry.kind === 'deliver') {
@@ -46,10 +42,8 @@ export const invariant = defineInvariant<Memo>({
     memo.broken ||= `${node.id} refused a request of ${RANKS[refused]} priority while one of ${RANKS[rankOf(lesser.message)]} priority waited.`;
     blameTimes(memo.trail, lesser.message.sentAtUs);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ refused, broken }) =>
-    broken === '' ? `${refused} were refused at a door, nobody before the less important.` : broken,
+  holds: ({ refused }) => `${refused} were refused at a door, nobody before the less important.`,
 });
 
 const RANKS = ['low', 'normal', 'high'];

@@ -1,20 +1,14 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { Message } from '../../../kernel/message';
+import { definePromise, type Message } from '../../../kernel/index';
 import { counted } from '../phrases';
 import { guardOf } from './support/breaker';
 
-interface Memo {
-  sent: number;
-  broken: string;
-}
-
 /** The guarantee of an open breaker for the callee: no load at all. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ sent: number }>({
   id: 'open-sends-nothing',
   title: 'An open breaker sends nothing',
   explain: 'While a circuit breaker is open or forced open, no call leaves its node.',
   on: ['send'],
-  init: () => ({ sent: 0, broken: '' }),
+  init: () => ({ sent: 0 }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     const guard = guardOf(world, message);
@@ -24,7 +18,5 @@ export const invariant = defineInvariant<Memo>({
     if (mode !== 'open' && mode !== 'forcedOpen') return;
     memo.broken ||= `${message.from} called ${message.to} while its breaker was open.`;
   },
-  check: ({ broken }) => broken === '',
-  says: ({ sent, broken }) =>
-    broken === '' ? `${counted(sent, 'call was', 'calls were')} sent, none of them while open.` : broken,
+  holds: ({ sent }) => `${counted(sent, 'call was', 'calls were')} sent, none of them while open.`,
 });

@@ -1,23 +1,17 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf, type SeenNode } from '../../../kernel/kinds';
+import { changedNodes, definePromise, stateOf, type SeenNode } from '../../../kernel/index';
 import { SERVICE } from '../kinds';
 import { counted } from '../phrases';
 import type { ServiceState } from '../service/state';
 import { bulkheadOf, callsOut } from './support/bulkhead';
 
-interface Memo {
-  checks: number;
-  broken: string;
-}
-
 /** The condition for every pool: everything that was taken is in use, and everything else has been returned. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ checks: number }>({
   id: 'pools-conserved',
   title: 'Everything taken is returned',
   explain:
     'In every service, as many connections and permits are taken as calls are in flight, and as many threads as requests are served. Memory is held only for the requests inside.',
   on: ['deliver', 'work', 'timer', 'call', 'input'],
-  init: () => ({ checks: 0, broken: '' }),
+  init: () => ({ checks: 0 }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const service = stateOf(node, SERVICE);
@@ -25,10 +19,8 @@ export const invariant = defineInvariant<Memo>({
       memo.checks++;
       memo.broken ||= leakOf(node, service);
     }
-    return memo.broken === '';
   },
-  says: ({ checks, broken }) =>
-    broken === '' ? `Looked into the pools ${counted(checks, 'time')}: nothing was missing.` : broken,
+  holds: ({ checks }) => `Looked into the pools ${counted(checks, 'time')}: nothing was missing.`,
 });
 
 /** The missing resources in words, or empty. The resources in use are counted with the kernel's own records. */

@@ -1,6 +1,5 @@
 /** The actions of a user on a service, besides those on every node. */
-import type { NodeAction } from '../../../kernel/contract';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type NodeAction } from '../../../kernel/index';
 import { keepRegistered } from '../registering';
 import { canDoWithout, policyKey } from './dependencies';
 import type { serviceParams } from './params';

@@ -2,11 +2,8 @@
  * The calls of a service: the steps of a request, the connection, the policies, and the answer after a
  * failure.
  */
-import type { PolicyUse } from '../../../kernel/contract';
-import { isGood, type CallEnd, type Message, type Status } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Message, Plain, PolicyUse, Status } from '../../../kernel/index';
 import { freePermits, giveBack, joinLine, leaveLine, take } from '../../../patterns/bulkhead/index';
 import { noteAcknowledged, storeBehind } from '../acknowledged';
 import { callingUses } from '../calling';

@@ -1,5 +1,5 @@
 /** Parameters for the calls of a service. */
-import { int, onOff, real, ref } from '../../../kernel/params';
+import { int, onOff, real, ref } from '../../../kernel/index';
 import { callingParams, cancelsParam, WITHIN_DEADLINE } from '../calling';
 import { bulkheadParams } from '../policies/bulkhead/params';
 import { breakerParams } from '../policies/circuit-breaker/params';

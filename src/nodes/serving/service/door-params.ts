@@ -1,5 +1,5 @@
 /** Parameters for the admission of requests when a service does not have room for all. */
-import { choice, int, onOff, real } from '../../../kernel/params';
+import { choice, int, onOff, real } from '../../../kernel/index';
 
 const shedding = { param: 'sheds', is: [true] };
 const adapting = { param: 'adaptive', is: [true] };

@@ -1,5 +1,5 @@
 /** The admission of a service: it decides which requests are accepted, wait or are refused. */
-import type { Message, Timer } from '../../../kernel/message';
+import type { Message, Timer } from '../../../kernel/index';
 import { letsIn } from '../../../patterns/concurrency-limit/index';
 import { displacedBy } from '../../../patterns/load-shedding/index';
 import { timeUs } from '../distribution-params';

@@ -1,6 +1,5 @@
 /** The way of one request through its plan: what each step asks, and what its answer means. */
-import type { CallEnd, Good, Message } from '../../../kernel/message';
-import { copyPlain, type Plain } from '../../../kernel/plain';
+import { copyPlain, type CallEnd, type Good, type Message, type Plain } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { AsideMessages, FeedMessages, RequestBody, Row } from '../messages';
 import { verdictOf } from './orders';

@@ -1,7 +1,5 @@
 /** The display of a service: its workers and queue, and its limited pools as single places. */
-import type { Face, Tone } from '../../../kernel/contract';
-import type { SeenNode } from '../../../kernel/kinds';
-import type { PolicyState } from '../../../kernel/world';
+import type { Face, PolicyState, SeenNode, Tone } from '../../../kernel/index';
 import type { Pool } from '../../../patterns/bulkhead/index';
 import { lookupChip } from '../looking-up';
 import type { BulkheadState } from '../policies/bulkhead/index';

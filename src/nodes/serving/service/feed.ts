@@ -1,8 +1,6 @@
 /** A service as a worker: it asks queues for messages, and subscribes to topics. */
-import { isGood, type CallEnd, type Message } from '../../../kernel/message';
-import { namesIn } from '../../../kernel/params';
-import type { EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, namesIn, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, EventHandle, Message } from '../../../kernel/index';
 import { keepSubscribed, SUBSCRIBER_EVERY_MS, TOPIC } from '../subscribing';
 import { insideCount, type ServiceContext, type ServiceState } from './state';
 

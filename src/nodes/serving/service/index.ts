@@ -3,11 +3,8 @@
  * it may call other nodes, use stores and send events. Each of these has its own timeout, circuit breaker, bulkhead and
  * retries, and a fallback if it is optional. Workers, connections and memory are limited.
  */
-import { defineNodeKind, type Unaffected } from '../../../kernel/contract';
-import { isGood, type CallEnd, type Message, type Timer, type Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import type { Probe } from '../../../kernel/probe';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isGood, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Message, Plain, Probe, Timer, Unaffected, Work } from '../../../kernel/index';
 import { leaveLine } from '../../../patterns/bulkhead/index';
 import { changeLimits, createLimit } from '../../../patterns/concurrency-limit/index';
 import { callingPolicies } from '../calling';

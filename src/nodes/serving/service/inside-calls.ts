@@ -1,5 +1,5 @@
 /** The parts of a service's inside that are about its calls: the window of its breaker, and the tries of each hop. */
-import { policyName, policyStateOf } from '../../../kernel/kinds';
+import { policyName, policyStateOf } from '../../../kernel/index';
 import { viewBreaker, type Breaker, type BreakerMode } from '../../../patterns/circuit-breaker/index';
 import type { Seen } from '../insides/contract';
 import type { Piece, Said } from '../insides/instruments';

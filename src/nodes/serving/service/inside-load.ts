@@ -1,6 +1,5 @@
 /** What the load of a service means for its callers and callees, in a few words. */
-import { stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { stateOf, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { Seen, Watched } from '../insides/contract';
 import type { Wire } from '../insides/instruments';

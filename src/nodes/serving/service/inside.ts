@@ -1,7 +1,5 @@
 /** The inside of a service: its workers, what they wait for, its queue, and what guards its calls. */
-import { policyStateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { policyStateOf, US_PER_MS, type Message } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import { defineInside, type Seen, type Watched } from '../insides/contract';
 import type { Inside, Piece, Said } from '../insides/instruments';

@@ -1,7 +1,5 @@
 /** A service that takes part in orders: it may decline one, leave out needless calls, and report how one has ended. */
-import { mix32 } from '../../../kernel/hash';
-import type { Message } from '../../../kernel/message';
-import { real, ref } from '../../../kernel/params';
+import { mix32, real, ref, type Message } from '../../../kernel/index';
 import type { Verdict } from '../messages';
 import { clientFields } from '../client-fields';
 import type { Errand } from './errand';

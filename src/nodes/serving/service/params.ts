@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { lookupParams } from '../looking-up';
 import { registeringParams } from '../registering';
 import { stationParams } from '../station-params';

@@ -1,7 +1,5 @@
 /** The calls that a read and a write need, in their order. They follow from the references of a service. */
-import type { DataWay } from '../../../kernel/observer';
-import { namesIn } from '../../../kernel/params';
-import type { Shared } from '../../../kernel/plain';
+import { namesIn, type DataWay, type Shared } from '../../../kernel/index';
 import type { ServiceContext } from './state';
 
 /**

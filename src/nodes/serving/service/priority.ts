@@ -1,5 +1,5 @@
 /** The priority of requests, which their senders set. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { PRIORITIES } from '../../../patterns/load-shedding/index';
 import { clientFields } from '../client-fields';
 import type { Station } from '../station';

@@ -1,7 +1,5 @@
 /** The workers of a service: the choice of the next request, its service time, and its end. */
-import { isGood, type Status } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { isGood, US_PER_MS, type Plain, type Status } from '../../../kernel/index';
 import { learn } from '../../../patterns/concurrency-limit/index';
 import { nextServed } from '../../../patterns/load-shedding/index';
 import { isTooLate } from '../../../patterns/retrying/index';

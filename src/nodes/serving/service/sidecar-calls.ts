@@ -1,6 +1,5 @@
 /** The requests that pass a sidecar: into its service, and out of it. */
-import type { Message } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
+import type { Message, Plain } from '../../../kernel/index';
 import { shakesHands, type Certificate } from '../../../patterns/certificates/index';
 import { countServed } from '../../../patterns/rollout/tally';
 import { clientFields } from '../client-fields';

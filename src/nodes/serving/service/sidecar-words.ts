@@ -1,8 +1,5 @@
 /** What the card, the inspector and the line under the picture say of a sidecar. */
-import type { Face } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
-import type { Harm } from '../../../kernel/tells';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Face, type Harm, type Plain } from '../../../kernel/index';
 import { canServe, type Sidecar } from './sidecar';
 
 /** Why requests fail here: a chip, and a sentence. */

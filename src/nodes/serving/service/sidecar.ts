@@ -1,7 +1,5 @@
 /** The sidecar of a service and its control plane: it reports, and takes routes, a rule file and a certificate. */
-import type { Message, Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { US_PER_MS, US_PER_S, type Message, type Plain, type Timer } from '../../../kernel/index';
 import { renewalInUs, timeLeftUs, type Certificate } from '../../../patterns/certificates/index';
 import { createTally, type Tally } from '../../../patterns/rollout/tally';
 import type { MeshConfig, Routes, RuleFile } from '../messages';

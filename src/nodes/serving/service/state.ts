@@ -1,8 +1,6 @@
 /** The state of a service, and the resources that a request uses while it is inside. */
-import type { Context } from '../../../kernel/contract';
-import type { Between, Messages } from '../../../kernel/exchange';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Between, Context, EventHandle, Messages } from '../../../kernel/index';
 import { createPool, type Pool } from '../../../patterns/bulkhead/index';
 import { createLimit, type Limit, type LimitSettings } from '../../../patterns/concurrency-limit/index';
 import type { Lookup } from '../looking-up';

@@ -1,8 +1,6 @@
 /** The instrumentation of a service: it counts its requests, passes the trace context on, and exports spans. */
-import { isGood, type CallEnd, type Message, type Status } from '../../../kernel/message';
-import { onOff, real, ref } from '../../../kernel/params';
-import { copyPlain, type Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { copyPlain, isGood, onOff, real, ref, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Message, Plain, Status } from '../../../kernel/index';
 import { countRequest, createCounts, type Counts } from '../../../patterns/telemetry/buckets';
 import {
   formatTraceparent,

@@ -2,14 +2,19 @@
  * Clients: the beginning and end of logical requests. In the open loop, arrivals do not depend on answers. In the
  * closed loop, a fixed number of users wait, think and send again.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import { zipfTable } from '../../../kernel/distributions';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import type { Operation } from '../../../kernel/observer';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
-import { nextArrivalUs, type Shape } from '../../../kernel/workload';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  histogram,
+  isAnswered,
+  nextArrivalUs,
+  NO_EVENT,
+  US_PER_MS,
+  US_PER_S,
+  zipfTable,
+} from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Face, Operation, Shape, Timer } from '../../../kernel/index';
 import { tokensIn } from '../../../patterns/retrying/index';
 import { noteAcknowledged, storeBehind, versionsOf } from '../acknowledged';
 import { callingPolicies, callingUses } from '../calling';
@@ -264,47 +269,19 @@ export const kind = defineNodeKind({
   data: READS_AND_WRITES,
   params: sourceParams,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for an answer',
-      better: 'less',
-    },
-    retries: {
-      type: 'counter',
-      unit: 'attempts',
-      help: 'repeated attempts, counted when their request ends',
-      better: 'less',
-    },
-    retryTokens: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'tokens',
-      help: 'retries available in the retry budget',
-      better: 'neither',
-    },
+    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
+    retries: counter('attempts', 'repeated attempts, counted when their request ends', 'less'),
+    retryTokens: gauge('tokens', 'retries available in the retry budget', 'neither', 'memory'),
   },
   runMetrics: {
-    reads: { type: 'counter', unit: 'reads', help: 'reads answered with data', better: 'neither' },
-    staleReads: {
-      type: 'counter',
-      unit: 'reads',
-      help: 'reads that returned data older than a write acknowledged before the read started',
-      better: 'less',
-    },
-    staleForMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'how long the data of a stale read had been out of date',
-      better: 'less',
-    },
-    writesAcknowledged: {
-      type: 'counter',
-      unit: 'writes',
-      help: 'writes acknowledged to a client',
-      better: 'more',
-    },
+    reads: counter('reads', 'reads answered with data'),
+    staleReads: counter(
+      'reads',
+      'reads that returned data older than a write acknowledged before the read started',
+      'less',
+    ),
+    staleForMs: histogram('ms', 'how long the data of a stale read had been out of date', 'less'),
+    writesAcknowledged: counter('writes', 'writes acknowledged to a client', 'more'),
   },
   boot,
   onMessage: () => undefined,

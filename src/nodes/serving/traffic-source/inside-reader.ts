@@ -1,5 +1,5 @@
 /** The phone of one reader. It follows a read that was harmed, if there is one. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { versionsAt } from '../acknowledged';
 import { clientFields } from '../client-fields';
 import type { Watched } from '../insides/contract';

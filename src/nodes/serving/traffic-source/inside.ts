@@ -1,7 +1,5 @@
 /** The inside of clients: their requests with all tries, and the retry budget. */
-import { policyName, policyStateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { policyName, policyStateOf, US_PER_MS, US_PER_S, type Message } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { attemptsOf, type AttemptRow, type Attempts } from '../insides/attempts';
 import { defineInside, type Seen, type Watched } from '../insides/contract';

@@ -1,5 +1,5 @@
 /** The keys of a source's requests, and its knowledge about future ones. */
-import { zipfTable } from '../../../kernel/distributions';
+import { zipfTable } from '../../../kernel/index';
 import { createKeyReader, nextKey, type KeyReader } from '../../../patterns/key-order/index';
 import type { SourceContext } from './index';
 

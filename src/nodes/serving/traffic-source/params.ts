@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { callingParams, cancelsParam, WITHIN_DEADLINE } from '../calling';
 import { shapeParam } from '../distribution-params';
 

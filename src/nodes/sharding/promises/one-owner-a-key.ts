@@ -1,8 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
+import { defineInvariant, type SeenWorld } from '../../../kernel/index';
 import { positionsOf, standingAt } from '../../../patterns/sharding/index';
-import { plannerIn, hasOwnershipChanged, shardsIn, type ShardOnDisk } from './support/shards';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { plannerIn, hasOwnershipChanged, shardsIn, type ShardOnDisk } from './support/shards';
 
 interface Memo {
   seen: number[];

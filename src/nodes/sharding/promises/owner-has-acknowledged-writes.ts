@@ -1,9 +1,8 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
+import { defineInvariant, type SeenWorld } from '../../../kernel/index';
 import { ownerOf, versionOf } from '../../../patterns/sharding/index';
 import { counted } from '../../serving/phrases';
-import { acknowledgedBy, plannerIn, hasOwnershipChanged, storeOf } from './support/shards';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { acknowledgedBy, plannerIn, hasOwnershipChanged, storeOf } from './support/shards';
 
 interface Memo {
   acknowledged: number;

@@ -1,6 +1,6 @@
 /** The face of a planner: the map, and the progress of a move. */
-import type { Face, MachineView, MetricSpec, Picture, Tone } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import { counter, gauge, histogram } from '../../../kernel/index';
+import type { Face, MachineView, Picture, Plain, Tone } from '../../../kernel/index';
 import { moveChart, sayPart, shardsOfKeys, type Move, type MoveMode } from '../../../patterns/sharding/index';
 import type { ShardMap, ShardMapPicture } from '../shown';
 import type { PlannerState } from './state';
@@ -18,10 +18,6 @@ const TITLES: Readonly<Record<string, string>> = Object.fromEntries(
   moveChart.modes.map(({ id, title }) => [id, title.toLowerCase()]),
 );
 
-function counter(unit: string, help: string, better: MetricSpec['better'] = 'neither'): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
-
 export const plannerMetrics = {
   moves: counter('moves', 'completed moves of keys from one shard to another'),
   rowsMoved: counter('rows', 'rows copied to another shard, including later changes', 'less'),
@@ -31,26 +27,10 @@ export const plannerMetrics = {
     'switches that took too long, so that the old owner kept serving the keys',
     'less',
   ),
-  behind: {
-    type: 'gauge',
-    of: 'knowledge',
-    unit: 'changes',
-    help: 'changes that the new owner does not have yet',
-    better: 'less',
-  },
-  closedMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time during which no shard served the keys of a move',
-    better: 'less',
-  },
-  moveMs: {
-    type: 'histogram',
-    unit: 'ms',
-    help: 'time from the start of a move to its end',
-    better: 'less',
-  },
-} as const satisfies Readonly<Record<string, MetricSpec>>;
+  behind: gauge('changes', 'changes that the new owner does not have yet', 'less', 'knowledge'),
+  closedMs: histogram('ms', 'time during which no shard served the keys of a move', 'less'),
+  moveMs: histogram('ms', 'time from the start of a move to its end', 'less'),
+};
 
 /** The part of the rows that has gone over. */
 function progressOf({ total, copied, mode }: Move): number {

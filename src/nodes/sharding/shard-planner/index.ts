@@ -2,11 +2,8 @@
  * A planner of shards keeps the map of keys and their owners. It moves keys from one shard to another while both serve.
  * It stores each decision on its disk before it tells a shard, and repeats each request until a shard answers.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { defineNodeKind, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Plain, Received, Timer } from '../../../kernel/index';
 import { keepsOrder, type MoveAsk } from '../../../patterns/sharding/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { SHARD_PLANNER } from '../kinds';

@@ -1,7 +1,5 @@
 /** The current move: one request follows the other until the keys have a new owner. */
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, isGood, US_PER_MS, type Ended } from '../../../kernel/index';
 import {
   askOf,
   createMove,

@@ -1,6 +1,5 @@
 /** The next move of keys. */
-import type { NodeId } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type NodeId } from '../../../kernel/index';
 import {
   firstMap,
   keepsOrder,

@@ -1,9 +1,6 @@
 /** The state of a planner of shards: the map and the move under way on its disk, and how busy shards are. */
-import type { Context, ModeChange } from '../../../kernel/contract';
-import type { NodeId } from '../../../kernel/message';
+import { US_PER_MS, type Context, type ModeChange, type NodeId, type NoteFacts } from '../../../kernel/index';
 import { firstMap, type Move, type MoveRules, type ShardMap } from '../../../patterns/sharding/index';
-import { US_PER_MS } from '../../../kernel/time';
-import type { NoteFacts } from '../../../kernel/trace';
 import type { ShardMessages } from '../messages';
 import type { plannerParams } from './params';
 

@@ -2,10 +2,8 @@
  * A router in front of shards. Its map says which shard owns which keys, and the router sends each request to the
  * owners of its keys. A shard that refuses a request sends the newer map.
  */
-import { defineNodeKind, type Face, type MetricSpec } from '../../../kernel/contract';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Face, Plain, Timer } from '../../../kernel/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { RouterEnd } from '../messages';
 import { shardRouterParams } from './params';
@@ -78,10 +76,6 @@ function inspect({ map, jobs, waiting, note }: RouterState): Plain {
   return { epoch: map?.version ?? 0, underWay: jobs.size, waitingForAMap: waiting.length, lastProblem: note };
 }
 
-function counter(unit: string, help: string, better: MetricSpec['better']): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
-
 export const kind = defineNodeKind({
   kind: 'shard-router',
   title: 'Shard router',
@@ -89,23 +83,12 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: shardRouterParams,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for a shard',
-      better: 'less',
-    },
+    inFlight: gauge('requests', 'requests that wait for a shard', 'less', 'memory'),
     redirected: counter('requests', 'requests sent again because a shard no longer had the keys', 'less'),
     unknownKeys: counter('requests', 'requests for keys that no shard has', 'less'),
     crossShardWrites: counter('requests', 'writes to keys on more than one shard', 'less'),
     halfWrites: counter('requests', 'writes that only some of their shards completed', 'less'),
-    shardsAScan: {
-      type: 'histogram',
-      unit: 'shards',
-      help: 'number of shards asked for one range of keys',
-      better: 'less',
-    },
+    shardsAScan: histogram('shards', 'number of shards asked for one range of keys', 'less'),
   },
   boot,
   expects: {

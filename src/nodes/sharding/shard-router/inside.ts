@@ -1,5 +1,5 @@
 /** The inside of a router: how it has found the shard of one key. */
-import { kindName } from '../../../kernel/kinds';
+import { kindName } from '../../../kernel/index';
 import { keepsOrder } from '../../../patterns/sharding/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';

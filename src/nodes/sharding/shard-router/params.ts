@@ -1,4 +1,4 @@
-import { int, ref } from '../../../kernel/params';
+import { int, ref } from '../../../kernel/index';
 
 export const shardRouterParams = {
   shards: ref({ title: 'Shards', help: 'The group of shards that store the keys.', restarts: true }),

@@ -2,9 +2,7 @@
  * Requests are served in rounds. A round sends the open keys of a request to the shards that own them by the map. When
  * a shard refuses its keys, another round follows with a newer map.
  */
-import type { Ended, Question } from '../../../kernel/exchange';
-import { isAnswered, type Status } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { isAnswered, US_PER_MS, type Ended, type Question, type Status } from '../../../kernel/index';
 import { ownerOf, ownersBetween, type ShardMap } from '../../../patterns/sharding/index';
 import { counted } from '../../serving/phrases';
 import type {

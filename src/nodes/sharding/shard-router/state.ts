@@ -1,5 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Status } from '../../../kernel/message';
+import type { Context, Status } from '../../../kernel/index';
 import type { ShardMap } from '../../../patterns/sharding/index';
 import type { ClientRequest, RouterMessages } from '../messages';
 import type { shardRouterParams } from './params';

@@ -1,6 +1,5 @@
 /** The face of a shard. */
-import type { Face, Picture } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import type { Face, Picture, Plain } from '../../../kernel/index';
 import type { ShardStore } from '../../../patterns/sharding/index';
 import { busyMeter, queueSlots, waitingCount } from '../../serving/station';
 import type { ShardMap } from '../shown';

@@ -1,5 +1,5 @@
 /** A shard moves keys for its planner, and tells the planner its load. */
-import type { Received } from '../../../kernel/exchange';
+import type { Received } from '../../../kernel/index';
 import { keepsOrder, obey, positionOf } from '../../../patterns/sharding/index';
 import type { MoveRequest, ShardLoad, ShardMessages } from '../messages';
 import { releaseHeld } from './serve';

@@ -2,10 +2,8 @@
  * A shard stores rows behind workers and a queue. It serves the keys that it owns by its newest map, also while they
  * move to another shard. It refuses requests for other keys, and sends its map with the refusal.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Message, Work } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
+import type { Message, Received, Work } from '../../../kernel/index';
 import { createStore, keepsOrder, type ShardStore } from '../../../patterns/sharding/index';
 import { timeUs } from '../../serving/distribution-params';
 import { STORING } from '../../serving/step-words';
@@ -100,20 +98,9 @@ export const kind = defineNodeKind({
   params: shardParams,
   metrics: {
     ...stationMetrics,
-    writes: { type: 'counter', unit: 'rows', help: 'rows written for clients', better: 'neither' },
-    refused: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests for keys that this shard does not have',
-      better: 'less',
-    },
-    held: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for a switch',
-      better: 'less',
-    },
+    writes: counter('rows', 'rows written for clients'),
+    refused: counter('requests', 'requests for keys that this shard does not have', 'less'),
+    held: gauge('requests', 'requests that wait for a switch', 'less', 'memory'),
   },
   boot: (ctx) => createState(ctx, createStore()),
   restart: (ctx, durable) => createState(ctx, durable as ShardStore),

@@ -1,5 +1,5 @@
 /** The inside of a shard: those of the last requests that came to it. All shards share their columns. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import { keepsOrder } from '../../../patterns/sharding/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Inside } from '../../serving/insides/instruments';

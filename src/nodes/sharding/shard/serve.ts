@@ -1,6 +1,5 @@
 /** Requests for keys: served when they are its own, held or refused when they are not. */
-import type { Asked } from '../../../kernel/exchange';
-import type { Message } from '../../../kernel/message';
+import type { Asked, Message } from '../../../kernel/index';
 import {
   rangeAt,
   positionOf,

@@ -1,5 +1,5 @@
 /** The state of a shard: its store on the disk, a station that serves, and requests that wait for a switch. */
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import { ownRows, sayPart, type ShardStore } from '../../../patterns/sharding/index';
 import { createStation, type Station } from '../../serving/station';
 import type { KeyRequest, ShardMessages } from '../messages';

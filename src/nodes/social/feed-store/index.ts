@@ -1,9 +1,6 @@
 /** One copy of all feeds. For a read it looks up the ids, and has the post store turn them into posts. */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Asked, Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, type Work } from '../../../kernel/message';
-import { int, ref } from '../../../kernel/params';
-import { US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, int, isAnswered, ref, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, Ended, Received, Work } from '../../../kernel/index';
 import { append, feedOf, type Feeds } from '../../../patterns/feed/feeds';
 import { SERVING } from '../../serving/step-words';
 import { policy as timeout } from '../../serving/policies/timeout/index';
@@ -109,15 +106,10 @@ export const kind = defineNodeKind({
   params,
   metrics: {
     ...stationMetrics,
-    looks: { type: 'counter', unit: 'reads', help: 'feeds looked up', better: 'neither' },
+    looks: counter('reads', 'feeds looked up'),
   },
   runMetrics: {
-    oldLooks: {
-      type: 'counter',
-      unit: 'reads',
-      help: 'reads while a writer was a second or more behind',
-      better: 'less',
-    },
+    oldLooks: counter('reads', 'reads while a writer was a second or more behind', 'less'),
   },
   boot: (ctx: Ctx) => start(ctx, new Map()),
   restart: (ctx, durable) => start(ctx, durable as Feeds),

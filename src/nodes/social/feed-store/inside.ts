@@ -1,5 +1,5 @@
 /** The inside of a feed store: the feeds of the celebrity's followers, and how far her newest photo has come. */
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf } from '../../../kernel/index';
 import { heldUp } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import { defineInside, type Seen } from '../../serving/insides/contract';

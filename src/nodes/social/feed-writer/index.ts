@@ -3,11 +3,8 @@
  * rate and in their order. It makes the next batch while the last one is on its way to the copies of the feeds. Each
  * copy must confirm each batch.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, isGood, type CallEnd, type Timer } from '../../../kernel/message';
-import { real, ref } from '../../../kernel/params';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { defineNodeKind, isAnswered, isGood, real, ref, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { CallEnd, Context, Ended, Face, Timer } from '../../../kernel/index';
 import {
   confirm,
   heldUp,
@@ -22,13 +19,13 @@ import { CELEBRITY } from '../../../patterns/feed/follows';
 import { HOT_FEED } from '../../../patterns/feed/hot-feed';
 import { policy as timeout } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
+import { grouped } from '../../serving/phrases';
 import { FEED_WRITER } from '../kinds';
 import { secondsBehind } from '../lateness';
 import { MESSAGE_NAMES } from '../message-names';
 import type { SocialMessages } from '../messages';
 import { PATIENT, usePatience } from '../patience';
 import { withoutWriter } from '../tells';
-import { grouped } from '../../serving/phrases';
 import { feedWriterMetrics, feedWriterRunMetrics } from './metrics';
 
 const params = {

@@ -1,5 +1,5 @@
 /** The inside of a feed writer: the post that it writes, and those that wait behind it. */
-import type { Message } from '../../../kernel/message';
+import type { Message } from '../../../kernel/index';
 import { heldUp, type Spread, type Waiting } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import { defineInside, type Seen } from '../../serving/insides/contract';

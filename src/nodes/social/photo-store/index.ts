@@ -1,8 +1,5 @@
 /** An object store for photos. It refuses a size of a photo whose original has not arrived yet. */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { real } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, real, US_PER_MS, type Context, type Received } from '../../../kernel/index';
 import { PHOTO_STORE } from '../kinds';
 import type { SocialMessages } from '../messages';
 import { withSize } from '../sizes';
@@ -45,13 +42,8 @@ export const kind = defineNodeKind({
   glyph: 'database',
   params,
   metrics: {
-    stored: { type: 'counter', unit: 'photos', help: 'originals stored', better: 'more' },
-    tooEarly: {
-      type: 'counter',
-      unit: 'jobs',
-      help: 'resize jobs that failed because the original was not there',
-      better: 'less',
-    },
+    stored: counter('photos', 'originals stored', 'more'),
+    tooEarly: counter('jobs', 'resize jobs that failed because the original was not there', 'less'),
   },
   boot: (): PhotoStoreState => ({ durable: new Map() }),
   restart: (_ctx: Ctx, durable) => ({ durable: durable as PhotoStoreState['durable'] }),

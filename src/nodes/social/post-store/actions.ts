@@ -1,5 +1,5 @@
 /** What a user can do with a photo of the celebrity. */
-import type { NodeAction } from '../../../kernel/contract';
+import type { NodeAction } from '../../../kernel/index';
 import { audienceOf, CELEBRITY, FRIEND } from '../../../patterns/feed/follows';
 import type { SocialMessages } from '../messages';
 import { addSpread } from './outbox';

@@ -1,7 +1,5 @@
 /** The posts of a photo feed. The store takes them from authors, publishes them, and decides what a reader sees. */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
+import { defineNodeKind, type Received, type Work } from '../../../kernel/index';
 import { SERVING } from '../../serving/step-words';
 import { policy as timeout } from '../../serving/policies/timeout/index';
 import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';

@@ -1,9 +1,5 @@
-import type { MetricSpec } from '../../../kernel/contract';
+import { counter, gauge, type MetricSpec } from '../../../kernel/index';
 import { stationMetrics } from '../../serving/station';
-
-function counter(unit: string, help: string, better: MetricSpec['better'] = 'neither'): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
 
 const cost = (way: string): MetricSpec =>
   counter('writes', `feed writes and authors asked ${way}, without posts of the celebrity`, 'less');
@@ -13,12 +9,7 @@ export const postStoreMetrics = {
   posted: counter('posts', 'posts taken'),
   ready: counter('posts', 'posts published', 'more'),
   authorsAsked: counter('authors', 'authors asked for their newest posts', 'less'),
-  behindSec: {
-    type: 'gauge',
-    unit: 's',
-    help: 'age of the oldest post that is not in all its feeds yet',
-    better: 'less',
-  },
+  behindSec: gauge('s', 'age of the oldest post that is not in all its feeds yet', 'less'),
   hotGaps: counter('posts', 'posts that were left out of the hot feed', 'less'),
   pushCost: cost('by push'),
   pullCost: cost('by pull'),
@@ -28,12 +19,7 @@ export const postStoreMetrics = {
 
 /** Of the run, because the line about an action knows metrics by their full names only. */
 export const postStoreRunMetrics = {
-  latePosts: {
-    type: 'gauge',
-    unit: 'posts',
-    help: 'posts that are not in all their feeds a second after their publication',
-    better: 'less',
-  },
+  latePosts: gauge('posts', 'posts that are not in all their feeds a second after their publication', 'less'),
   answersHeld: counter('reads', 'reads in which an answer was held back, because its post was missing'),
   answersEarly: counter('reads', 'reads that showed an answer without its post', 'less'),
   celebrityPosted: counter('posts', 'posts of the celebrity'),

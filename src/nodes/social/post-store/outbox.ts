@@ -1,6 +1,5 @@
 /** The published posts that are not in all their feeds yet. A post stays here until its writer reports it as finished. */
-import type { Asked } from '../../../kernel/exchange';
-import type { Sampling } from '../../../kernel/gauges';
+import type { Asked, Sampling } from '../../../kernel/index';
 import { writerOf } from '../../../patterns/feed/backlog';
 import type { Audience } from '../../../patterns/feed/follows';
 import { secondsBehind } from '../lateness';

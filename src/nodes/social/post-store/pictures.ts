@@ -1,11 +1,10 @@
 /** What the post store shows: the cost of the four ways, and which follows are pushed. */
-import type { Picture } from '../../../kernel/contract';
-import { pow } from '../../../kernel/maths';
+import { pow, type Picture } from '../../../kernel/index';
 import { audienceOf, CELEBRITY, followedBy } from '../../../patterns/feed/follows';
 import { asksFor, WAYS, writesFor, type Way } from '../../../patterns/feed/ways';
 import type { Matrix, MatrixCell } from '../../serving/shown';
-import type { FollowPlane } from '../shown';
 import { grouped } from '../../serving/phrases';
+import type { FollowPlane } from '../shown';
 import { rulesOf, type PostContext, type PostStoreState } from './state';
 
 export const WAY_WORDS: Readonly<Record<Way, { title: string; help: string }>> = {

@@ -1,5 +1,5 @@
 /** The way of a post: the upload and four resize jobs start at once, and the last size publishes it. */
-import { isGood, type CallEnd } from '../../../kernel/message';
+import { isGood, type CallEnd } from '../../../kernel/index';
 import { audienceOf, CELEBRITY } from '../../../patterns/feed/follows';
 import { HOT_FEED, isFollowed, writeChance } from '../../../patterns/feed/hot-feed';
 import { WAYS, writesFor } from '../../../patterns/feed/ways';

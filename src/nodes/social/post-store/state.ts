@@ -1,5 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
+import type { Asked, Context } from '../../../kernel/index';
 import type { Spread } from '../../../patterns/feed/backlog';
 import type { Audience } from '../../../patterns/feed/follows';
 import { reachOf, type Rules, type Way } from '../../../patterns/feed/ways';

@@ -1,16 +1,13 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import { diskOf } from '../../../kernel/kinds';
+import { definePromise, diskOf, type Sent } from '../../../kernel/index';
 import { POST_STORE } from '../kinds';
 import type { SocialMessages } from '../messages';
 import { PAGE, postOf } from '../post-store/state';
 
-export const invariant = defineInvariant<{ broken: string }>({
+export const invariant = definePromise({
   id: 'answer-after-post',
   title: 'No answer is shown before its post',
   explain: 'A reader who is given an answer is also given the post that it answers.',
   on: ['send'],
-  init: () => ({ broken: '' }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Sent<SocialMessages>;
     if (message.role !== 'reply' || message.type !== 'fetch') return;
@@ -25,6 +22,5 @@ export const invariant = defineInvariant<{ broken: string }>({
         memo.broken ||= `A reader was given the answer to photo ${answers}, but not the photo.`;
     }
   },
-  check: ({ broken }) => broken === '',
-  says: ({ broken }) => broken || 'No reader was given an answer without its post.',
+  holds: () => 'No reader was given an answer without its post.',
 });

@@ -1,17 +1,15 @@
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import { diskOf } from '../../../kernel/kinds';
+import { definePromise, diskOf, type Sent } from '../../../kernel/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { POST_STORE } from '../kinds';
 import type { SocialMessages } from '../messages';
 import { postOf } from '../post-store/state';
 
-export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
+export const invariant = definePromise<{ trail: Trail }>({
   id: 'deleted-not-shown',
   title: 'A deleted photo is not shown',
   explain: 'After a photo is deleted, the post store gives it to no reader, though its id is still in feeds.',
   on: ['send'],
-  init: () => ({ broken: '', trail: createTrail() }),
+  init: () => ({ trail: createTrail() }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Sent<SocialMessages>;
     if (message.role !== 'reply' || message.type !== 'fetch') return;
@@ -24,7 +22,6 @@ export const invariant = defineInvariant<{ broken: string; trail: Trail }>({
       blameTimes(memo.trail, deletedAtUs);
     }
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ broken }) => broken || 'No reader was given a deleted photo.',
+  holds: () => 'No reader was given a deleted photo.',
 });

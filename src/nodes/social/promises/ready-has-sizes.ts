@@ -1,14 +1,13 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf } from '../../../kernel/kinds';
+import { changedNodes, definePromise, diskOf } from '../../../kernel/index';
 import { PHOTO_STORE, POST_STORE } from '../kinds';
 import { countSizes, SIZES } from '../sizes';
 
-export const invariant = defineInvariant<{ checked: Map<string, number>; broken: string }>({
+export const invariant = definePromise<{ checked: Map<string, number> }>({
   id: 'ready-has-sizes',
   title: 'A ready photo has four sizes',
   explain: 'A photo is published only when the photo store has all four sizes of it.',
   on: ['state'],
-  init: () => ({ checked: new Map(), broken: '' }),
+  init: () => ({ checked: new Map() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const id = diskOf(node, POST_STORE)?.lastReady ?? 0;
@@ -18,7 +17,6 @@ export const invariant = defineInvariant<{ checked: Map<string, number>; broken:
       if (countSizes(sizes) < SIZES.length)
         memo.broken ||= `Photo ${id} was published with ${countSizes(sizes)} of its 4 sizes.`;
     }
-    return memo.broken === '';
   },
-  says: ({ broken }) => broken || 'Each published photo had its four sizes.',
+  holds: () => 'Each published photo had its four sizes.',
 });

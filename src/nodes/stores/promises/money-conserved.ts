@@ -1,7 +1,5 @@
-import type { Picture } from '../../../kernel/contract';
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
-import type { LostMessage, Message } from '../../../kernel/message';
+import { changedNodes, defineInvariant, diskOf, stateOf } from '../../../kernel/index';
+import type { LostMessage, Message, Picture, SeenWorld } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import type { Matrix } from '../../serving/shown';

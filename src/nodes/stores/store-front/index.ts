@@ -2,9 +2,7 @@
  * The front of a sharded database. It takes the queries that its rules allow, asks the shards that have the data, and
  * answers when the slowest of them has answered.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered } from '../../../kernel/message';
+import { counter, defineNodeKind, isAnswered, type Ended, type Received } from '../../../kernel/index';
 import { gather, readsOf, shardOf, type ReadQuery } from '../../../patterns/access-paths/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { untilBack } from '../absence';
@@ -99,12 +97,11 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: frontParams,
   metrics: {
-    writeCalls: {
-      type: 'counter',
-      unit: 'calls',
-      help: 'calls to shards for writes: single writes, and the steps of two-phase commit',
-      better: 'less',
-    },
+    writeCalls: counter(
+      'calls',
+      'calls to shards for writes: single writes, and the steps of two-phase commit',
+      'less',
+    ),
   },
   boot: (ctx) => start(ctx, { numbered: 0, committed: new Map() }),
   restart: (ctx, durable) => start(ctx, durable as FrontState['durable']),

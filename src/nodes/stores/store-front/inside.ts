@@ -1,5 +1,5 @@
 /** The inside of a database: one transfer that all databases got, with its two writes. */
-import type { SeenNode } from '../../../kernel/kinds';
+import type { SeenNode } from '../../../kernel/index';
 import { AMOUNT, shardOf, type Family } from '../../../patterns/access-paths/index';
 import type { Coins, Purse } from '../../serving/insides/coins';
 import { defineInside, type Watched } from '../../serving/insides/contract';

@@ -1,4 +1,4 @@
-import { choice, onOff, real, ref } from '../../../kernel/params';
+import { choice, onOff, real, ref } from '../../../kernel/index';
 
 export const frontParams = {
   shards: ref({ title: 'Shards', help: 'The group of machines that keep the data.', restarts: true }),

@@ -1,5 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { Asked, Between } from '../../../kernel/exchange';
+import type { Asked, Between, Context } from '../../../kernel/index';
 import type { Change, ReadQuery, Rules } from '../../../patterns/access-paths/index';
 import type { Coordination } from '../../../patterns/two-phase-commit/index';
 import type { FrontMessages, ShardMessages } from '../messages';

@@ -1,5 +1,5 @@
 /** Transactions over several shards: the front is the coordinator of two-phase commit. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { shardOf, type Change } from '../../../patterns/access-paths/index';
 import {
   beginCoordination,

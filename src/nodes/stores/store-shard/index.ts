@@ -1,8 +1,6 @@
 /** A machine with one shard of each database that asks it. Accounts and prepared transactions are on its disk. */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import { real } from '../../../kernel/params';
+import { counter, defineNodeKind, real } from '../../../kernel/index';
+import type { Asked, Context, Received, Work } from '../../../kernel/index';
 import { perform, type Change } from '../../../patterns/access-paths/index';
 import type { CommitMessage } from '../../../patterns/two-phase-commit/index';
 import { timeUs } from '../../serving/distribution-params';
@@ -144,7 +142,7 @@ export const kind = defineNodeKind({
   params,
   metrics: {
     ...stationMetrics,
-    rowsRead: { type: 'counter', unit: 'rows', help: 'rows read for all databases', better: 'less' },
+    rowsRead: counter('rows', 'rows read for all databases', 'less'),
   },
   boot: (ctx) => start(ctx, { books: new Map(), bookings: 0 }),
   restart: (ctx, durable) => start(ctx, durable as StoreShardState['durable']),

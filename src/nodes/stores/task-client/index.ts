@@ -2,18 +2,24 @@
  * An application that does each task of its users on several databases at the same moment, each by the rules of that
  * database. It counts the round trips, rows and shards that the answers report.
  */
-import { defineNodeKind, type Context, type MetricSpec, type Picture } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Status, type Timer } from '../../../kernel/message';
-import { real, ref } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  gauge,
+  histogram,
+  isAnswered,
+  real,
+  ref,
+  US_PER_MS,
+} from '../../../kernel/index';
+import type { Context, Ended, MetricSpec, Picture, Status, Timer } from '../../../kernel/index';
 import { beginPath, FAMILIES, PEOPLE, sameRules, takeAnswer } from '../../../patterns/access-paths/index';
 import type { Rules, Task } from '../../../patterns/access-paths/index';
 import { advise } from '../../../patterns/choice/index';
 import { ASKING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { beginAsking, callUsers, goOn, think, userParams } from '../../serving/thinking-users';
+import { beginAsking, callUsers, goOn, think, userParams } from '../../serving/traits/users';
 import { TASK_CLIENT } from '../kinds';
 import { candidatesOf, withTask } from '../measures';
 import type { FrontMessages } from '../messages';
@@ -184,7 +190,7 @@ const times = Object.fromEntries(
       transfer: 'move money in',
     }).map(([task, what]): [string, MetricSpec] => [
       `${task}Ms.${family}`,
-      { type: 'histogram', unit: 'ms', help: `time to ${what} this family`, better: 'less' },
+      histogram('ms', `time to ${what} this family`, 'less'),
     ]),
   ),
 );
@@ -197,26 +203,9 @@ export const kind = defineNodeKind({
   isSource: true,
   params,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'tasks',
-      help: 'tasks that are under way',
-      better: 'less',
-    },
-    halfTransfers: {
-      type: 'counter',
-      unit: 'transfers',
-      help: 'transfers given up between their two writes',
-      better: 'less',
-    },
-    halfDone: {
-      type: 'gauge',
-      of: 'disk',
-      unit: 'transfers',
-      help: 'all transfers that were given up between their two writes',
-      better: 'less',
-    },
+    inFlight: gauge('tasks', 'tasks that are under way', 'less', 'memory'),
+    halfTransfers: counter('transfers', 'transfers given up between their two writes', 'less'),
+    halfDone: gauge('transfers', 'all transfers that were given up between their two writes', 'less', 'disk'),
     ...times,
   },
   boot: (ctx) => start(ctx, { measures: [], halfDone: 0 }),

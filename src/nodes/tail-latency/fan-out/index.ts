@@ -2,10 +2,8 @@
  * A fan-out: requests the parts of one answer from many leaves. It answers when all parts have arrived, or enough of
  * them. It can request a late part from a second leaf.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isGood, type Message, type NodeId, type Status } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, histogram, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Message, NodeId, Received, Status } from '../../../kernel/index';
 import { partEnded, startGathering, type Gathering } from '../../../patterns/tail-tolerance/index';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as hedgePolicy, type HedgePolicyState } from '../../serving/policies/hedge/index';
@@ -200,17 +198,11 @@ export const kind = defineNodeKind({
   policies: [hedgePolicy, timeoutPolicy],
   params: fanOutParams,
   metrics: {
-    responseTimeMs: { type: 'histogram', unit: 'ms', help: 'time until an answer is sent', better: 'less' },
-    partTimeMs: { type: 'histogram', unit: 'ms', help: 'time until a part is answered', better: 'less' },
-    asked: { type: 'counter', unit: 'parts', help: 'parts requested', better: 'neither' },
-    copies: { type: 'counter', unit: 'parts', help: 'parts requested from two leaves', better: 'less' },
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests whose parts are being collected',
-      better: 'less',
-    },
+    responseTimeMs: histogram('ms', 'time until an answer is sent', 'less'),
+    partTimeMs: histogram('ms', 'time until a part is answered', 'less'),
+    asked: counter('parts', 'parts requested'),
+    copies: counter('parts', 'parts requested from two leaves', 'less'),
+    inFlight: gauge('requests', 'requests whose parts are being collected', 'less', 'memory'),
   },
   boot,
   onMessage,

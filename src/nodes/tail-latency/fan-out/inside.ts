@@ -1,5 +1,5 @@
 /** The inside of a fan-out: a sample of its requests, each with the time that its parts took. */
-import { policyName, policyStateOf } from '../../../kernel/kinds';
+import { policyName, policyStateOf } from '../../../kernel/index';
 import type { Bar } from '../../serving/insides/attempts';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';

@@ -1,4 +1,4 @@
-import { int, onOff, real, ref } from '../../../kernel/params';
+import { int, onOff, real, ref } from '../../../kernel/index';
 import { shapeParam } from '../../serving/distribution-params';
 import { policyParams } from '../../serving/policies/flatten';
 import { hedgeParams } from '../../serving/policies/hedge/params';

@@ -2,11 +2,8 @@
  * A leaf: a server at the bottom of a tree of requests, which answers with one part. Some requests take much longer than
  * others. A leaf stops work on a cancelled request, and drops a tied request that another leaf has started.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Message, Work } from '../../../kernel/message';
-import type { EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, histogram, US_PER_MS } from '../../../kernel/index';
+import type { Context, EventHandle, Face, Message, Received, Work } from '../../../kernel/index';
 import { forgetsCopy, noteBegun, type Begun, type Copy } from '../../../patterns/tail-tolerance/index';
 import { timeUs } from '../../serving/distribution-params';
 import { SERVING } from '../../serving/step-words';
@@ -176,18 +173,8 @@ export const kind = defineNodeKind({
   params: leafParams,
   metrics: {
     ...stationMetrics,
-    responseTimeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time that a processed request spent in this node',
-      better: 'less',
-    },
-    spared: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'requests dropped because the leaf with the other copy had started',
-      better: 'neither',
-    },
+    responseTimeMs: histogram('ms', 'time that a processed request spent in this node', 'less'),
+    spared: counter('requests', 'requests dropped because the leaf with the other copy had started'),
   },
   boot,
   onMessage,

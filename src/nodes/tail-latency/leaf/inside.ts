@@ -1,6 +1,5 @@
 /** The inside of leaves: which of them are slow, and which work on copies. */
-import type { SeenNode } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import type { Message, SeenNode } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import type { Slot, Slots } from '../../serving/insides/slots';

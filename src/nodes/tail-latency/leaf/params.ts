@@ -1,4 +1,4 @@
-import { onOff, real } from '../../../kernel/params';
+import { onOff, real } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
 
 export const leafParams = {

@@ -1,19 +1,14 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { stateOf } from '../../../kernel/kinds';
-import type { Sent } from '../../../kernel/exchange';
-import { isGood, type Message } from '../../../kernel/message';
-import { findCall } from '../../../kernel/world';
+import { definePromise, findCall, isGood, stateOf, type Message, type Sent } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import type { ServerMessages } from '../../serving/messages';
 import type { PartData } from '../fan-out/index';
 import { FAN_OUT } from '../kinds';
-import type { ServerMessages } from '../../serving/messages';
 import type { TreeMessages } from '../messages';
 
 interface Memo {
   /** By request: the number of parts that have been answered, and the number that the fan-out needs. */
   parts: Map<string, { there: number; wanted: number }>;
   answers: number;
-  broken: string;
 }
 
 function keyOf(caller: string, { call, attempt }: Pick<Message, 'call' | 'attempt'>): string {
@@ -21,12 +16,12 @@ function keyOf(caller: string, { call, attempt }: Pick<Message, 'call' | 'attemp
 }
 
 /** An answer has as many parts as it says. Each part comes from a leaf that has the part, and counts once. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'answers-have-their-parts',
   title: 'Answers are complete',
   explain: 'An answer has all its parts, or as many as the settings accept, and it says how many.',
   on: ['deliver', 'send'],
-  init: () => ({ parts: new Map(), answers: 0, broken: '' }),
+  init: () => ({ parts: new Map(), answers: 0 }),
   observe: (memo, { kind, subject }, { nodes, links }) => {
     const message = subject as Sent<TreeMessages & ServerMessages>;
     if (message.role !== 'reply' || message.type === 'probe') return;
@@ -54,7 +49,5 @@ export const invariant = defineInvariant<Memo>({
     if (there === parts && there >= wanted) return;
     memo.broken ||= `The answer to request ${message.request} has ${there} of ${counted(of, 'part')}, and nobody was told.`;
   },
-  check: ({ broken }) => broken === '',
-  says: ({ answers, broken }) =>
-    broken === '' ? `${counted(answers, 'answer')} had all they must have.` : broken,
+  holds: ({ answers }) => `${counted(answers, 'answer')} had all they must have.`,
 });

@@ -1,17 +1,14 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { stateOf, type SeenNode } from '../../../kernel/kinds';
-import { CANCEL, type Message } from '../../../kernel/message';
+import { CANCEL, definePromise, stateOf, type Message, type SeenNode } from '../../../kernel/index';
 import { SERVICE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
 import type { Job } from '../../serving/station';
-import { LEAF } from '../kinds';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
+import { LEAF } from '../kinds';
 
 interface Memo {
   told: number;
   /** The last cancellation, and the node that received it; null when the promise has been checked for it. */
   last: { node: number; note: Message } | null;
-  broken: string;
   trail: Trail;
 }
 
@@ -26,19 +23,19 @@ function stillThere(node: SeenNode, { from, call, attempt }: Message): Job | nul
 }
 
 /** A cancellation stops the work at each node that receives it. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-work-for-nobody',
   title: 'No work without a caller',
   explain: 'A node that is told that nobody waits for an answer any more stops the work at once.',
   on: ['deliver'],
-  init: () => ({ told: 0, last: null, broken: '', trail: createTrail() }),
+  init: () => ({ told: 0, last: null, trail: createTrail() }),
   observe: (memo, { subject, node }) => {
     const note = subject as Message;
     if (note.type === CANCEL && note.role === 'note') memo.last = { node, note };
   },
   check: (memo, { nodes }) => {
     const { last } = memo;
-    if (last === null) return memo.broken === '';
+    if (last === null) return;
     memo.last = null;
     memo.told++;
     const node = nodes[last.node];
@@ -47,11 +44,8 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `${node.id} was told to leave request ${job.message.request}, and works on.`;
       blameTimes(memo.trail, job.message.sentAtUs);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ told, broken }) =>
-    broken === ''
-      ? `${counted(told, 'request was', 'requests were')} taken back, and nobody works on them.`
-      : broken,
+  holds: ({ told }) =>
+    `${counted(told, 'request was', 'requests were')} taken back, and nobody works on them.`,
 });

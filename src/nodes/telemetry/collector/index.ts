@@ -1,9 +1,6 @@
 /** A collector: puts the spans of services together to traces, and keeps all of them, or those that are worth it. */
-import { defineNodeKind, type Context, type Picture } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import type { Shared } from '../../../kernel/plain';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
+import type { Context, Picture, Received, Shared, Timer } from '../../../kernel/index';
 import { isWorthKeeping, rowsOf, type Span } from '../../../patterns/telemetry/index';
 import type { TelemetryMessages } from '../../serving/messages';
 import { COLLECTOR } from '../kinds';
@@ -124,33 +121,16 @@ export const kind = defineNodeKind({
   glyph: 'database',
   params: collectorParams,
   metrics: {
-    traces: {
-      type: 'counter',
-      unit: 'traces',
-      help: 'traces of which a span has arrived',
-      better: 'neither',
-    },
-    kept: { type: 'counter', unit: 'traces', help: 'traces kept', better: 'neither' },
-    errorsKept: { type: 'counter', unit: 'traces', help: 'kept traces of failed requests', better: 'more' },
-    untracedErrors: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'failed requests whose trace was dropped before the error arrived',
-      better: 'less',
-    },
-    slowKept: {
-      type: 'counter',
-      unit: 'traces',
-      help: 'kept traces of slow requests with a good answer',
-      better: 'less',
-    },
-    undecided: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'traces',
-      help: 'traces held until their decision',
-      better: 'less',
-    },
+    traces: counter('traces', 'traces of which a span has arrived'),
+    kept: counter('traces', 'traces kept'),
+    errorsKept: counter('traces', 'kept traces of failed requests', 'more'),
+    untracedErrors: counter(
+      'requests',
+      'failed requests whose trace was dropped before the error arrived',
+      'less',
+    ),
+    slowKept: counter('traces', 'kept traces of slow requests with a good answer', 'less'),
+    undecided: gauge('traces', 'traces held until their decision', 'less', 'memory'),
   },
   boot: (): CollectorState => ({
     undecided: new Map(),

@@ -1,5 +1,5 @@
 /** The inside of a collector: the traces that it holds until they end, one trace, and the errors that have none. */
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS } from '../../../kernel/index';
 import { rowsOf, type Span } from '../../../patterns/telemetry/spans';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Piece } from '../../serving/insides/instruments';

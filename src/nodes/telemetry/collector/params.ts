@@ -1,4 +1,4 @@
-import { int, onOff, real } from '../../../kernel/params';
+import { int, onOff, real } from '../../../kernel/index';
 
 const atTail = { param: 'samplesTail', is: [true] };
 

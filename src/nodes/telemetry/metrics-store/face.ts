@@ -1,6 +1,5 @@
 /** What a metrics store shows: its card, its alerts in words, and a table of its targets. */
-import type { Face, Picture } from '../../../kernel/contract';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Face, type Picture } from '../../../kernel/index';
 import { bucketQuantile } from '../../../patterns/telemetry/index';
 import { listed } from '../../serving/phrases';
 import type { Matrix, MatrixCell } from '../../serving/shown';

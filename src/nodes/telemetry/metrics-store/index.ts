@@ -2,10 +2,8 @@
  * A metrics store: fetches the counts of services regularly, and fires alerts on them. One alert is on the burn rate
  * of an SLO, one on missing data. The store may find its targets through a registry.
  */
-import { defineNodeKind } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered, type Timer } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Timer } from '../../../kernel/index';
 import { addSample, bucketQuantile, burnOf, isBurning } from '../../../patterns/telemetry/index';
 import { LOOKING_UP } from '../../serving/step-words';
 import {
@@ -146,38 +144,16 @@ export const kind = defineNodeKind({
   params: storeParams,
   metrics: {
     ...lookupMetrics,
-    burnRate: { type: 'gauge', unit: '×', help: 'burn rate in the long window', better: 'less' },
-    shortBurnRate: { type: 'gauge', unit: '×', help: 'burn rate in the short window', better: 'less' },
-    burnLimit: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: '×',
-      help: 'burn rate above which the alert fires',
-      better: 'neither',
-    },
-    firing: { type: 'gauge', of: 'memory', unit: 'alerts', help: 'alerts that fire', better: 'neither' },
-    unwatched: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'services',
-      help: 'targets, while none of them is asked',
-      better: 'less',
-    },
-    p50Ms: { type: 'gauge', unit: 'ms', help: 'median from buckets', better: 'less' },
-    p99Ms: { type: 'gauge', unit: 'ms', help: 'p99 from buckets', better: 'less' },
-    alerts: { type: 'counter', unit: 'alerts', help: 'times that somebody was alerted', better: 'neither' },
-    burnAlerts: {
-      type: 'counter',
-      unit: 'alerts',
-      help: 'alerts on the burn rate that began',
-      better: 'neither',
-    },
-    burnAlertsEnded: {
-      type: 'counter',
-      unit: 'alerts',
-      help: 'alerts on the burn rate that ended',
-      better: 'neither',
-    },
+    burnRate: gauge('×', 'burn rate in the long window', 'less'),
+    shortBurnRate: gauge('×', 'burn rate in the short window', 'less'),
+    burnLimit: gauge('×', 'burn rate above which the alert fires', 'neither', 'knowledge'),
+    firing: gauge('alerts', 'alerts that fire', 'neither', 'memory'),
+    unwatched: gauge('services', 'targets, while none of them is asked', 'less', 'knowledge'),
+    p50Ms: gauge('ms', 'median from buckets', 'less'),
+    p99Ms: gauge('ms', 'p99 from buckets', 'less'),
+    alerts: counter('alerts', 'times that somebody was alerted'),
+    burnAlerts: counter('alerts', 'alerts on the burn rate that began'),
+    burnAlertsEnded: counter('alerts', 'alerts on the burn rate that ended'),
   },
   boot,
   expects: { answers: { scrape: 'buckets', lookup: 'instances' } },

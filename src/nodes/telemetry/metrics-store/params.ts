@@ -1,4 +1,4 @@
-import { onOff, real, ref } from '../../../kernel/params';
+import { onOff, real, ref } from '../../../kernel/index';
 import { lookupParams } from '../../serving/looking-up';
 
 export const storeParams = {

@@ -1,6 +1,4 @@
-import type { Context } from '../../../kernel/contract';
-import type { ParamsOf } from '../../../kernel/params';
-import { US_PER_S } from '../../../kernel/time';
+import { US_PER_S, type Context, type ParamsOf } from '../../../kernel/index';
 import { increaseOfAll, type Burn, type BurnRule, type Series } from '../../../patterns/telemetry/index';
 import type { Lookup } from '../../serving/looking-up';
 import type { RegistryMessages, TelemetryMessages } from '../../serving/messages';

@@ -1,7 +1,5 @@
-import { askedBetween } from '../../../kernel/asked';
-import { defineInvariant } from '../../../kernel/invariant';
-import { stateOf, type SeenWorld } from '../../../kernel/kinds';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { askedBetween, definePromise, stateOf, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { SeenWorld } from '../../../kernel/index';
 import { addSample, burnOf, isBurning, type Series } from '../../../patterns/telemetry/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { METRICS_STORE } from '../kinds';
@@ -23,19 +21,18 @@ const GRACE_US = 6 * US_PER_S;
 /** Clients and services count at different moments, so the promise leaves a margin. */
 const MARGIN = 2;
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'alert-in-time',
   title: 'An outage fires an alert',
   explain:
     'When the errors that clients really get are at twice the limit of the burn rate, an alert fires within 6 s and two scrapes.',
   on: ['timer'],
-  init: () => ({ truth: [], lookAtUs: 0, unnoticedSinceUs: Infinity, broken: '', trail: createTrail() }),
+  init: () => ({ truth: [], lookAtUs: 0, unnoticedSinceUs: Infinity, trail: createTrail() }),
   check: (memo, world) => {
     if (memo.broken === '' && world.nowUs >= memo.lookAtUs) look(memo, world);
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => broken || 'No outage has gone without an alert.',
+  holds: () => 'No outage has gone without an alert.',
 });
 
 function look(memo: Memo, { nodes, metrics, nowUs }: SeenWorld): void {

@@ -1,7 +1,5 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, stateOf, type SeenWorld } from '../../../kernel/kinds';
-import { isGood, type Message } from '../../../kernel/message';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { changedNodes, definePromise, isGood, stateOf, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Message, SeenWorld } from '../../../kernel/index';
 import { SERVICE } from '../../serving/kinds';
 import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
@@ -11,20 +9,19 @@ interface Memo {
   /** The failed requests whose trace is not kept yet, with the time of their error, the oldest first. */
   due: Map<number, number>;
   kept: number;
-  broken: string;
   trail: Trail;
 }
 
 /** The time that a span may need to reach its collector. */
 const ON_THE_WAY_US = 2 * US_PER_S;
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'errors-are-kept',
   title: 'Every error has its trace',
   explain:
     'When a service that exports spans answers a client with an error, a collector keeps the trace of that request.',
   on: ['send', 'state'],
-  init: () => ({ due: new Map<number, number>(), kept: 0, broken: '', trail: createTrail() }),
+  init: () => ({ due: new Map<number, number>(), kept: 0, trail: createTrail() }),
   observe: ({ due, broken }, { subject }, world) => {
     const { status, link, request, connection } = subject as Message;
     // A killed process exports nothing: its machine has answered.
@@ -34,7 +31,7 @@ export const invariant = defineInvariant<Memo>({
       due.set(request, world.nowUs);
   },
   check: (memo, world, only) => {
-    if (memo.due.size === 0) return memo.broken === '';
+    if (memo.due.size === 0) return;
     for (const node of changedNodes(world, only)) {
       if (memo.due.delete(stateOf(node, COLLECTOR)?.lastError ?? 0)) memo.kept++;
     }
@@ -43,11 +40,9 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `Request ${oldest[0]} failed, and no trace of it was kept.`;
       blameTimes(memo.trail, oldest[1]);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken, kept }) =>
-    broken || `No trace of an error is missing. ${counted(kept, 'was', 'were')} kept.`,
+  holds: ({ kept }) => `No trace of an error is missing. ${counted(kept, 'was', 'were')} kept.`,
 });
 
 function longestWaitUs({ nodes }: SeenWorld): number {

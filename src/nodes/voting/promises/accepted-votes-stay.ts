@@ -1,12 +1,11 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, diskOf, type SeenNode } from '../../../kernel/kinds';
+import { changedNodes, definePromise, diskOf, type SeenNode } from '../../../kernel/index';
 import type { PartitionLog, StoredBatch } from '../../../patterns/partitioned-log/index';
 import { LOG_BROKER, LOG_CONTROLLER } from '../../partitioned-log/kinds';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { VOTE_INTAKE } from '../kinds';
 
 /** For each partition of each intake: the vote that was looked for last, and the epoch of the leader that had it. */
-type Memo = { found: Map<string, { number: number; epoch: number }>; trail: Trail; broken: string };
+type Memo = { found: Map<string, { number: number; epoch: number }>; trail: Trail };
 
 /** Searches from the end, where the newest vote is. */
 function has({ active, sealed }: PartitionLog, intake: string, number: number): boolean {
@@ -21,15 +20,15 @@ function matters({ kind }: SeenNode): boolean {
   return kind === VOTE_INTAKE || kind === LOG_CONTROLLER;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'accepted-votes-stay',
   title: 'No accepted vote is lost',
   explain: 'A vote that was accepted is in the log of the broker that leads its partition.',
   on: ['state'],
-  init: () => ({ found: new Map(), trail: createTrail(), broken: '' }),
+  init: () => ({ found: new Map(), trail: createTrail() }),
   // A log loses only its end. So it is enough to look for the newest vote, and again under each new leader.
   check: (memo, world, only) => {
-    if (memo.broken !== '' || !changedNodes(world, only).some(matters)) return memo.broken === '';
+    if (memo.broken !== '' || !changedNodes(world, only).some(matters)) return;
     const map = world.nodes.flatMap((node) => diskOf(node, LOG_CONTROLLER)?.map ?? []).at(0);
     for (const intake of world.nodes) {
       for (const [partition, number] of diskOf(intake, VOTE_INTAKE)?.newest ?? []) {
@@ -47,8 +46,7 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, key);
       }
     }
-    return memo.broken === '';
   },
-  says: ({ broken }) => (broken === '' ? 'The log has every accepted vote.' : broken),
+  holds: () => 'The log has every accepted vote.',
   blames,
 });

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenWorld } from '../../../kernel/kinds';
+import { changedNodes, definePromise, type SeenWorld } from '../../../kernel/index';
 import { offsetOf, readLog } from '../../../patterns/partitioned-log/index';
 import { CLOSE_MARK, noVotes, OPTIONS, voteOf, type Keeps } from '../../../patterns/tally/index';
 import { counted } from '../../serving/phrases';
@@ -42,12 +41,12 @@ function countUpTo(memo: Memo, world: SeenWorld, partition: number, position: nu
   return truth;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'tally-is-exact',
   title: 'Each voter counts once',
   explain: 'The counts of a tally equal the valid votes in the log up to its position: one for each voter.',
   on: ['state'],
-  init: () => ({ truths: new Map(), voters: new Set(), trail: createTrail(), broken: '' }),
+  init: () => ({ truths: new Map(), voters: new Set(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       if (node.kind !== VOTE_TALLY || !node.up || memo.broken !== '') continue;
@@ -63,8 +62,7 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, partition);
       }
     }
-    return memo.broken === '';
   },
-  says: ({ broken, voters }) => (broken === '' ? `Voters counted, each once: ${voters.size}.` : broken),
+  holds: ({ voters }) => `Voters counted, each once: ${voters.size}.`,
   blames,
 });

@@ -2,9 +2,7 @@
  * The fast store between tallies and displays. It keeps the newest report of each partition in memory. After a crash the
  * next reports fill it again. It also measures the lag, by the ends of the log that the controller knows.
  */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import { isGood } from '../../../kernel/message';
-import { ref } from '../../../kernel/params';
+import { defineNodeKind, gauge, isGood, ref, type Context } from '../../../kernel/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { TALLY_STORE } from '../kinds';
 import type { Report, VotingMessages } from '../messages';
@@ -43,12 +41,7 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params,
   runMetrics: {
-    votesWaiting: {
-      type: 'gauge',
-      unit: 'votes',
-      help: 'votes in the log that no report includes yet',
-      better: 'less',
-    },
+    votesWaiting: gauge('votes', 'votes in the log that no report includes yet', 'less'),
   },
   boot: (ctx: Context<typeof params, VotingMessages>): StoreState => {
     ctx.usePolicies('ends', [{ id: 'timeout', params: { timeoutMs: 1000 } }]);

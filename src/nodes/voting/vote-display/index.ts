@@ -1,7 +1,6 @@
 /** The display of a vote. It asks the store for the counts, and says whether their sum is final. */
-import { defineNodeKind, type Context, type MetricSpec } from '../../../kernel/contract';
-import { isAnswered } from '../../../kernel/message';
-import { ref } from '../../../kernel/params';
+import { counter, defineNodeKind, gauge, isAnswered, ref } from '../../../kernel/index';
+import type { Context, MetricSpec } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { VOTE_DISPLAY } from '../kinds';
@@ -22,32 +21,15 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params,
   metrics: {
-    shown: { type: 'gauge', of: 'knowledge', unit: 'votes', help: 'votes on the display', better: 'neither' },
+    shown: gauge('votes', 'votes on the display', 'neither', 'knowledge'),
     ...Object.fromEntries(
       OPTIONS.map((name): [string, MetricSpec] => [
         `shown${name}`,
-        {
-          type: 'gauge',
-          of: 'knowledge',
-          unit: 'votes',
-          help: `votes for ${name} on the display`,
-          better: 'neither',
-        },
+        gauge('votes', `votes for ${name} on the display`, 'neither', 'knowledge'),
       ]),
     ),
-    missed: {
-      type: 'counter',
-      unit: 'updates',
-      help: 'updates for which the store gave no counts',
-      better: 'less',
-    },
-    final: {
-      type: 'gauge',
-      of: 'memory',
-      unit: '',
-      help: '1 while the display calls the result final',
-      better: 'neither',
-    },
+    missed: counter('updates', 'updates for which the store gave no counts', 'less'),
+    final: gauge('', '1 while the display calls the result final', 'neither', 'memory'),
   },
   boot: (ctx: Context<typeof params, VotingMessages>): DisplayState => {
     ctx.usePolicies('store', [{ id: 'timeout', params: { timeoutMs: 1000 } }]);

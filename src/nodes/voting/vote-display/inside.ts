@@ -1,5 +1,5 @@
 /** The inside of a display: the result as a viewer sees it, and the votes that it still lacks. */
-import { stateOf } from '../../../kernel/kinds';
+import { stateOf } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';

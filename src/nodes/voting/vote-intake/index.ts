@@ -2,11 +2,8 @@
  * The intake of a vote: it writes each vote to the log, and answers the voter when the log has it. It counts nothing.
  * After the close it ends every partition with a close mark.
  */
-import { defineNodeKind, type Context, type Face, type Picture } from '../../../kernel/contract';
-import type { Asked, Ended } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import { choice, real } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { choice, counter, defineNodeKind, real, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Context, Ended, Face, Picture, Timer } from '../../../kernel/index';
 import { CLOSE_MARK, noVotes, OPTIONS, partitionFor, recordOf, voteOf } from '../../../patterns/tally/index';
 import {
   askForMap,
@@ -185,14 +182,9 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params,
   metrics: {
-    accepted: { type: 'counter', unit: 'votes', help: 'votes that the log has acknowledged', better: 'more' },
-    late: {
-      type: 'counter',
-      unit: 'votes',
-      help: 'votes answered with: the poll is closed',
-      better: 'neither',
-    },
-    sentAgain: { type: 'counter', unit: 'batches', help: 'batches sent again', better: 'less' },
+    accepted: counter('votes', 'votes that the log has acknowledged', 'more'),
+    late: counter('votes', 'votes answered with: the poll is closed'),
+    sentAgain: counter('batches', 'batches sent again', 'less'),
   },
   boot: (ctx: IntakeContext) =>
     start(ctx, {

@@ -1,9 +1,5 @@
 /** The work of a tally server: for each of its partitions it fetches records in advance, and counts them in steps. */
-import type { Context } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import { isAnswered } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { US_PER_S } from '../../../kernel/time';
+import { isAnswered, US_PER_S, type Context, type Ended, type Plain } from '../../../kernel/index';
 import { offsetOf } from '../../../patterns/partitioned-log/index';
 import { countRecord, emptyTally, resume, saveCounts, type Tally } from '../../../patterns/tally/index';
 import { BROKER, leaderOf, noteRefusal, type Finder } from '../../partitioned-log/log-broker/finding';

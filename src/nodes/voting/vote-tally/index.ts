@@ -1,7 +1,6 @@
 /** A tally server: it counts the votes of its partitions in memory, saves snapshots, and reports to the store. */
-import { defineNodeKind, type Face, type Picture, type Unaffected } from '../../../kernel/contract';
-import type { Timer } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { counter, defineNodeKind, US_PER_MS } from '../../../kernel/index';
+import type { Face, Picture, Timer, Unaffected } from '../../../kernel/index';
 import { save } from '../../../patterns/tally/index';
 import {
   askForMap,
@@ -87,15 +86,10 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: tallyParams,
   metrics: {
-    read: { type: 'counter', unit: 'records', help: 'records of the log that were handled', better: 'more' },
-    counted: { type: 'counter', unit: 'votes', help: 'votes added to the counts', better: 'more' },
-    leftOut: { type: 'counter', unit: 'votes', help: 'votes that were read after the close', better: 'less' },
-    countedTwice: {
-      type: 'counter',
-      unit: 'votes',
-      help: 'votes that the counts held already',
-      better: 'less',
-    },
+    read: counter('records', 'records of the log that were handled', 'more'),
+    counted: counter('votes', 'votes added to the counts', 'more'),
+    leftOut: counter('votes', 'votes that were read after the close', 'less'),
+    countedTwice: counter('votes', 'votes that the counts held already', 'less'),
   },
   boot: (ctx: TallyContext) => start(ctx, new Map()),
   restart: (ctx, durable) => start(ctx, durable as TallyState['durable']),

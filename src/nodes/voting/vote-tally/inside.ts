@@ -1,5 +1,5 @@
 /** The inside of a tally: the votes that wait in its partitions, in front of the door at which it counts them. */
-import { diskOf, stateOf } from '../../../kernel/kinds';
+import { diskOf, stateOf } from '../../../kernel/index';
 import { OPTIONS, partitionFor } from '../../../patterns/tally/index';
 import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Crowd } from '../../serving/insides/crowd';

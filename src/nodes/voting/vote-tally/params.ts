@@ -1,4 +1,4 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/params';
+import { choice, int, onOff, real, ref } from '../../../kernel/index';
 
 export const tallyParams = {
   brokers: ref({ title: 'Brokers', help: 'The group of brokers that keep the votes.', restarts: true }),

@@ -2,11 +2,8 @@
  * An attacker with an account at the shop, and a site of its own that users visit. It looks at the front page until an
  * action starts an attack: twenty tries with textbook payloads.
  */
-import { defineNodeKind, type Context, type NodeAction } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import { ref } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, ref, US_PER_MS } from '../../../kernel/index';
+import type { Context, NodeAction, Received, Timer } from '../../../kernel/index';
 import type { HttpRequest } from '../../../patterns/edge/index';
 import {
   ATTACKER,

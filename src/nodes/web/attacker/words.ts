@@ -1,5 +1,5 @@
 /** The attacks in words: their buttons, and what the line says of them. */
-import type { Acted, Tells } from '../../../kernel/tells';
+import type { Acted, Tells } from '../../../kernel/index';
 import { counted, listed } from '../../serving/phrases';
 import { ATTACKS, LAYERS, type Attack } from '../attacks';
 

@@ -1,7 +1,5 @@
 /** A proxy with a web application firewall. It refuses forms that look like known attacks, and forwards the rest. */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Message } from '../../../kernel/message';
-import { onOff, ref } from '../../../kernel/params';
+import { counter, defineNodeKind, onOff, ref, type Context, type Message } from '../../../kernel/index';
 import { problemResponse, sentFor } from '../../../patterns/edge/index';
 import { looksLikeAttack } from '../../../patterns/web-defences/index';
 import { httpRequestIn } from '../../serving/http';
@@ -44,12 +42,7 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params,
   metrics: {
-    honestRefused: {
-      type: 'counter',
-      unit: 'requests',
-      help: 'honest requests that matched',
-      better: 'less',
-    },
+    honestRefused: counter('requests', 'honest requests that matched', 'less'),
   },
   runMetrics: attackMetrics,
   boot: (ctx) => {

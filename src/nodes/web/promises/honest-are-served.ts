@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { diskOf } from '../../../kernel/kinds';
+import { defineInvariant, diskOf } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { WEB_USERS } from '../kinds';
 

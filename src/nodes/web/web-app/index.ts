@@ -1,7 +1,6 @@
 /** A small shop with a search, comments, orders, payments and a login. Each of its defences can be switched off. */
-import { defineNodeKind, type Face } from '../../../kernel/contract';
-import { isGood, type CallEnd, type Message } from '../../../kernel/message';
-import { US_PER_S } from '../../../kernel/time';
+import { counter, defineNodeKind, isGood, US_PER_S } from '../../../kernel/index';
+import type { CallEnd, Face, Message } from '../../../kernel/index';
 import { isSafe, problemResponse, sentFor, type HttpResponse } from '../../../patterns/edge/index';
 import { createLimiters, useSettings, type LimiterSettings } from '../../../patterns/rate-limiting/index';
 import { POLICIES } from '../../../patterns/web-defences/index';
@@ -94,8 +93,8 @@ export const kind = defineNodeKind({
   policies: [timeoutPolicy],
   params: webAppParams,
   metrics: {
-    'honest.validation': { type: 'counter', unit: 'requests', help: 'honest texts refused', better: 'less' },
-    'honest.loginLimit': { type: 'counter', unit: 'requests', help: 'honest logins refused', better: 'less' },
+    'honest.validation': counter('requests', 'honest texts refused', 'less'),
+    'honest.loginLimit': counter('requests', 'honest logins refused', 'less'),
   },
   runMetrics: attackMetrics,
   boot: (ctx) => start(ctx, { newComments: [], harm: {} }),

@@ -1,4 +1,4 @@
-import { choice, int, onOff, ref } from '../../../kernel/params';
+import { choice, int, onOff, ref } from '../../../kernel/index';
 import { timeoutParam } from '../calling';
 
 export const webAppParams = {

@@ -1,4 +1,4 @@
-import type { Context } from '../../../kernel/contract';
+import type { Context } from '../../../kernel/index';
 import type { Limiters } from '../../../patterns/rate-limiting/index';
 import type { Harm } from '../attacks';
 import type { webAppParams } from './params';

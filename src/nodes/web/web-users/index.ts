@@ -2,10 +2,7 @@
  * Honest users of a shop, with their browsers. They also visit another site. A browser runs the scripts and sends the
  * cookies that the headers of the shop allow.
  */
-import { defineNodeKind, type Context } from '../../../kernel/contract';
-import type { Ended } from '../../../kernel/exchange';
-import type { Timer } from '../../../kernel/message';
-import { ref } from '../../../kernel/params';
+import { defineNodeKind, gauge, ref, type Context, type Ended, type Timer } from '../../../kernel/index';
 import { headerOf, jsonObjectOf, type HttpResponse } from '../../../patterns/edge/index';
 import { fateOf, FORGED_TARGET, FORGERIES } from '../../../patterns/web-defences/index';
 import { ASKING } from '../../serving/step-words';
@@ -19,7 +16,7 @@ import {
   think,
   userParams,
   type Users,
-} from '../../serving/thinking-users';
+} from '../../serving/traits/users';
 import { ACCOUNTS } from '../accounts';
 import { attackMetrics, countStopped, noteHarm, type Harm } from '../attacks';
 import { CALL, timeoutParam, useTimeout } from '../calling';
@@ -137,13 +134,7 @@ export const kind = defineNodeKind({
   isSource: true,
   params,
   metrics: {
-    inFlight: {
-      type: 'gauge',
-      of: 'memory',
-      unit: 'requests',
-      help: 'requests that wait for an answer',
-      better: 'less',
-    },
+    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
   },
   runMetrics: attackMetrics,
   boot: (ctx) => start(ctx, { harm: {}, scriptPostedAtUs: 0, refused: 0, reason: '' }),

@@ -2,12 +2,16 @@
  * A consumer: tells its queue how many messages it can take, does the work each one makes, lets it take effect in
  * the ledger, and only then answers. A good answer acknowledges the message, a bad one refuses it.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import { murmur3 } from '../../../kernel/hash';
-import type { Ended, Received } from '../../../kernel/exchange';
-import { isAnswered, isGood, type Status, type Timer, type Work } from '../../../kernel/message';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import {
+  counter,
+  defineNodeKind,
+  isAnswered,
+  isGood,
+  murmur3,
+  NO_EVENT,
+  US_PER_MS,
+} from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Face, Received, Status, Timer, Work } from '../../../kernel/index';
 import { timeUs } from '../../serving/distribution-params';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
@@ -227,14 +231,9 @@ export const kind = defineNodeKind({
   params: consumerParams,
   metrics: {
     ...stationMetrics,
-    handled: { type: 'counter', unit: 'messages', help: 'messages handled and acknowledged', better: 'more' },
-    refused: { type: 'counter', unit: 'messages', help: 'messages refused', better: 'less' },
-    processCrashes: {
-      type: 'counter',
-      unit: 'crashes',
-      help: 'times a message crashed its process',
-      better: 'less',
-    },
+    handled: counter('messages', 'messages handled and acknowledged', 'more'),
+    refused: counter('messages', 'messages refused', 'less'),
+    processCrashes: counter('crashes', 'times a message crashed its process', 'less'),
   },
   boot,
   onMessage,

@@ -1,6 +1,5 @@
 /** The inside of a consumer: its workers and the messages that it has fetched ahead, or what it took with it when it crashed. */
-import { kindName, stateOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { kindName, stateOf, type Message } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { NO_NUMBER } from '../../serving/insides/notes';
 import { seatsOf } from '../../serving/insides/seats';

@@ -2,10 +2,8 @@
  * A ledger: where work takes effect. An entry that may be booked once is kept out when it comes again; any other is
  * booked as often as it comes. What was booked survives a crash, what waits to be booked does not.
  */
-import { defineNodeKind, type Context, type Face } from '../../../kernel/contract';
-import type { Asked, Received } from '../../../kernel/exchange';
-import type { Work } from '../../../kernel/message';
-import type { Plain, Shared } from '../../../kernel/plain';
+import { counter, defineNodeKind } from '../../../kernel/index';
+import type { Asked, Context, Face, Plain, Received, Shared, Work } from '../../../kernel/index';
 import { markSeen, takeEffect } from '../../../patterns/outbox/index';
 import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
@@ -143,24 +141,9 @@ export const kind = defineNodeKind({
   params: ledgerParams,
   metrics: {
     ...stationMetrics,
-    effects: {
-      type: 'counter',
-      unit: 'effects',
-      help: 'entries received, including repeated ones',
-      better: 'neither',
-    },
-    duplicateEffects: {
-      type: 'counter',
-      unit: 'effects',
-      help: 'entries that took effect again',
-      better: 'less',
-    },
-    repeatsKeptOut: {
-      type: 'counter',
-      unit: 'entries',
-      help: 'repeated entries that had no second effect',
-      better: 'neither',
-    },
+    effects: counter('effects', 'entries received, including repeated ones'),
+    duplicateEffects: counter('effects', 'entries that took effect again', 'less'),
+    repeatsKeptOut: counter('entries', 'repeated entries that had no second effect'),
   },
   boot,
   restart,

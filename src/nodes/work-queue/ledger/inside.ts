@@ -1,6 +1,5 @@
 /** The inside of a ledger: the last requests that have taken effect, and those that came more than once. */
-import type { Sent } from '../../../kernel/exchange';
-import { diskOf } from '../../../kernel/kinds';
+import { diskOf, type Sent } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import { keptAround, NO_NUMBER, noteOver, type LogEntry, type LogRows } from '../../serving/insides/log';
 import { LEDGER } from '../kinds';

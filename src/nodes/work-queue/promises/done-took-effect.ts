@@ -1,26 +1,23 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { diskOf } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { definePromise, diskOf, type Message } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { LEDGER } from '../kinds';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
+import { LEDGER } from '../kinds';
 
 interface Memo {
   acknowledged: number;
   /** The request whose message has just been acknowledged, 0 for none. */
   request: number;
-  broken: string;
   trail: Trail;
 }
 
 /** After an acknowledgement the queue may forget the message. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'done-took-effect',
   title: 'Acknowledged means done',
   explain:
     'A message that its consumer has acknowledged has taken effect in the ledger. It breaks when a consumer marks a message as seen first and crashes before the work is recorded.',
   on: ['send'],
-  init: () => ({ acknowledged: 0, request: 0, broken: '', trail: createTrail() }),
+  init: () => ({ acknowledged: 0, request: 0, trail: createTrail() }),
   observe: (memo, { subject }, world) => {
     const { role, status, type, request } = subject as Message;
     // The first delivery is the one whose work was not done.
@@ -30,7 +27,7 @@ export const invariant = defineInvariant<Memo>({
   },
   check: (memo, world) => {
     const { request } = memo;
-    if (request === 0) return memo.broken === '';
+    if (request === 0) return;
     memo.request = 0;
     memo.acknowledged++;
     const key = `request ${request}`;
@@ -39,9 +36,7 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `The message of ${key} was acknowledged, and never took effect.`;
       blame(memo.trail, world, request);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ acknowledged, broken }) =>
-    broken === '' ? `${counted(acknowledged, 'message')} acknowledged, and all took effect.` : broken,
+  holds: ({ acknowledged }) => `${counted(acknowledged, 'message')} acknowledged, and all took effect.`,
 });

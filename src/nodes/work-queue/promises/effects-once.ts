@@ -1,27 +1,25 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
+import { changedNodes, definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import type { Booking } from '../ledger/index';
 import { latestBooking } from './support/queue';
-import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 interface Memo {
   /** By index of a ledger: what it booked last when looked at. */
   seen: Map<number, Booking>;
   booked: number;
   keptOut: number;
-  broken: string;
   trail: Trail;
 }
 
 /** Users of at-least-once delivery need this, and an idempotent consumer gives it. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'effects-once',
   title: 'No effect twice',
   explain:
     'What was requested once takes effect once, however often its message is delivered. At-least-once delivery alone does not promise this; an idempotent consumer does.',
   on: ['work'],
-  init: () => ({ seen: new Map<number, Booking>(), booked: 0, keptOut: 0, broken: '', trail: createTrail() }),
+  init: () => ({ seen: new Map<number, Booking>(), booked: 0, keptOut: 0, trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const latest = latestBooking(node);
@@ -36,11 +34,8 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, entry.key);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ booked, keptOut, broken }) =>
-    broken === ''
-      ? `${counted(booked, 'effect')}, each once; ${counted(keptOut, 'repeat was', 'repeats were')} kept out.`
-      : broken,
+  holds: ({ booked, keptOut }) =>
+    `${counted(booked, 'effect')}, each once; ${counted(keptOut, 'repeat was', 'repeats were')} kept out.`,
 });

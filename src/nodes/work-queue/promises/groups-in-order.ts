@@ -1,8 +1,7 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes, type SeenNode } from '../../../kernel/kinds';
+import { changedNodes, definePromise, type SeenNode } from '../../../kernel/index';
+import type { WorkQueue } from '../../../patterns/work-queue/index';
 import { counted } from '../../serving/phrases';
 import type { Booking } from '../ledger/index';
-import type { WorkQueue } from '../../../patterns/work-queue/index';
 import { booksNamed, latestBooking } from './support/queue';
 
 interface Memo {
@@ -15,13 +14,13 @@ interface Memo {
 }
 
 /** FIFO groups promise this, and parallel consumers do not keep it by themselves. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'groups-in-order',
   title: 'Order within a group',
   explain:
     'In a queue with ordered groups, a message takes effect only when all earlier messages of its group are done or dead. A repeat of an earlier effect does not count.',
   on: ['work'],
-  init: () => ({ seen: new Map<number, Booking>(), judged: 0, effective: new Set<number>(), broken: '' }),
+  init: () => ({ seen: new Map<number, Booking>(), judged: 0, effective: new Set<number>() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const latest = latestBooking(node);
@@ -40,14 +39,11 @@ export const invariant = defineInvariant<Memo>({
         memo.broken ||= `In group ${group} place ${position} took effect before place ${open[0]}.`;
       }
     }
-    return memo.broken === '';
   },
-  says: ({ judged, broken }) =>
-    broken === ''
-      ? judged === 0
-        ? 'The queue promises no order.'
-        : `${counted(judged, 'effect')}, each after those before it in its group.`
-      : broken,
+  holds: ({ judged }) =>
+    judged === 0
+      ? 'The queue promises no order.'
+      : `${counted(judged, 'effect')}, each after those before it in its group.`,
 });
 
 function isOrdered(queue: SeenNode | undefined): boolean {

@@ -1,11 +1,9 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { changedNodes, defineInvariant, type Message } from '../../../kernel/index';
 import type { WorkQueue } from '../../../patterns/work-queue/index';
 import { counted } from '../../serving/phrases';
+import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { QUEUE } from '../kinds';
 import { booksOf } from './support/queue';
-import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 
 /** The known messages of one queue. */
 interface Account {

@@ -1,22 +1,15 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { changedNodes } from '../../../kernel/kinds';
-import type { Message } from '../../../kernel/message';
+import { changedNodes, definePromise, type Message } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { QUEUE } from '../kinds';
 import { booksOf, sharedLease } from './support/queue';
 
-interface Memo {
-  deliveries: number;
-  broken: string;
-}
-
 /** Competing consumers: a message is with one of them only. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<{ deliveries: number }>({
   id: 'one-holder',
   title: 'One consumer per message at a time',
   explain: 'While the visibility timeout of a message runs, no other consumer gets the message.',
   on: ['send'],
-  init: () => ({ deliveries: 0, broken: '' }),
+  init: () => ({ deliveries: 0 }),
   observe: (memo, { subject }, world) => {
     const { type, role, link } = subject as Message;
     if (type === 'delivery' && role === 'request' && world.nodes[world.links[link].from].kind === QUEUE)
@@ -29,8 +22,6 @@ export const invariant = defineInvariant<Memo>({
       if (shared === null) continue;
       memo.broken ||= `${shared.holders.join(' and ')} had message ${shared.entry.message.id} at the same time.`;
     }
-    return memo.broken === '';
   },
-  says: ({ deliveries, broken }) =>
-    broken === '' ? `${counted(deliveries, 'delivery', 'deliveries')}, each to one consumer.` : broken,
+  holds: ({ deliveries }) => `${counted(deliveries, 'delivery', 'deliveries')}, each to one consumer.`,
 });

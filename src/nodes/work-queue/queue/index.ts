@@ -2,12 +2,18 @@
  * A queue stores the messages of producers on its disk, and delivers each message to one of the consumers that ask.
  * A delivery is a call: a good answer acknowledges the message, a bad one refuses it.
  */
-import { defineNodeKind, type Face, type Unaffected } from '../../../kernel/contract';
-import type { Received, Told } from '../../../kernel/exchange';
-import { isGood, type CallEnd, type Message, type Timer, type Work } from '../../../kernel/message';
-import type { Plain } from '../../../kernel/plain';
-import { NO_EVENT } from '../../../kernel/queue';
-import { US_PER_MS } from '../../../kernel/time';
+import { defineNodeKind, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type {
+  CallEnd,
+  Face,
+  Message,
+  Plain,
+  Received,
+  Timer,
+  Told,
+  Unaffected,
+  Work,
+} from '../../../kernel/index';
 import {
   accept,
   acknowledge,
@@ -23,9 +29,9 @@ import {
   type WorkQueue,
 } from '../../../patterns/work-queue/index';
 import { counted } from '../../serving/phrases';
-import { QUEUE } from '../kinds';
 import { clientFields } from '../../serving/client-fields';
 import type { DeliveryBody } from '../../serving/messages';
+import { QUEUE } from '../kinds';
 import type { QueueMessages } from '../messages';
 import { queueMetrics } from './metrics';
 import { queueParams } from './params';

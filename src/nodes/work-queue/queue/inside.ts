@@ -1,6 +1,5 @@
 /** The inside of a queue: the messages that wait, those that it keeps until they are acknowledged, and those that are given up. */
-import type { LostMessage, Message } from '../../../kernel/message';
-import { US_PER_MS } from '../../../kernel/time';
+import { US_PER_MS, type LostMessage, type Message } from '../../../kernel/index';
 import type { Entry } from '../../../patterns/work-queue/index';
 import { defineInside, type Seen, type Watched } from '../../serving/insides/contract';
 import type { Piece, Wire } from '../../serving/insides/instruments';

@@ -1,9 +1,6 @@
 /** The state of a queue node: its books, who asks for messages, and which deliveries have no answer yet. */
-import type { Context } from '../../../kernel/contract';
-import type { Asked } from '../../../kernel/exchange';
-import type { Plain } from '../../../kernel/plain';
-import { NO_EVENT, type EventHandle } from '../../../kernel/queue';
-import { US_PER_MS, US_PER_S } from '../../../kernel/time';
+import { NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, EventHandle, Plain } from '../../../kernel/index';
 import {
   createWorkQueue,
   nextDueUs,

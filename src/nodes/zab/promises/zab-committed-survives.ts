@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { defineInvariant } from '../../../kernel/index';
 import { blame, blames } from '../../serving/promises/support/trail';
 import {
   changedServers,

@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { defineInvariant } from '../../../kernel/index';
 import { epochOf } from '../../../patterns/zab/index';
 import { blame, blames, mark } from '../../serving/promises/support/trail';
 import {

@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
+import { defineInvariant } from '../../../kernel/index';
 import { changeAt, counterOf, epochOf } from '../../../patterns/zab/index';
 import { blame, blames } from '../../serving/promises/support/trail';
 import { followDeliveries, named, noDeliveries, type Deliveries } from './support/deliveries';

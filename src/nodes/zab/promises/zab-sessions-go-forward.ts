@@ -1,8 +1,4 @@
-import type { Picture } from '../../../kernel/contract';
-import type { Sent } from '../../../kernel/exchange';
-import { defineInvariant } from '../../../kernel/invariant';
-import type { SeenWorld } from '../../../kernel/kinds';
-import { findCall } from '../../../kernel/world';
+import { definePromise, findCall, type Picture, type SeenWorld, type Sent } from '../../../kernel/index';
 import { zxidText } from '../../../patterns/zab/index';
 import type { CommandBody } from '../../serving/commands';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
@@ -41,7 +37,7 @@ const picture: Picture<Matrix, Memo> = {
   },
 };
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'zab-sessions-go-forward',
   title: 'A session never goes back',
   explain:
@@ -52,7 +48,6 @@ export const invariant = defineInvariant<Memo>({
     written: new Map(),
     clients: new Map(),
     trail: createTrail(),
-    broken: '',
   }),
   observe: (memo, { node, subject }, world) => {
     const message = subject as Sent<ZabMessages>;
@@ -66,9 +61,8 @@ export const invariant = defineInvariant<Memo>({
     if (call && message.status === 'completed' && message.body)
       judge(memo, world, message, call.asked.body as CommandBody, message.body);
   },
-  check: ({ broken }) => broken === '',
   blames,
-  says: ({ broken }) => broken || 'No session has got an answer that was older than its last one.',
+  holds: () => 'No session has got an answer that was older than its last one.',
   picture,
 });
 

@@ -1,5 +1,4 @@
-import { defineInvariant } from '../../../kernel/invariant';
-import { logItem } from '../../../kernel/plain';
+import { defineInvariant, logItem } from '../../../kernel/index';
 import { blame, blames } from '../../serving/promises/support/trail';
 import { followDeliveries, named, noDeliveries, type Deliveries } from './support/deliveries';
 

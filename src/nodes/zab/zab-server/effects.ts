@@ -1,7 +1,5 @@
 /** Carries out the effects of the pattern. */
-import type { Timer } from '../../../kernel/message';
-import { DEFAULT_BYTES } from '../../../kernel/network';
-import { US_PER_MS } from '../../../kernel/time';
+import { DEFAULT_BYTES, US_PER_MS, type Timer } from '../../../kernel/index';
 import {
   changeAt,
   epochOf,

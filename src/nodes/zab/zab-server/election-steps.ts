@@ -1,6 +1,5 @@
 /** The steps of an election in words. */
-import { stateOf, type SeenNode } from '../../../kernel/kinds';
-import type { Step } from '../../../kernel/steps';
+import { stateOf, type SeenNode, type Step } from '../../../kernel/index';
 import { isBetter, zxidText } from '../../../patterns/zab/index';
 import { counted, ofNeeded } from '../../serving/phrases';
 import { ZAB_SERVER } from '../kinds';

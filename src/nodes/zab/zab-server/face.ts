@@ -1,7 +1,5 @@
 /** The display of a Zab server. */
-import type { ClusterWords } from '../../../kernel/cluster-words';
-import type { Dial, Face, MachineView, Picture } from '../../../kernel/contract';
-import type { Plain } from '../../../kernel/plain';
+import type { ClusterWords, Dial, Face, MachineView, Picture, Plain } from '../../../kernel/index';
 import {
   changeAt,
   countUpTo,

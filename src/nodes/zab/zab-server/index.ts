@@ -1,7 +1,6 @@
 /** A server of a Zab cluster, as in ZooKeeper. The protocol itself is in `patterns/zab`. */
-import { defineNodeKind, type MetricSpec, type NoteMeaning } from '../../../kernel/contract';
-import type { Received } from '../../../kernel/exchange';
-import { NO_EVENT } from '../../../kernel/queue';
+import { counter, defineNodeKind, gauge, histogram, NO_EVENT } from '../../../kernel/index';
+import type { NoteMeaning, Received } from '../../../kernel/index';
 import { createServer, emptyDisk, type Durable } from '../../../patterns/zab/index';
 import { COMMAND_FIELDS, keepCommand, serverMessages } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
@@ -46,44 +45,23 @@ function noteMeaning({ type }: Received<ZabMessages>): NoteMeaning {
   return type.startsWith('ack') ? 'answer' : 'news';
 }
 
-function counter(unit: string, help: string, better: MetricSpec['better'] = 'less'): MetricSpec {
-  return { type: 'counter', unit, help, better };
-}
-
 export const kind = defineNodeKind({
   kind: ZAB_SERVER,
   title: 'Zab server',
   glyph: 'server',
   params: zabServerParams,
   metrics: {
-    elections: counter('elections', 'times this server began to look for a leader'),
-    leaders: counter('epochs', 'epochs that this server opened as their leader', 'neither'),
-    broadcastMessages: counter('messages', 'proposals, acknowledgements and commits sent'),
-    differencesSent: counter('times', 'followers that were sent the changes that they lacked', 'neither'),
-    snapshotsSent: counter('snapshots', 'followers that were sent a snapshot'),
-    truncated: counter('changes', 'changes dropped because a new leader did not have them'),
-    gaps: counter('connections', 'connections closed because a message was missing'),
-    clientsAhead: counter('requests', 'requests refused because their client had seen newer changes'),
-    epoch: {
-      type: 'gauge',
-      of: 'disk',
-      unit: '',
-      help: 'current epoch of this server',
-      better: 'neither',
-    },
-    delivered: {
-      type: 'gauge',
-      of: 'knowledge',
-      unit: 'changes',
-      help: 'committed changes that this server has applied',
-      better: 'more',
-    },
-    writeMs: {
-      type: 'histogram',
-      unit: 'ms',
-      help: 'time from the arrival of a write to its answer',
-      better: 'less',
-    },
+    elections: counter('elections', 'times this server began to look for a leader', 'less'),
+    leaders: counter('epochs', 'epochs that this server opened as their leader'),
+    broadcastMessages: counter('messages', 'proposals, acknowledgements and commits sent', 'less'),
+    differencesSent: counter('times', 'followers that were sent the changes that they lacked'),
+    snapshotsSent: counter('snapshots', 'followers that were sent a snapshot', 'less'),
+    truncated: counter('changes', 'changes dropped because a new leader did not have them', 'less'),
+    gaps: counter('connections', 'connections closed because a message was missing', 'less'),
+    clientsAhead: counter('requests', 'requests refused because their client had seen newer changes', 'less'),
+    epoch: gauge('', 'current epoch of this server', 'neither', 'disk'),
+    delivered: gauge('changes', 'committed changes that this server has applied', 'more', 'knowledge'),
+    writeMs: histogram('ms', 'time from the arrival of a write to its answer', 'less'),
   },
   runMetrics: { conflicts, serverMessages },
   // The members are set up once. A server that comes later is none of them.

@@ -1,6 +1,5 @@
 /** The messages and timers of a server in words. The names are those of ZooKeeper. */
-import type { Received, Sent, Told } from '../../../kernel/exchange';
-import type { Letter, StepWords } from '../../../kernel/steps';
+import type { Letter, Received, Sent, StepWords, Told } from '../../../kernel/index';
 import { zxidText, type ZabMessage } from '../../../patterns/zab/index';
 import { DISK_EVENT } from '../../serving/disk';
 import type { ZabMessages } from '../messages';

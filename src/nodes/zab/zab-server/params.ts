@@ -1,5 +1,4 @@
-import { int, onOff, real, ref, type ParamsOf } from '../../../kernel/params';
-import { US_PER_MS } from '../../../kernel/time';
+import { int, onOff, real, ref, US_PER_MS, type ParamsOf } from '../../../kernel/index';
 import type { ZabSettings } from '../../../patterns/zab/index';
 
 export const zabServerParams = {

@@ -1,6 +1,5 @@
 /** The state of a Zab server node: the server of the pattern, and the data of its host. */
-import type { Context, ModeChange } from '../../../kernel/contract';
-import type { EventHandle } from '../../../kernel/queue';
+import type { Context, EventHandle, ModeChange } from '../../../kernel/index';
 import type { TimerName, ZabServer } from '../../../patterns/zab/index';
 import type { OpenCommands } from '../../serving/commands';
 import type { ZabMessages } from '../messages';

@@ -2,7 +2,7 @@
  * One event of a server in words. The phases before the broadcast are always told. Each change is a case of its own,
  * since several are open at once.
  */
-import type { Step, Wording } from '../../../kernel/steps';
+import type { Step, Wording } from '../../../kernel/index';
 import { lastZxid, zxidText } from '../../../patterns/zab/index';
 import { counted, linked, ofNeeded } from '../../serving/phrases';
 import { electionStep } from './election-steps';

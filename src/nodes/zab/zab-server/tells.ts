@@ -1,8 +1,5 @@
 /** What the line under the picture says of a Zab cluster. */
-import { isKilled } from '../../../kernel/kill';
-import { diskOf, stateOf } from '../../../kernel/kinds';
-import type { Absence, Tells } from '../../../kernel/tells';
-import { US_PER_S } from '../../../kernel/time';
+import { diskOf, isKilled, stateOf, US_PER_S, type Absence, type Tells } from '../../../kernel/index';
 import { isMajority } from '../../../patterns/zab/index';
 import { counted } from '../../serving/phrases';
 import { ZAB_SERVER } from '../kinds';

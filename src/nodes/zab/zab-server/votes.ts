@@ -1,6 +1,5 @@
 /** The newest round of Zab's election, as an observer sees it: each server's vote with its reason, and the counts. */
-import type { Picture } from '../../../kernel/contract';
-import { diskOf, stateOf, type SeenWorld } from '../../../kernel/kinds';
+import { diskOf, stateOf, type Picture, type SeenWorld } from '../../../kernel/index';
 import { inThePast, majorityText, reignOf, seatsOf, votesText } from '../../serving/elections';
 import type { Election, ElectionPicture, ShownVoter, VoteCount } from '../../serving/shown';
 import { ZAB_SERVER } from '../kinds';

@@ -1,10 +1,10 @@
 /** The balancer's knowledge of its servers when it sends a request, for the promises about balancers. */
-import { policyStateOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { Message } from '../../../../kernel/message';
+import { policyStateOf, stateOf } from '../../../../kernel/index';
+import type { Message, SeenNode, SeenWorld } from '../../../../kernel/index';
+import { isUsable } from '../../../../patterns/health/index';
+import { CIRCUIT_BREAKER } from '../../../serving/kinds';
 import type { BalancerNodeState } from '../../balancer/index';
 import { BALANCER } from '../../kinds';
-import { CIRCUIT_BREAKER } from '../../../serving/kinds';
-import { isUsable } from '../../../../patterns/health/index';
 
 /** A balancer, with its fleet. */
 export interface Dispatcher {

@@ -1,7 +1,7 @@
 /** The state of shadow caches, for the promises about evictions. */
-import { stateOf, type SeenNode } from '../../../../kernel/kinds';
-import { SHADOW_CACHES } from '../../kinds';
+import { stateOf, type SeenNode } from '../../../../kernel/index';
 import type { Race } from '../../../../patterns/cache/index';
+import { SHADOW_CACHES } from '../../kinds';
 
 /** A race of shadow caches after a read. */
 export interface Raced {

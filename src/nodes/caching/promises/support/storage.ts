@@ -1,17 +1,13 @@
 /** Finds values in databases, in caches and in messages, for the promises about data. */
-import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { Sent } from '../../../../kernel/exchange';
-import { isGood, type Message } from '../../../../kernel/message';
-import { forEachPending } from '../../../../kernel/queue';
-import type { TraceEntry } from '../../../../kernel/trace';
-import { findCall } from '../../../../kernel/world';
+import { diskOf, findCall, forEachPending, isGood, stateOf } from '../../../../kernel/index';
+import type { Message, SeenNode, SeenWorld, Sent, TraceEntry } from '../../../../kernel/index';
+import { peek } from '../../../../patterns/cache/index';
+import { unflushed } from '../../../../patterns/caching-strategies/index';
 import type { Row } from '../../../serving/database/index';
 import { DATABASE, TRAFFIC_SOURCE } from '../../../serving/kinds';
 import type { ClientMessages, StoreMessages, Write } from '../../../serving/messages';
 import type { CacheNodeState } from '../../cache/index';
 import { CACHE } from '../../kinds';
-import { peek } from '../../../../patterns/cache/index';
-import { unflushed } from '../../../../patterns/caching-strategies/index';
 
 type Table = ReadonlyMap<number, Row>;
 

@@ -1,6 +1,6 @@
 /** Promises about what devices show. Each message is judged once, when a device takes it. */
-import { defineInvariant, type AnyInvariant, type Blamed } from '../../../../kernel/invariant';
-import { changedNodes, diskOf } from '../../../../kernel/kinds';
+import { changedNodes, defineInvariant, diskOf } from '../../../../kernel/index';
+import type { AnyInvariant, Blamed } from '../../../../kernel/index';
 import type { ShownLine } from '../../../../patterns/chat/index';
 import type { Device } from '../../chat-devices/state';
 import { CHAT_DEVICES } from '../../kinds';

@@ -1,5 +1,5 @@
 /** The nodes that take part in transactions, and their results, for the promises about atomic commit. */
-import { diskOf, stateOf, type SeenNode } from '../../../../kernel/kinds';
+import { diskOf, stateOf, type SeenNode } from '../../../../kernel/index';
 import type { ParticipantState } from '../../commit-participant/state';
 import type { CommitDisk } from '../../committing';
 import { COMMIT_COORDINATOR, COMMIT_PARTICIPANT } from '../../kinds';

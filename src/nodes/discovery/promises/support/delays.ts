@@ -1,8 +1,6 @@
 /** The times that news of an instance needs on its way through a registry. */
-import type { SeenNode, SeenWorld } from '../../../../kernel/kinds';
-import type { Message } from '../../../../kernel/message';
-import { US_PER_MS } from '../../../../kernel/time';
-import type { TraceEntry } from '../../../../kernel/trace';
+import { US_PER_MS } from '../../../../kernel/index';
+import type { Message, SeenNode, SeenWorld, TraceEntry } from '../../../../kernel/index';
 import { REGISTRY } from '../../kinds';
 
 /** The longest delay so far of a message to or from a registry, with the message that is delivered now. */

@@ -1,8 +1,6 @@
 /** What promises see of the requests at gateways. They judge the messages, and not what a gateway says of itself. */
-import { diskOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { LifeEntry } from '../../../../kernel/lifecycle';
-import type { Message } from '../../../../kernel/message';
-import type { TraceEntry } from '../../../../kernel/trace';
+import { diskOf } from '../../../../kernel/index';
+import type { LifeEntry, Message, SeenNode, SeenWorld, TraceEntry } from '../../../../kernel/index';
 import type { HttpRequest } from '../../../../patterns/edge/index';
 import {
   ALL_CHECKS,

@@ -1,8 +1,8 @@
 /** Event stores of a world and the results of their events, for promises about event sourcing. */
-import { diskOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import { appendToLog, createLog, type AppendLog } from '../../../../kernel/plain';
-import { EVENT_STORE } from '../../kinds';
+import { appendToLog, createLog, diskOf } from '../../../../kernel/index';
+import type { AppendLog, SeenNode, SeenWorld } from '../../../../kernel/index';
 import { movementCents, upcast, type EventStore } from '../../../../patterns/event-sourcing/index';
+import { EVENT_STORE } from '../../kinds';
 
 /** The disk of an event store, whether it is up or down; null for other nodes. */
 export function eventStoreIn(node: SeenNode | undefined): EventStore | null {

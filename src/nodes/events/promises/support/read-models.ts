@@ -1,5 +1,5 @@
 /** Read models and event buses of a world, for promises about them. */
-import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
+import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import type { EventBusState } from '../../event-bus/index';
 import { EVENT_BUS, READ_MODEL } from '../../kinds';
 import type { ReadModelState } from '../../read-model/index';

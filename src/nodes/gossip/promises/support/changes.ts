@@ -1,7 +1,5 @@
 /** Changes in the lists of members, as promises read them from the trace. */
-import type { ModeChange } from '../../../../kernel/contract';
-import { stateOf, type SeenWorld } from '../../../../kernel/kinds';
-import type { TraceEntry } from '../../../../kernel/trace';
+import { stateOf, type ModeChange, type SeenWorld, type TraceEntry } from '../../../../kernel/index';
 import { GOSSIP_MEMBER } from '../../kinds';
 
 export interface ListChange {

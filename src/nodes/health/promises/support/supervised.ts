@@ -1,5 +1,5 @@
 /** Orchestrators and their servers, for the promises about health checks. */
-import { stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
+import { stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import { CHECKED_SERVICE, ORCHESTRATOR } from '../../kinds';
 import type { Watched } from '../../orchestrator/index';
 

@@ -1,5 +1,5 @@
 /** Nodes that hold leases, store locks, or store data that locks protect. */
-import { diskOf, stateOf, type SeenNode } from '../../../../kernel/kinds';
+import { diskOf, stateOf, type SeenNode } from '../../../../kernel/index';
 import type { FencedStorageState } from '../../fenced-storage/index';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_CLIENT, LOCK_SERVICE } from '../../kinds';
 import type { Leasing } from '../../leasing';

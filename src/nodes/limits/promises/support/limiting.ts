@@ -1,8 +1,6 @@
 /** A single limiter that sees every request. The promises about limits compare each verdict with it. */
-import { changedNodes, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { EntryKind } from '../../../../kernel/trace';
-import { COUNTER_STORE, GATEWAY } from '../../kinds';
-import type { Verdict } from '../../limiting';
+import { changedNodes, stateOf } from '../../../../kernel/index';
+import type { EntryKind, SeenNode, SeenWorld } from '../../../../kernel/index';
 import {
   charge,
   limiterOf,
@@ -12,6 +10,8 @@ import {
   type LimiterSettings,
 } from '../../../../patterns/rate-limiting/index';
 import { createTrail, mark, type Trail } from '../../../serving/promises/support/trail';
+import { COUNTER_STORE, GATEWAY } from '../../kinds';
+import type { Verdict } from '../../limiting';
 
 /** After these, a node may have a new verdict. */
 export const DECIDING_ENTRIES: readonly EntryKind[] = ['deliver', 'work', 'call'];

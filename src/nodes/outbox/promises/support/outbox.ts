@@ -1,12 +1,11 @@
 /** Changes and their events. The promises check that there is never only one of the two. */
-import { changedNodes, diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { Message, Named } from '../../../../kernel/message';
-import { forEachPending } from '../../../../kernel/queue';
-import { OUTBOX_DATABASE, PUBLISHING_SERVICE, RELAY } from '../../kinds';
-import type { Commit, TickedOff } from '../../outbox-database/index';
+import { changedNodes, diskOf, forEachPending, stateOf } from '../../../../kernel/index';
+import type { Message, Named, SeenNode, SeenWorld } from '../../../../kernel/index';
 import type { OutboxStore } from '../../../../patterns/outbox/index';
 import { booksOf, requestOf } from '../../../work-queue/promises/support/queue';
 import { createTrail, mark, type Trail } from '../../../serving/promises/support/trail';
+import { OUTBOX_DATABASE, PUBLISHING_SERVICE, RELAY } from '../../kinds';
+import type { Commit, TickedOff } from '../../outbox-database/index';
 
 /** Keys of changes, by the state of the change and its event. When both exist, the key is removed. */
 export interface Halves {

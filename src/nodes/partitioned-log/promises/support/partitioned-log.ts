@@ -1,5 +1,10 @@
 /** Read access to the nodes of a partitioned log, for its promises. */
-import { diskOf as onDisk, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
+import { diskOf as onDisk, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
+import {
+  createPartitionLog,
+  type ConsumerGroup,
+  type PartitionLog,
+} from '../../../../patterns/partitioned-log/index';
 import {
   GROUP_COORDINATOR,
   LOG_BROKER,
@@ -13,11 +18,6 @@ import type { LogConsumerState } from '../../log-consumer/index';
 import type { ControllerState } from '../../log-controller/index';
 import type { ProducerState } from '../../log-producer/index';
 import type { ResultsState } from '../../results/index';
-import {
-  createPartitionLog,
-  type ConsumerGroup,
-  type PartitionLog,
-} from '../../../../patterns/partitioned-log/index';
 
 /** The disk of a broker, up or down; null for any other node. */
 export function diskOf(node: SeenNode): BrokerState['durable'] | null {

@@ -1,10 +1,5 @@
 /** The place of each record that a producer has created. Records are found by their numbers. */
-import type { Sent } from '../../../../kernel/exchange';
-import type { SeenWorld } from '../../../../kernel/kinds';
-import { forEachPending } from '../../../../kernel/queue';
-import type { Work } from '../../../../kernel/message';
-import type { LogMessages } from '../../messages';
-import type { ProducerState } from '../../log-producer/index';
+import { forEachPending, type SeenWorld, type Sent, type Work } from '../../../../kernel/index';
 import {
   arrivedCount,
   offsetOf,
@@ -12,6 +7,8 @@ import {
   type Segment,
   type StoredBatch,
 } from '../../../../patterns/partitioned-log/index';
+import type { LogMessages } from '../../messages';
+import type { ProducerState } from '../../log-producer/index';
 import { consumerOf, groupOf, producerOf, resultsOf, truthsOf } from './partitioned-log';
 
 export interface Fates {

@@ -1,6 +1,6 @@
 /** All votes of a cluster, as only an observer can count them. */
-import { changedNodes, stateOf, type SeenWorld } from '../../../../kernel/kinds';
-import { appendToLog, createLog, logItem, type AppendLog } from '../../../../kernel/plain';
+import { appendToLog, changedNodes, createLog, logItem, stateOf } from '../../../../kernel/index';
+import type { AppendLog, SeenWorld } from '../../../../kernel/index';
 import { isSame, quorumOf, type Ballot, type Vote } from '../../../../patterns/paxos/index';
 import { PAXOS_SERVER } from '../../kinds';
 import type { PaxosNodeState } from '../../paxos-server/state';

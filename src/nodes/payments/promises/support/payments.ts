@@ -1,8 +1,5 @@
 /** The answers to payments, and the charges in the ledgers, for promises about payments. */
-import type { Sent } from '../../../../kernel/exchange';
-import { diskOf, type SeenWorld } from '../../../../kernel/kinds';
-import type { TraceEntry } from '../../../../kernel/trace';
-import { findCall } from '../../../../kernel/world';
+import { diskOf, findCall, type SeenWorld, type Sent, type TraceEntry } from '../../../../kernel/index';
 import type { Charged } from '../../account-ledger/index';
 import { ACCOUNT_LEDGER } from '../../kinds';
 import type { Payment, PaymentAnswer, PaymentMessages } from '../../messages';

@@ -1,6 +1,5 @@
 /** The keys and nodes of hash routers, for the promises about placement. */
-import { stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { Message } from '../../../../kernel/message';
+import { stateOf, type Message, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import { HASH_ROUTER } from '../../kinds';
 import type { RouterRequest } from '../../messages';
 import type { HashRouterState } from '../../hash-router/index';

@@ -1,5 +1,5 @@
 /** The state of brokers and subscribers, for the promises about publish and subscribe. */
-import { diskOf, type SeenNode } from '../../../../kernel/kinds';
+import { diskOf, type SeenNode } from '../../../../kernel/index';
 import type { BrokerState } from '../../broker/index';
 import { BROKER, SUBSCRIBER } from '../../kinds';
 import type { SubscriberState } from '../../subscriber/index';

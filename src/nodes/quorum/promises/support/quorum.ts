@@ -1,12 +1,6 @@
 /** The versions on the disks of a quorum store, and the operations of its clients, for promises about such stores. */
-import type { Sent } from '../../../../kernel/exchange';
-import { diskOf as onDisk, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { TraceEntry } from '../../../../kernel/trace';
-import { findCall } from '../../../../kernel/world';
-import type { ClientHistory } from '../../../serving/client-history';
-import { QUORUM_NODE, STORE_CLIENT } from '../../kinds';
-import type { ClientBody, ClientMessages } from '../../messages';
-import type { QuorumNodeState } from '../../quorum-node/index';
+import { diskOf as onDisk, findCall } from '../../../../kernel/index';
+import type { SeenNode, SeenWorld, Sent, TraceEntry } from '../../../../kernel/index';
 import {
   hintedVersions,
   supersedes,
@@ -14,6 +8,10 @@ import {
   type Rule,
   type Version,
 } from '../../../../patterns/quorum/index';
+import type { ClientHistory } from '../../../serving/client-history';
+import { QUORUM_NODE, STORE_CLIENT } from '../../kinds';
+import type { ClientBody, ClientMessages } from '../../messages';
+import type { QuorumNodeState } from '../../quorum-node/index';
 
 type Disk = QuorumNodeState['durable'];
 

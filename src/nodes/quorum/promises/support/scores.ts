@@ -1,6 +1,5 @@
 /** The answers to clients of stores, counted for each store and client, during partitions and outside of them. */
-import type { SeenNode, SeenWorld } from '../../../../kernel/kinds';
-import { logItem } from '../../../../kernel/plain';
+import { logItem, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import type { ClientOperation, OperationRecord } from '../../../serving/client-history';
 import { operationsOf } from '../../../serving/promises/support/histories';
 import { createJudged, judgeRecord, writtenBy, type Judged } from '../../anomalies';

@@ -1,17 +1,17 @@
 /** The Raft servers of a world and their committed entries, for promises about Raft. */
 import {
+  appendToLog,
   changedNodes,
+  createLog,
   diskOf as onDisk,
+  logItem,
   stateOf,
-  type SeenNode,
-  type SeenWorld,
-} from '../../../../kernel/kinds';
-import type { Occasion } from '../../../../kernel/invariant';
-import { appendToLog, createLog, logItem, type AppendLog } from '../../../../kernel/plain';
-import { RAFT_SERVER } from '../../kinds';
-import type { RaftNodeState } from '../../raft-server/index';
+} from '../../../../kernel/index';
+import type { AppendLog, Occasion, SeenNode, SeenWorld } from '../../../../kernel/index';
 import { entryAt, type Durable, type Entry } from '../../../../patterns/raft/index';
 import { type Trail } from '../../../serving/promises/support/trail';
+import { RAFT_SERVER } from '../../kinds';
+import type { RaftNodeState } from '../../raft-server/index';
 
 /**
  * Terms, logs, roles and commit indices change only when a server reports it, or when a server starts or stops. Most

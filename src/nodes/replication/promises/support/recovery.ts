@@ -1,8 +1,6 @@
 /** The loss of a region as an observer sees it: when each step of the recovery ended, and the writes that it cost. */
-import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import { isCut } from '../../../../kernel/network';
-import { NO_EVENT } from '../../../../kernel/queue';
-import { US_PER_S } from '../../../../kernel/time';
+import { diskOf, isCut, NO_EVENT, stateOf, US_PER_S } from '../../../../kernel/index';
+import type { SeenNode, SeenWorld } from '../../../../kernel/index';
 import { beyond } from '../../../../patterns/consistency/index';
 import { lastIndex, meetingPoint } from '../../../../patterns/replication/index';
 import { REGION } from '../../kinds';

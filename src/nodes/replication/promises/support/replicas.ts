@@ -1,8 +1,6 @@
 /** The replicas of a database and their primary, for the promises about replication. */
-import type { Sent } from '../../../../kernel/exchange';
-import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import { isGood } from '../../../../kernel/message';
-import type { TraceEntry } from '../../../../kernel/trace';
+import { diskOf, isGood, stateOf } from '../../../../kernel/index';
+import type { SeenNode, SeenWorld, Sent, TraceEntry } from '../../../../kernel/index';
 import { REGION, REPLICA } from '../../kinds';
 import type { ReplicationMessages } from '../../messages';
 import type { ReplicaDisk } from '../../replica/index';

@@ -2,11 +2,11 @@
  * The participants of orders, their accounts, and the nodes that are responsible for open orders, for promises about
  * sagas.
  */
-import { diskOf as onDisk, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
+import { diskOf as onDisk, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
+import { ORDER_SAGA, type Books, type HoldingState, type SagaNews } from '../../../../patterns/saga/index';
 import { SAGA_ORCHESTRATOR, SAGA_PARTICIPANT } from '../../kinds';
 import type { OrchestratorState } from '../../saga-orchestrator/state';
 import type { ParticipantState } from '../../saga-participant/state';
-import { ORDER_SAGA, type Books, type HoldingState, type SagaNews } from '../../../../patterns/saga/index';
 
 /** The disk of a participant, whether it is up or down; null for any other node. */
 export function diskOf(node: SeenNode): ParticipantState['durable'] | null {

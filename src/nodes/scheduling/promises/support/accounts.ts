@@ -1,6 +1,5 @@
 /** An observer's account of each due time: what the job store has noted, and what has taken effect. */
-import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import { US_PER_S } from '../../../../kernel/time';
+import { diskOf, stateOf, US_PER_S, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import {
   dueOf,
   dueTimes,

@@ -1,5 +1,5 @@
 /** The accounts of the last minutes and the next ones, as the schedule board shows them. */
-import { US_PER_S } from '../../../../kernel/time';
+import { US_PER_S } from '../../../../kernel/index';
 import { clockText, dueTimes, localAt, timeText, type Job } from '../../../../patterns/scheduling/index';
 import { counted } from '../../../serving/phrases';
 import type { Fate, Schedule, ScheduleRow } from '../../shown';

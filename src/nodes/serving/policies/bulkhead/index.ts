@@ -2,8 +2,7 @@
  * A bulkhead: the number of open calls with one key is at most the number of its permits. So these calls cannot use
  * all resources.
  */
-import { definePolicy, REFUSE, type Before, type PolicyContext } from '../../../../kernel/policy';
-import { US_PER_MS } from '../../../../kernel/time';
+import { definePolicy, REFUSE, US_PER_MS, type Before, type PolicyContext } from '../../../../kernel/index';
 import {
   createPool,
   giveBack,

@@ -1,5 +1,5 @@
 /** The display of a circuit breaker on the card of its node: the mode as chip, the window as slots. */
-import type { Face, Tone } from '../../../../kernel/contract';
+import type { Face, Tone } from '../../../../kernel/index';
 import { breakerChart, viewBreaker, type WindowSlot } from '../../../../patterns/circuit-breaker/index';
 import type { BreakerPolicyState } from './index';
 

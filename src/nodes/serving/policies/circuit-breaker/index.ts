@@ -2,9 +2,8 @@
  * A circuit breaker for the calls of a node. A call that the caller gives up itself (`cancelled`) says nothing about
  * the callee. Every other end that is not good counts as a failure.
  */
-import { isGood } from '../../../../kernel/message';
-import { definePolicy, REFUSE, type PolicyContext } from '../../../../kernel/policy';
-import { NO_EVENT, type EventHandle } from '../../../../kernel/queue';
+import { definePolicy, isGood, NO_EVENT, REFUSE } from '../../../../kernel/index';
+import type { EventHandle, PolicyContext } from '../../../../kernel/index';
 import {
   admitCall,
   breakerChart,
@@ -21,8 +20,7 @@ import {
   type Breaker,
   type BreakerMode,
 } from '../../../../patterns/circuit-breaker/index';
-import { optionsOn } from '../../../../patterns/machine/index';
-import type { Change } from '../../../../patterns/machine/index';
+import { optionsOn, type Change } from '../../../../patterns/machine/index';
 import { CIRCUIT_BREAKER } from '../../kinds';
 import { breakerParams, breakerSettings } from './params';
 import { sayAdmission, sayChanged, sayResult, TIMER_EVENTS } from './steps';

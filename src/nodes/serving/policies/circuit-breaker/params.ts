@@ -1,6 +1,5 @@
 /** Parameters of the circuit breaker. The defaults are so small that every step is visible. */
-import { choice, int, onOff, real, type ParamsOf } from '../../../../kernel/params';
-import { US_PER_MS } from '../../../../kernel/time';
+import { choice, int, onOff, real, US_PER_MS, type ParamsOf } from '../../../../kernel/index';
 import {
   PLAYGROUND_BREAKER as playground,
   type BreakerSettings,

@@ -1,7 +1,6 @@
 /** The decisions of a circuit breaker in words, from what the algorithm has returned. */
-import type { SeenNode } from '../../../../kernel/kinds';
-import { isGood, type NodeId, type Status } from '../../../../kernel/message';
-import type { Step, Wording } from '../../../../kernel/steps';
+import { isGood } from '../../../../kernel/index';
+import type { NodeId, SeenNode, Status, Step, Wording } from '../../../../kernel/index';
 import {
   viewBreaker,
   type Admission,

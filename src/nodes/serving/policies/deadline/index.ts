@@ -1,6 +1,5 @@
 /** Ends a whole call, with all its attempts and waits, at its deadline or at that of the served request. */
-import { definePolicy } from '../../../../kernel/policy';
-import { US_PER_MS } from '../../../../kernel/time';
+import { definePolicy, US_PER_MS } from '../../../../kernel/index';
 import { callEndsByUs } from '../../../../patterns/retrying/index';
 import { deadlineParams } from './params';
 

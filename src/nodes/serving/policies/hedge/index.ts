@@ -1,6 +1,6 @@
 /** Sends a second copy of a request that has had no answer for some time. The first good answer wins. */
-import { definePolicy, PASS, REFUSE, type Before, type PolicyContext } from '../../../../kernel/policy';
-import { US_PER_MS } from '../../../../kernel/time';
+import { definePolicy, PASS, REFUSE, US_PER_MS } from '../../../../kernel/index';
+import type { Before, PolicyContext } from '../../../../kernel/index';
 import {
   createHedging,
   mayHedge,

@@ -1,5 +1,4 @@
-import { choice, onOff, real, type ParamsOf } from '../../../../kernel/params';
-import { US_PER_MS } from '../../../../kernel/time';
+import { choice, onOff, real, US_PER_MS, type ParamsOf } from '../../../../kernel/index';
 import type { HedgeSettings } from '../../../../patterns/tail-tolerance/index';
 
 const limited = { param: 'limit', is: [true] };

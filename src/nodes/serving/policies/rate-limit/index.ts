@@ -1,5 +1,5 @@
 /** Limits the rate of a node's own calls. Calls above the limit wait, or are not sent. */
-import { definePolicy, PASS, REFUSE, type PolicyContext } from '../../../../kernel/policy';
+import { definePolicy, PASS, REFUSE, type PolicyContext } from '../../../../kernel/index';
 import {
   admit,
   createLimiter,

@@ -1,4 +1,4 @@
-import { choice } from '../../../../kernel/params';
+import { choice } from '../../../../kernel/index';
 import { limiterParams } from '../../limiter-params';
 
 export const rateLimitParams = {

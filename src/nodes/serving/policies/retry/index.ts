@@ -1,5 +1,5 @@
 /** Repeats a failed call after a backoff, within the limits of attempts, deadline and budget. */
-import { definePolicy, PASS, type PolicyContext } from '../../../../kernel/policy';
+import { definePolicy, PASS, type PolicyContext } from '../../../../kernel/index';
 import {
   createBudget,
   earn,

@@ -1,4 +1,4 @@
-import { int, onOff, real, type ParamsOf } from '../../../../kernel/params';
+import { int, onOff, real, type ParamsOf } from '../../../../kernel/index';
 import type { RetrySettings } from '../../../../patterns/retrying/index';
 import { backoffParams, backoffSettings } from '../../backoff-params';
 

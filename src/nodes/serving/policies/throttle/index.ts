@@ -1,7 +1,5 @@
 /** Does not send some requests while few of them get good answers. */
-import { isGood } from '../../../../kernel/message';
-import { definePolicy, PASS, REFUSE, type PolicyContext } from '../../../../kernel/policy';
-import { US_PER_S } from '../../../../kernel/time';
+import { definePolicy, isGood, PASS, REFUSE, US_PER_S, type PolicyContext } from '../../../../kernel/index';
 import {
   countAccept,
   countRequest,

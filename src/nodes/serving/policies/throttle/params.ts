@@ -1,4 +1,4 @@
-import { real } from '../../../../kernel/params';
+import { real } from '../../../../kernel/index';
 
 export const throttleParams = {
   ratio: real({

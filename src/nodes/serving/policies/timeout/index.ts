@@ -1,7 +1,5 @@
 /** Gives an attempt up when there is no answer in time. The callee continues to work unless it is told. */
-import type { ParamsOf } from '../../../../kernel/params';
-import { definePolicy, type Before } from '../../../../kernel/policy';
-import { US_PER_MS } from '../../../../kernel/time';
+import { definePolicy, US_PER_MS, type Before, type ParamsOf } from '../../../../kernel/index';
 import { timeoutParams } from './params';
 
 /** The verdict for every attempt. It is made only once, because busy callers need it often. */

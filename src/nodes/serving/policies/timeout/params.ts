@@ -1,4 +1,4 @@
-import { onOff, real } from '../../../../kernel/params';
+import { onOff, real } from '../../../../kernel/index';
 
 export const timeoutParams = {
   timeoutMs: real({

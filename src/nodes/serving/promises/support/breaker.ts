@@ -1,8 +1,7 @@
 /** The circuit breaker that a message has passed, for the promises about breakers. */
-import { policyStateOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import type { Message } from '../../../../kernel/message';
-import { CIRCUIT_BREAKER } from '../../kinds';
+import { policyStateOf, type Message, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import type { Breaker } from '../../../../patterns/circuit-breaker/index';
+import { CIRCUIT_BREAKER } from '../../kinds';
 
 /** A breaker, with its node and the key of its calls. */
 export interface Guard {

@@ -1,5 +1,5 @@
 /** Bulkheads and their open calls, for the promises about them. */
-import { policyStateOf, type SeenNode } from '../../../../kernel/kinds';
+import { policyStateOf, type SeenNode } from '../../../../kernel/index';
 import { BULKHEAD } from '../../kinds';
 import type { BulkheadState } from '../../policies/bulkhead/index';
 

@@ -1,6 +1,4 @@
-import { findCall } from '../../../../kernel/world';
-import type { SeenWorld } from '../../../../kernel/kinds';
-import type { Message } from '../../../../kernel/message';
+import { findCall, type Message, type SeenWorld } from '../../../../kernel/index';
 import { clientFields } from '../../client-fields';
 
 /** The number of the client whose request a reply answers; null when nobody waits for the reply any more. */

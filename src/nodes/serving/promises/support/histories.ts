@@ -1,7 +1,7 @@
 /** The operations in the histories of clients, for promises and views. */
-import { logItem } from '../../../../kernel/plain';
-import type { ClientHistory, OpenOperation, OperationRecord } from '../../client-history';
+import { logItem } from '../../../../kernel/index';
 import type { KeyValueCommand, Operation } from '../../../../patterns/linearizability/index';
+import type { ClientHistory, OpenOperation, OperationRecord } from '../../client-history';
 
 /** An operation in the form for a checker of histories, with the client's own record of it. */
 export interface Recorded {

@@ -1,6 +1,6 @@
 /** Checks whether the answers to clients are linearizable, for promises about any store with such clients. */
-import { defineInvariant, type AnyInvariant } from '../../../../kernel/invariant';
-import { diskOf, type KindName, type SeenWorld } from '../../../../kernel/kinds';
+import { defineInvariant, diskOf } from '../../../../kernel/index';
+import type { AnyInvariant, KindName, SeenWorld } from '../../../../kernel/index';
 import {
   checkHistory,
   keyValueModel,

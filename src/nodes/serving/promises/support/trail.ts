@@ -1,6 +1,5 @@
 /** The earlier events that a promise names when it breaks. */
-import type { Blamed } from '../../../../kernel/invariant';
-import type { SeenWorld } from '../../../../kernel/kinds';
+import type { Blamed, SeenWorld } from '../../../../kernel/index';
 
 /** The thing that an event was about, such as an order or a term. */
 type Key = number | string;

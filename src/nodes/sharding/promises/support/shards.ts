@@ -1,14 +1,11 @@
 /** The owners of keys, by the map of the planner and by the disks of the shards. */
-import type { Sent } from '../../../../kernel/exchange';
-import { diskOf, type SeenNode, type SeenWorld } from '../../../../kernel/kinds';
-import { isGood } from '../../../../kernel/message';
-import type { TraceEntry } from '../../../../kernel/trace';
-import { findCall } from '../../../../kernel/world';
+import { diskOf, findCall, isGood } from '../../../../kernel/index';
+import type { SeenNode, SeenWorld, Sent, TraceEntry } from '../../../../kernel/index';
+import type { ShardStore } from '../../../../patterns/sharding/index';
 import { TRAFFIC_SOURCE } from '../../../serving/kinds';
 import { SHARD, SHARD_PLANNER } from '../../kinds';
 import type { ClientMessages } from '../../messages';
 import type { PlannerState } from '../../shard-planner/index';
-import type { ShardStore } from '../../../../patterns/sharding/index';
 
 export interface ShardOnDisk {
   id: string;

@@ -1,6 +1,5 @@
 /** The promise that one attack does no harm. */
-import { defineInvariant, type AnyInvariant } from '../../../../kernel/invariant';
-import { diskOf } from '../../../../kernel/kinds';
+import { defineInvariant, diskOf, type AnyInvariant } from '../../../../kernel/index';
 import type { Attack } from '../../attacks';
 import { WEB_APP, WEB_USERS } from '../../kinds';
 

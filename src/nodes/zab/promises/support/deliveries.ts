@@ -1,6 +1,6 @@
 /** The changes that the Zab servers of a world deliver, for promises about Zab. */
-import { changedNodes, stateOf, type SeenWorld } from '../../../../kernel/kinds';
-import { appendToLog, createLog, logItem, type AppendLog } from '../../../../kernel/plain';
+import { appendToLog, changedNodes, createLog, logItem, stateOf } from '../../../../kernel/index';
+import type { AppendLog, SeenWorld } from '../../../../kernel/index';
 import { changeAt, epochOf, zxidText, type Change, type ZabServer } from '../../../../patterns/zab/index';
 import { createTrail, mark, type Trail } from '../../../serving/promises/support/trail';
 import { ZAB_SERVER } from '../../kinds';

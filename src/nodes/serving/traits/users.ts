@@ -2,10 +2,10 @@
  * Users who think, send a request, and wait for the answer before they think again. They are only numbers, without a
  * history.
  */
-import type { Context } from '../../kernel/contract';
-import type { CallEnd } from '../../kernel/message';
-import { int, real, type ParamsOf } from '../../kernel/params';
-import { shapeParam, timeUs } from './distribution-params';
+import { gauge, int, real } from '../../../kernel/index';
+import type { CallEnd, Context, ParamsOf, Trait, WithParams } from '../../../kernel/index';
+import { shapeParam, timeUs } from '../distribution-params';
+import { ASKING } from '../step-words';
 
 export const userParams = {
   users: int({
@@ -33,9 +33,11 @@ export const userParams = {
 type UsersContext = Pick<
   Context,
   'trafficFactor' | 'sample' | 'setTimer' | 'gauge' | 'beginRequest' | 'endRequest'
-> & {
-  readonly params: ParamsOf<typeof userParams>;
-};
+> &
+  WithParams;
+
+/** The trait gives these parameters to its kind. */
+const paramsOf = ({ params }: UsersContext) => params as ParamsOf<typeof userParams>;
 
 export type Users = {
   users: number;
@@ -45,9 +47,32 @@ export type Users = {
   waiting: number;
 };
 
+export const noUsers = (): Users => ({ users: 0, heldBack: [], waiting: 0 });
+
+/** The node is a source of traffic. `ask` sends the request of a user who has finished thinking. */
+export function users<C extends UsersContext, S extends Users>(
+  ask: (ctx: C, state: S, user: number) => void,
+): Trait<C, S> {
+  return {
+    isSource: true,
+    params: userParams,
+    groups: { Traffic: Object.keys(userParams) },
+    metrics: { inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory') },
+    roots: ['think'],
+    events: { think: ASKING.think },
+    onStart: callUsers,
+    onParams: callUsers,
+    timers: {
+      think: (ctx, state, { data }) => {
+        (ctx.trafficFactor === 0 ? think : ask)(ctx, state, Number(data));
+      },
+    },
+  };
+}
+
 /** Adjusts the number of users: at the start, after a change of parameters, and when the traffic continues. */
 export function callUsers(ctx: UsersContext, state: Users): void {
-  while (state.users < ctx.params.users) think(ctx, state, state.users++);
+  while (state.users < paramsOf(ctx).users) think(ctx, state, state.users++);
   if (ctx.trafficFactor > 0) for (const user of state.heldBack.splice(0)) think(ctx, state, user);
 }
 
@@ -57,7 +82,7 @@ export function think(ctx: UsersContext, { heldBack }: Users, user: number): voi
     heldBack.push(user);
     return;
   }
-  const { thinkTimeMs, thinkShape } = ctx.params;
+  const { thinkTimeMs, thinkShape } = paramsOf(ctx);
   ctx.setTimer('think', ctx.sample('think', timeUs(thinkTimeMs / ctx.trafficFactor, thinkShape, 1)), user);
 }
 
@@ -79,6 +104,6 @@ export function endAsking(
 
 /** A user has finished its requests. It thinks again, or leaves when there are too many users. */
 export function goOn(ctx: UsersContext, state: Users, user: number): void {
-  if (state.users > ctx.params.users) state.users--;
+  if (state.users > paramsOf(ctx).users) state.users--;
   else think(ctx, state, user);
 }

@@ -1,0 +1,75 @@
+/** All that kinds, traits, policies and promises import from the kernel. */
+export { askedBetween } from './asked';
+export type { ClusterWords } from './cluster-words';
+export { defineNodeKind } from './contract';
+export type {
+  CallOptions,
+  Context,
+  Dial,
+  Face,
+  MachineView,
+  MetricSpec,
+  ModeChange,
+  ModeChart,
+  NodeAction,
+  NoteMeaning,
+  Picture,
+  PolicyUse,
+  Tone,
+  Unaffected,
+} from './contract';
+export { defineNode, failEverything, failRequests, ignore, requestsFace, type NodeSpec } from './define-node';
+export { definePromise } from './define-promise';
+export { sampleZipf, zipfTable, type Distribution, type DistributionName } from './distributions';
+export type { CallTimer } from './events';
+export type {
+  Asked,
+  Between,
+  Ended,
+  Messages,
+  OtherType,
+  Question,
+  Questions,
+  Received,
+  Sent,
+  Told,
+} from './exchange';
+export type { Sampling } from './gauges';
+export { mix32, murmur3 } from './hash';
+export { takesDown } from './input';
+export { defineInvariant, type AnyInvariant, type Blamed, type Invariant, type Occasion } from './invariant';
+export { isKilled } from './kill';
+export { changedNodes, diskOf, kindName, policyName, policyStateOf, stateOf } from './kinds';
+export type { KindName, SeenNode, SeenWorld } from './kinds';
+export { localTimeUs, type LifeEntry } from './lifecycle';
+export { pow } from './maths';
+export { CANCEL, isAnswered, isClosed, isGood, isUnanswered } from './message';
+export type { CallEnd, Good, LostMessage, Message, Named, NodeId, Status, Timer, Work } from './message';
+export { counter, gauge, histogram } from './metric-specs';
+export { DEFAULT_BYTES, forEachInFlight, isCut } from './network';
+export type { DataWay, Observer, Operation } from './observer';
+export { choice, conditionsOf, int, namesIn, onOff, real, ref } from './params';
+export type {
+  Bound,
+  Condition,
+  NumberSpec,
+  ParamsOf,
+  ParamSpec,
+  ParamSpecs,
+  ParamValue,
+  ParamValues,
+  SwitchSpec,
+} from './params';
+export { appendToLog, copyPlain, createLog, logItem, type AppendLog, type Plain, type Shared } from './plain';
+export { definePolicy, PASS, REFUSE, type AnyPolicyKind, type Before, type PolicyContext } from './policy';
+export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
+export { forEachPending, NO_EVENT, type EventHandle } from './queue';
+export { createStreams, nextUniform, streamOffset } from './random';
+export type { Letter, Step, StepWords, Wording } from './steps';
+export type { Task } from './tasks';
+export type { Absence, Acted, Answers, Harm, Tells, Trouble } from './tells';
+export { US_PER_MS, US_PER_S } from './time';
+export type { EntryKind, NoteFacts, TraceEntry } from './trace';
+export type { Behaviour, Handler, Handlers, Trait, WithParams } from './trait';
+export { nextArrivalUs, type Shape } from './workload';
+export { findCall, type LinkRule, type PolicyState } from './world';

@@ -1,0 +1,21 @@
+/** The specs of metrics, as kinds write them. */
+import type { MetricSpec } from './contract';
+
+type Better = MetricSpec['better'];
+
+export function counter(unit: string, help: string, better: Better = 'neither'): MetricSpec {
+  return { type: 'counter', unit, help, better };
+}
+
+export function gauge(
+  unit: string,
+  help: string,
+  better: Better = 'neither',
+  of?: MetricSpec['of'],
+): MetricSpec {
+  return { type: 'gauge', ...(of && { of }), unit, help, better };
+}
+
+export function histogram(unit: string, help: string, better: Better = 'neither'): MetricSpec {
+  return { type: 'histogram', unit, help, better };
+}
