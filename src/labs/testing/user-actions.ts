@@ -58,7 +58,7 @@ function crowdOf(node: ScenarioNode, present: readonly ScenarioNode[]): Scenario
  * All actions on the nodes and links that are present at the start. A crowd has about a thousand of them. So its first
  * and its last member stand for it, except in the long tests.
  */
-export function userActionsOf({ scenario }: Lab): UserAction[] {
+export function userActionsOf({ scenario }: Lab, sparing = SPARING): UserAction[] {
   const present = scenario.nodes.filter((node) => node.present !== false);
   const nodes = present.filter(
     (node) => process.env.FAULTLINE_LONG !== undefined || !crowdOf(node, present).slice(1, -1).includes(node),
@@ -70,7 +70,7 @@ export function userActionsOf({ scenario }: Lab): UserAction[] {
   return [
     ...nodes.flatMap(nodeActions),
     ...links.flatMap(({ between: [a, b], oneWay }, index) => {
-      const spares = nodes.some((node) => [a, b].includes(node.id) && SPARING.has(node.kind));
+      const spares = nodes.some((node) => [a, b].includes(node.id) && sparing.has(node.kind));
       const isInCrowd = nodes.some(
         (node) => node.id === a && crowdOf(node, present).some(({ id }) => id === b),
       );
@@ -122,7 +122,7 @@ function kindActions(node: ScenarioNode): UserAction[] {
 }
 
 /** Kinds with links that may carry no messages while there is no fault. */
-const SPARING: ReadonlySet<string> = new Set([
+export const SPARING: ReadonlySet<string> = new Set([
   // These nodes only talk to the leader that they elected.
   'raft-server',
   'zab-server',
