@@ -13,6 +13,14 @@ describe('a change', () => {
     expect(browser).toContain('e2e/labs.spec.ts');
   });
 
+  it.each([
+    ['saga/saga-participant/index.ts', ['saga']],
+    ['gossip/gossip-member/inside.ts', ['gossip']],
+    ['raft/promises/raft-linearizable.ts', ['paxos', 'raft']],
+  ])('of %s reaches only the labs that name it', (file, labs) => {
+    expect(reachedBy([`src/nodes/${file}`]).labs).toEqual(labs);
+  });
+
   it('of a story reaches its lab', () => {
     expect(reachedBy(['src/labs/saga/story.md']).unit).toContain('src/labs/saga/lab.test.ts');
   });
