@@ -1,5 +1,6 @@
 /** The lanes below the requests: response time, the hit ratio of a cache, and the lab's own figure. */
 import type { ChartData } from '../../protocol/messages';
+import type { Opened } from '../../protocol/opened';
 import { isLevel, type ChartSpec, type Lab } from '../../scenario/types';
 import { isShare, shownUnit } from '../charts/shot';
 import type { Column } from './columns';
@@ -39,30 +40,36 @@ export const MOST_LANES = 3;
 
 /** The lanes of a lab. @param needsThroughput the columns above the axis are not the answers */
 export function lanesOf(
-  lab: Pick<Lab, 'charts' | 'figure' | 'scenario'>,
+  lab: Pick<Lab, 'charts' | 'figure'>,
+  caches: readonly string[],
   needsThroughput: boolean,
 ): ChartSpec[] {
-  const [hits, own] = [hitRatioOf(lab), figureOf(lab)];
+  const [hits, own] = [hitRatioOf(lab, caches), figureOf(lab)];
   const lanes = [RESPONSE_TIME, needsThroughput && THROUGHPUT, hits, own?.title !== hits?.title && own];
   return lanes.filter((lane) => !!lane).slice(0, MOST_LANES);
 }
 
+/** Ids of the caches that count their hits. */
+export function cachesOf(opened: Opened | null): string[] {
+  const countsHits = (id: string) => opened?.metrics.some(({ name }) => name === `${id}.hits`);
+  return opened?.nodes.flatMap(({ id, glyph }) => (glyph === 'cache' && countsHits(id) ? id : [])) ?? [];
+}
+
 /** The share of reads that the caches answer; null without a cache. */
-function hitRatioOf({ charts, scenario }: Pick<Lab, 'charts' | 'scenario'>): ChartSpec | null {
-  const caches = scenario.nodes.filter(({ kind }) => kind === 'cache' || kind === 'cache-level');
+function hitRatioOf({ charts }: Pick<Lab, 'charts'>, caches: readonly string[]): ChartSpec | null {
   const [first, second] = caches;
   if (!first) return null;
   const own = charts
     .filter(({ title }) => title === 'Hit ratio')
     .flatMap(({ series }) => series)
     .find(({ metric }) => /(^|\.)hits$/.test(String(metric)));
-  const metric = caches.map(({ id }) => `${id}.hits`);
+  const metric = caches.map((id) => `${id}.hits`);
   // Several caches are levels: a read hits at one of them, or at none.
   const over = second && charts.flatMap(({ series }) => series).find((one) => one.over === 'reads')?.over;
   const series = own ?? {
     label: '',
     stat: 'ratio',
-    ...(over ? { metric, over } : { metric: `${first.id}.hits`, over: `${first.id}.lookups` }),
+    ...(over ? { metric, over } : { metric: `${first}.hits`, over: `${first}.lookups` }),
   };
   const help = 'Share of the reads that a cache answers. Of several caches side by side, that of the best.';
   return {

@@ -17,7 +17,7 @@ const storyOf = (seconds: number) => ({
   harm: { failed: [], own: null, opposite: null, sinceUs: Infinity, total: 0 },
   lanes: [],
 });
-const subject = subjectOf(null, null, null);
+const subject = subjectOf(null, [], null, null);
 const shotOf = (seconds: number) => ({ axis, subject, story: storyOf(seconds), ghost: null, atUs: 0 });
 const log = { branches: [], current: 'b0' } as never;
 const around = {

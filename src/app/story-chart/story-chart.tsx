@@ -4,6 +4,7 @@ import { useSize } from '../charts/use-size';
 import { useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
 import { feedStory } from './feed';
+import { cachesOf } from './lanes';
 import { LOW, TALL } from './layout';
 import { Numbers } from './numbers';
 import { usePointed } from '../line/pointed';
@@ -46,7 +47,11 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
   const isPlain = useLab(({ trial }) => trial !== null) || (isBare && !staged);
   const beats = useBeats((state) => (state.lab === lab && !isPlain ? state.beats : null));
   const left = useLab((state) => Math.max(0, state.spec ? (beatNumber() ?? 0) - 1 : 0));
-  const subject = useMemo(() => subjectOf(lab, beats, staged, left), [lab, beats, staged, left]);
+  const opened = useLab((state) => state.opened);
+  const subject = useMemo(
+    () => subjectOf(lab, cachesOf(opened), beats, staged, left),
+    [lab, opened, beats, staged, left],
+  );
   const isGuided = useLab((state) => staged !== null || (isCalm(state) && useBeats.getState().isOffered));
   const heights = isLow ? LOW : TALL;
   useEffect(() => {

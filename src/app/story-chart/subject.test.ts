@@ -8,7 +8,9 @@ import { createLog } from '../../run/history/log';
 import { Session } from '../../run/session';
 import { builtIn } from '../../scenario/parts';
 import { storyOf } from '../../worker/glances';
+import { openedOf } from '../../worker/opened';
 import { axisAround, axisFor } from './axis';
+import { cachesOf } from './lanes';
 import { subjectOf } from './subject';
 
 const labs = await Promise.all(
@@ -30,7 +32,7 @@ it.each(labs)(
     const { scenario, invariants } = lab;
     const spec = { scenario, invariants, knobs: {}, seed: scenario.seed, log: createLog() };
     const shown = new Session(builtIn, spec, { clockMs: () => 0, recorded: false });
-    const { lanes, counted } = subjectOf(lab, beats, null);
+    const { lanes, counted } = subjectOf(lab, cachesOf(openedOf(shown.model, [])), beats, null);
     const ids = lanes.map((lane) => lane.id);
     const hasCache = [...shown.model.catalog.places.keys()].some((name) => name.endsWith('.hits'));
     expect(ids[0]).toBe('response-time');
@@ -65,7 +67,7 @@ it('the axis holds the whole window of a beat and the name of its ghost, on a ph
   const shown = new Session(builtIn, spec, { clockMs: () => 0 });
   const staged =
     beats && stageBeat(shown, { beats, index: 1, press: { seed: 7, atSec: 20.3 } }, () => undefined);
-  expect(subjectOf(lab, beats, staged).ghost).toMatchObject({ name: 'without a budget' });
+  expect(subjectOf(lab, [], beats, staged).ghost).toMatchObject({ name: 'without a budget' });
   const window = { fromUs: staged?.now.atUs ?? NaN, toUs: staged?.toldUs ?? NaN };
   for (const width of [240, 960]) {
     for (const playheadUs of [window.fromUs, window.toUs]) {

@@ -25,6 +25,7 @@ export interface Subject {
 /** @param left the beat that an act has left. Its picture stays, so a rival or a broken rule stays what is counted. */
 export function subjectOf(
   lab: Lab | null,
+  caches: readonly string[],
   beats: Beats | null,
   staged: StagedBeat | null,
   left = 0,
@@ -34,7 +35,11 @@ export function subjectOf(
   const counted = beat ? countedOf(beats, beat.id, beat.now.figure) : null;
   const lacksAnswers = (counted?.opposite?.says ?? 'answered') !== 'answered';
   const lanes = lab
-    ? lanesOf({ ...lab, ...((staged !== null || (stays && left > 0)) && beat?.words?.picture) }, lacksAnswers)
+    ? lanesOf(
+        { ...lab, ...((staged !== null || (stays && left > 0)) && beat?.words?.picture) },
+        caches,
+        lacksAnswers,
+      )
     : [];
   if (!beat || !staged) return { counted, lanes, staged, trouble: '', beat: null, ghost: null };
   const other = countedOf(beats, beat.id, beat.before.figure);
