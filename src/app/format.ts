@@ -56,3 +56,13 @@ export function formatSpeed(speed: number): string {
   if (speed >= 1) return `${trim(speed, speed < 10 ? 1 : 0)}×`;
   return `1:${trim(1 / speed, 1 / speed < 10 ? 1 : 0)}`;
 }
+
+/** A share of 0 … 1 in words: `42 %`. */
+export function formatPercent(share: number, decimals = 0): string {
+  return `${(100 * share).toFixed(decimals)} %`;
+}
+
+/** A part of a whole as a length in a style. */
+export function cssPercent(part: number, whole = 1): string {
+  return `${((100 * part) / whole).toFixed(3)}%`;
+}

@@ -13,8 +13,6 @@ const CARDS = [
 ];
 const LINKS = ['M26 50H37', ...SERVERS.map(({ y }) => ['M63 50C69 50 68', y, 74, y].join(' '))].join('');
 
-const percent = (share: number): string => `${share}%`;
-
 /**
  * Words and a picture until a system runs. The picture has no numbers, because nothing has been measured yet.
  * @param children what stands in place of the words
@@ -31,7 +29,7 @@ export function Still({ children }: { children?: ReactNode }) {
             <path d={LINKS} />
           </svg>
           {CARDS.map(({ id, x, y, height }) => (
-            <b key={id} style={{ left: percent(x), top: percent(y), height: percent(height) }}>
+            <b key={id} style={{ left: `${x}%`, top: `${y}%`, height: `${height}%` }}>
               {id}
             </b>
           ))}

@@ -1,9 +1,10 @@
 import type { PointerEvent } from 'react';
+import { cssPercent } from '../format';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { BookmarkFlags } from '../timeline/bookmarks';
 import { thinMarks } from '../timeline/range';
-import { percent, timelineRange } from '../timeline/timeline-range';
+import { timelineRange } from '../timeline/timeline-range';
 import type { Axis } from './axis';
 import styles from './story-chart.module.css';
 
@@ -38,8 +39,8 @@ export function WholeRun({ axis, isInBeat }: { axis: Axis; isInBeat: boolean }) 
       <div
         className={styles.shown}
         style={{
-          left: percent(Math.min(axis.fromUs, rangeUs), rangeUs),
-          width: percent(Math.max(0, Math.min(axis.toUs, headUs) - axis.fromUs), rangeUs),
+          left: cssPercent(Math.min(axis.fromUs, rangeUs), rangeUs),
+          width: cssPercent(Math.max(0, Math.min(axis.toUs, headUs) - axis.fromUs), rangeUs),
         }}
       />
       {thinMarks(marks, rangeUs).map(({ event, node, text, kind, atUs }) => (
@@ -47,7 +48,7 @@ export function WholeRun({ axis, isInBeat }: { axis: Axis; isInBeat: boolean }) 
           key={`${event} ${node} ${text}`}
           className={styles.mark}
           data-kind={kind}
-          style={{ left: percent(atUs, rangeUs) }}
+          style={{ left: cssPercent(atUs, rangeUs) }}
         />
       ))}
       <BookmarkFlags rangeUs={rangeUs} />

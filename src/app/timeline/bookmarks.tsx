@@ -1,12 +1,11 @@
 import { Bookmark as BookmarkIcon } from 'lucide-react';
 import { IconButton } from '../../ui/button';
 import { Popover } from '../../ui/popover';
-import { formatMoment } from '../format';
+import { cssPercent, formatMoment } from '../format';
 import { part } from '../loading/part';
 import { NONE, useLab } from '../run/store';
 import { goToBookmark } from './bookmark-actions';
 import styles from './bookmarks.module.css';
-import { percent } from './timeline-range';
 import { useTimeTools } from './tools';
 
 const BookmarkList = part(
@@ -45,7 +44,7 @@ export function BookmarkFlags({ rangeUs }: { rangeUs: number }) {
           key={mark.id}
           type="button"
           className={styles.flag}
-          style={{ left: percent(mark.us, rangeUs) }}
+          style={{ left: cssPercent(mark.us, rangeUs) }}
           aria-label={words}
           title={words}
           onClick={() => void goToBookmark(mark)}

@@ -2,11 +2,11 @@ import { useMemo } from 'react';
 import type { Branch, InputLog } from '../../protocol/messages';
 import { clipsOf, sharedUntilUs } from '../../run/history/log';
 import { classes } from '../../ui/classes';
-import { formatMoment } from '../format';
+import { cssPercent, formatMoment } from '../format';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import styles from './branches.module.css';
-import { LINES_SHOWN, percent } from './timeline-range';
+import { LINES_SHOWN } from './timeline-range';
 
 /**
  * Shows the other branches as thin lines. Each line begins where the branch diverges from the current one, and shows
@@ -51,8 +51,8 @@ function BranchLine({
       tabIndex={-1}
       className={classes(styles.line, compared && styles.compared)}
       style={{
-        left: percent(fromUs, rangeUs),
-        width: percent(toUs - fromUs, rangeUs),
+        left: cssPercent(fromUs, rangeUs),
+        width: cssPercent(toUs - fromUs, rangeUs),
         ['--row' as string]: row,
       }}
       aria-label={`Switch to branch ${branch.title}`}
@@ -64,8 +64,8 @@ function BranchLine({
           key={input.id}
           className={styles.tick}
           style={{
-            left: percent(input.atUs - fromUs, toUs - fromUs || 1),
-            width: percent(Math.max(0, Math.min(endsAtUs ?? toUs, toUs) - input.atUs), toUs - fromUs || 1),
+            left: cssPercent(input.atUs - fromUs, toUs - fromUs || 1),
+            width: cssPercent(Math.max(0, Math.min(endsAtUs ?? toUs, toUs) - input.atUs), toUs - fromUs || 1),
           }}
         />
       ))}

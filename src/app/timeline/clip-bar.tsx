@@ -1,13 +1,12 @@
 import { memo, type KeyboardEvent } from 'react';
 import type { Clip } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
-import { formatMoment } from '../format';
+import { cssPercent, formatMoment } from '../format';
 import { useLongPress } from '../canvas/use-long-press';
 import { CLIP_KEYS, onClipKey } from './clip-keys';
 import { openClipMenu } from './clip-menu-store';
 import styles from './clips.module.css';
 import { isMoment } from './range';
-import { percent } from './timeline-range';
 import { useClipDrag } from './use-clip-drag';
 
 /** The positions of clips in one row. If more than four clips overlap in time, some cover others. */
@@ -46,8 +45,8 @@ export const ClipBar = memo(function ClipBar({
         span !== null && styles.dragged,
       )}
       style={{
-        left: percent(atUs, rangeUs),
-        width: moment ? undefined : percent(Math.max(0, shownEndUs - atUs), rangeUs),
+        left: cssPercent(atUs, rangeUs),
+        width: moment ? undefined : cssPercent(Math.max(0, shownEndUs - atUs), rangeUs),
       }}
       data-clip={clip.input.id}
       data-part={part ?? undefined}

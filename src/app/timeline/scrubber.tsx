@@ -1,12 +1,11 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Mark } from '../../protocol/messages';
 import { classes } from '../../ui/classes';
-import { formatMoment, formatSince } from '../format';
+import { cssPercent, formatMoment, formatSince } from '../format';
 import { useLab } from '../run/store';
 import { thinMarks } from './range';
 import { useTimeSlider } from './time-slider';
 import styles from './timeline.module.css';
-import { percent } from './timeline-range';
 
 /** The time axis with marks for important events. A click goes to a time, and dragging moves the playhead. */
 export function Scrubber({ rangeUs }: { rangeUs: number }) {
@@ -24,14 +23,14 @@ export function Scrubber({ rangeUs }: { rangeUs: number }) {
   return (
     <div {...slider} ref={bar} className={styles.scrubber}>
       <div className={styles.track} />
-      <div className={styles.past} style={{ width: percent(headUs, rangeUs) }} />
+      <div className={styles.past} style={{ width: cssPercent(headUs, rangeUs) }} />
       {thinMarks(marks, rangeUs).map((mark) => (
         <MarkDot key={`${mark.event} ${mark.node} ${mark.text}`} mark={mark} rangeUs={rangeUs} />
       ))}
       <span className={styles.zero}>0 s</span>
       <span className={styles.end}>{formatSince(rangeUs)}</span>
       {hoverUs !== null && (
-        <span className={styles.hover} style={{ left: percent(hoverUs, rangeUs) }}>
+        <span className={styles.hover} style={{ left: cssPercent(hoverUs, rangeUs) }}>
           {formatMoment(hoverUs)}
         </span>
       )}
@@ -43,7 +42,7 @@ function MarkDot({ mark, rangeUs }: { mark: Mark; rangeUs: number }) {
   return (
     <span
       className={classes(styles.mark, styles[mark.kind])}
-      style={{ left: percent(mark.atUs, rangeUs) }}
+      style={{ left: cssPercent(mark.atUs, rangeUs) }}
       title={`${formatMoment(mark.atUs)}: ${mark.node} ${mark.text}`}
     />
   );

@@ -16,8 +16,3 @@ export const LINES_SHOWN = 3;
 export function linesShown(log: LabState['log']): number {
   return Math.min(LINES_SHOWN, Math.max(0, (log?.branches.length ?? 1) - 1));
 }
-
-/** A position on the timeline, in per cent of its width. */
-export function percent(us: number, rangeUs: number): string {
-  return `${((100 * us) / rangeUs).toFixed(3)}%`;
-}

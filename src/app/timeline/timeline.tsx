@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { cssPercent } from '../format';
 import { controller } from '../run/controller';
 import { divergenceUs } from '../run/divergence';
 import { useLab } from '../run/store';
@@ -12,7 +13,7 @@ import { ClipMenu } from './clip-menu';
 import { rowsOf } from './range';
 import { Scrubber } from './scrubber';
 import styles from './timeline.module.css';
-import { linesShown, percent, timelineRange } from './timeline-range';
+import { linesShown, timelineRange } from './timeline-range';
 import { useTimelineClips } from './use-timeline-clips';
 
 /**
@@ -66,7 +67,7 @@ function Playhead({ rangeUs }: { rangeUs: number }) {
   useEffect(
     () =>
       controller.frames.subscribe(({ position }) => {
-        if (line.current) line.current.style.left = percent(Math.min(position.us, rangeUs), rangeUs);
+        if (line.current) line.current.style.left = cssPercent(Math.min(position.us, rangeUs), rangeUs);
       }),
     [rangeUs],
   );
@@ -77,5 +78,5 @@ function Playhead({ rangeUs }: { rangeUs: number }) {
 function DivergenceMark({ rangeUs }: { rangeUs: number }) {
   const atUs = useLab(divergenceUs);
   if (atUs === undefined) return null;
-  return <div className={branches.divergence} style={{ left: percent(atUs, rangeUs) }} />;
+  return <div className={branches.divergence} style={{ left: cssPercent(atUs, rangeUs) }} />;
 }

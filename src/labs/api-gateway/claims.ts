@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent } from '../claim-words';
 
 const FAULT_SEC = 5;
 
@@ -9,10 +10,6 @@ function lostShare(run: RunView): number {
   );
   const lost = bad.reduce((sum, count) => sum + count, 0);
   return lost / (lost + good);
-}
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(0)} %`;
 }
 
 export const claims: Claims = {

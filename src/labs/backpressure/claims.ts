@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { seconds } from '../claim-words';
 
 const STAGES = ['reader', 'parser', 'writer'];
 
@@ -9,10 +10,6 @@ function lost(run: RunView, how: 'dropped' | 'refused'): number {
 
 function ageSec(run: RunView, fromSec: number, toSec: number): number {
   return run.mean('writer.ageMs', fromSec, toSec) / 1000;
-}
-
-function seconds(sec: number): string {
-  return `${sec.toFixed(1)} s`;
 }
 
 const finished = (run: RunView): number => run.count('writer.finished');

@@ -1,12 +1,13 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent, smallPercent } from '../claim-words';
 
 /** Share of the reads that were stale. */
 function staleRatio(run: RunView, fromSec = 0, toSec = run.untilSec): number {
   return run.count('staleReads', fromSec, toSec) / run.count('reads', fromSec, toSec);
 }
 
-function percent(share: number): string {
-  return `${(share * 100).toFixed(share > 0 && share < 0.1 ? 1 : 0)} %`;
+function shareInWords(share: number): string {
+  return share > 0 ? smallPercent(share) : percent(share);
 }
 
 /** The longest time for which a returned value had been outdated, in seconds; 0 without stale reads. */
@@ -23,7 +24,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => staleRatio(view));
     return {
       held: own >= 0.1 && others === 0,
-      says: `${percent(own)} of the reads were stale, and ${percent(others)} with invalidation.`,
+      says: `${shareInWords(own)} of the reads were stale, and ${shareInWords(others)} with invalidation.`,
     };
   },
   shorter: (run, other) => {
@@ -31,7 +32,7 @@ export const claims: Claims = {
     const [reads, readsBeside] = [run, other].map(readRate);
     return {
       held: own < others / 3 && reads >= 2 * readsBeside,
-      says: `${percent(own)} of the reads were stale, and ${percent(others)} with ten seconds. The database answered ${reads.toFixed(1)} reads per second, and ${readsBeside.toFixed(1)}.`,
+      says: `${shareInWords(own)} of the reads were stale, and ${shareInWords(others)} with ten seconds. The database answered ${reads.toFixed(1)} reads per second, and ${readsBeside.toFixed(1)}.`,
     };
   },
   sliding: (run, other) => {
@@ -74,7 +75,7 @@ export const claims: Claims = {
     const [took, tookBeside] = [run, other].map((view) => view.mean('responseTimeMs', 5, view.untilSec));
     return {
       held: own === 0 && others > 0 && took >= 1.5 * tookBeside,
-      says: `${percent(own)} of the reads were stale, and ${percent(others)} without versions. An answer took ${took.toFixed(0)} ms, and ${tookBeside.toFixed(0)}.`,
+      says: `${shareInWords(own)} of the reads were stale, and ${shareInWords(others)} without versions. An answer took ${took.toFixed(0)} ms, and ${tookBeside.toFixed(0)}.`,
     };
   },
   'late-fill': (run, other) => {

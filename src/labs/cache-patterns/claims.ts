@@ -1,15 +1,8 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { millis, percent } from '../claim-words';
 
 const EMPTIED_SEC = 10;
 const DOWN_SEC = [6, 14] as const;
-
-function percent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
-}
-
-function millis(value: number): string {
-  return `${value.toFixed(0)} ms`;
-}
 
 function hitRatio(run: RunView, fromSec: number): number {
   const hits = run.count('cache.hits', fromSec, run.untilSec);

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent } from '../claim-words';
 
 /** The interval in which reviews are slow and all threads behind them are already in use. */
 const FULL_SEC = 10;
@@ -17,10 +18,6 @@ function served(run: RunView, who: Who, fromSec: number, toSec: number): number 
 /** Share of buyers with an answer while reviews are slow. */
 function buyersServed(run: RunView): number {
   return served(run, 'buyers', FULL_SEC, SLOW_UNTIL_SEC);
-}
-
-function percent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
 }
 
 /** Almost no buyer gets an answer in one run, and nearly all do in the other. */

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent } from '../claim-words';
 
 const PROMISES = ['room-in-order', 'exactly-the-rest', 'shown-once'];
 
@@ -7,7 +8,7 @@ const text = (run: RunView, metric: string, fromSec?: number): string =>
   run.count(metric, fromSec).toLocaleString('en');
 /** The share of the time in which the four workers of the database are busy during the herd. */
 const busy = (run: RunView): number => run.mean('accounts.busyWorkers', 5, 12) / 4;
-const percent = (share: number): string => `${Math.round(100 * share)} %`;
+
 const perMessage = (run: RunView, fromSec: number, toSec: number): number =>
   run.count('notifier.notifications', fromSec, toSec) / run.count('notifier.notified', fromSec, toSec);
 const verdict = (run: RunView, id: string): string => (run.held(id) ? 'held' : 'broke');

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent, seconds, whole } from '../claim-words';
 
 const TIMEOUT_MS = 1000;
 
@@ -9,18 +10,6 @@ function firstSec(run: RunView, metric: string, fromSec: number): number {
     if (run.count(metric, tenth / 10, (tenth + 1) / 10) > 0.5) return tenth / 10;
   }
   return -1;
-}
-
-function seconds(value: number): string {
-  return `${value.toFixed(1)} s`;
-}
-
-function whole(value: number): string {
-  return value.toFixed(0);
-}
-
-function percent(share: number): string {
-  return `${whole(share * 100)} %`;
 }
 
 /** Share of the requests that the caller refused because all its workers were busy, while the dependency hung. */

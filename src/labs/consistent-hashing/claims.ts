@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent } from '../claim-words';
 
 const PROMISE = 'only-needed-keys-move';
 /** The times at which nodes join or leave in the experiments, and the number of keys. */
@@ -6,10 +7,6 @@ const CHANGE_SEC = 16;
 const KEYS = 200;
 
 const TEN = Array.from({ length: 10 }, (_, i) => `node-${i}`);
-
-function percent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
-}
 
 /** Shares of the requests that each of ten nodes got once the caches were full, the largest first. */
 function sharesOf(run: RunView): number[] {
@@ -74,7 +71,10 @@ export const claims: Claims = {
     const near = (share: number, wanted: number): boolean => Math.abs(share - wanted) < 0.04;
     return {
       held: near(alone[0], 0.37) && copied.slice(0, 3).every((share) => near(share, 0.17)),
-      says: `The busiest node got ${percent(alone[0])} of all requests with one copy; with three, the busiest got ${copied.slice(0, 3).map(percent).join(', ')}.`,
+      says: `The busiest node got ${percent(alone[0])} of all requests with one copy; with three, the busiest got ${copied
+        .slice(0, 3)
+        .map((share) => percent(share))
+        .join(', ')}.`,
     };
   },
   'bounded-load': (run, other) => {

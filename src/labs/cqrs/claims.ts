@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { kept, percent } from '../claim-words';
 
 const MATCHES = 'read-models-match-log';
 const CONSERVED = 'no-event-disappears';
@@ -29,16 +30,8 @@ function sumOf(run: RunView, metric: string): number {
   return MODELS.reduce((sum, id) => sum + run.count(`${id}.${metric}`), 0);
 }
 
-function percent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
-}
-
 function told(held: boolean): string {
   return held ? 'right' : 'wrong';
-}
-
-function kept(held: boolean): string {
-  return held ? 'kept' : 'broken';
 }
 
 export const claims: Claims = {

@@ -1,15 +1,12 @@
 import type { Matrix } from '../../nodes/serving/shown';
 import type { Claims, RunView } from '../../scenario/types';
+import { millis } from '../claim-words';
 
 const MONEY = 'money-conserved';
 
 /** The coins that each database has lost, in the order of the table. */
 export function lostIn(run: RunView): number[] {
   return (run.picture<Matrix>('matrix').rows.at(-1)?.cells ?? []).map((cell) => Number(cell?.text));
-}
-
-function ms(value: number): string {
-  return `${value.toFixed(0)} ms`;
 }
 
 export const claims: Claims = {
@@ -30,14 +27,14 @@ export const claims: Claims = {
     const join = run.quantile('app.friendsMs.relational', 0.5);
     return {
       held: many < single / 5 && join < many,
-      says: `Friends of friends took ${ms(single)} key by key, ${ms(many)} with multi-get, and ${ms(join)} with a join.`,
+      says: `Friends of friends took ${millis(single)} key by key, ${millis(many)} with multi-get, and ${millis(join)} with a join.`,
     };
   },
   'no-shard-key': (run, other) => {
     const [all, one] = [run, other].map((view) => view.quantile('app.ordersMs.document', 0.5, 3, 40));
     return {
       held: all > 1.5 * one,
-      says: `Half of the queries for orders took more than ${ms(all)}, instead of ${ms(one)} with the shard key.`,
+      says: `Half of the queries for orders took more than ${millis(all)}, instead of ${millis(one)} with the shard key.`,
     };
   },
   'unused-transactions': (run) => {

@@ -1,11 +1,8 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { counted } from '../claim-words';
 
 function lost(run: RunView): number {
   return run.count('storage.updatesLost');
-}
-
-function updates(count: number): string {
-  return count === 1 ? '1 update' : `${Math.round(count)} updates`;
 }
 
 function done(run: RunView, fromSec?: number, toSec?: number): number {
@@ -18,13 +15,13 @@ const holders = (run: RunView): string =>
 export const claims: Claims = {
   pause: (run, other) => ({
     held: lost(run) === 0 && lost(other) > 0 && run.count('storage.fencedOff') > 0,
-    says: `The fence refused ${run.count('storage.fencedOff')} request, and ${updates(lost(run))} got lost; without it, ${updates(lost(other))}.`,
+    says: `The fence refused ${run.count('storage.fencedOff')} request, and ${counted(lost(run), 'update')} got lost; without it, ${counted(lost(other), 'update')}.`,
   }),
   dies: (run, other) => {
     const [after, never] = [run, other].map((view) => done(view, 12, view.untilSec));
     return {
       held: after > 10 && never === 0 && run.held('locks-come-free') && !other.held('locks-come-free'),
-      says: `From 12 s on ${updates(after)} were done; with a lock that never expires, ${updates(never)}.`,
+      says: `From 12 s on ${counted(after, 'update')} were done; with a lock that never expires, ${counted(never, 'update')}.`,
     };
   },
   blind: (run, other) => ({
@@ -33,15 +30,15 @@ export const claims: Claims = {
   }),
   reads: (run, other) => ({
     held: lost(run) > 0 && lost(other) === 0,
-    says: `${updates(lost(run))} got lost when only writes raised the token, and ${updates(lost(other))} when reads did too.`,
+    says: `${counted(lost(run), 'update')} got lost when only writes raised the token, and ${counted(lost(other), 'update')} when reads did too.`,
   }),
   clock: (run, other) => ({
     held: lost(run) > 0 && lost(other) === 0,
-    says: `${updates(lost(run))} got lost although clients checked their clock; with a fence, ${updates(lost(other))}.`,
+    says: `${counted(lost(run), 'update')} got lost although clients checked their clock; with a fence, ${counted(lost(other), 'update')}.`,
   }),
   'long-work': (run, other) => ({
     held: done(run) < done(other) / 10,
-    says: `${updates(done(run))} were done without renewal, and ${updates(done(other))} with it.`,
+    says: `${counted(done(run), 'update')} were done without renewal, and ${counted(done(other), 'update')} with it.`,
   }),
   forgets: (run, other) => {
     const [out, kept] = [run, other].map((view) => view.count('storage.fencedOff'));
@@ -54,11 +51,11 @@ export const claims: Claims = {
     const [five, one] = [run, other].map((view) => done(view, 7, 15));
     return {
       held: five > 8 && one === 0,
-      says: `While the server was down ${updates(five)} were done with five servers, and ${updates(one)} with one.`,
+      says: `While the server was down ${counted(five, 'update')} were done with five servers, and ${counted(one, 'update')} with one.`,
     };
   },
   jump: (run) => ({
     held: !run.held('one-lease-holder') && lost(run) > 0,
-    says: `There were ${holders(run)}, and ${updates(lost(run))} got lost.`,
+    says: `There were ${holders(run)}, and ${counted(lost(run), 'update')} got lost.`,
   }),
 };

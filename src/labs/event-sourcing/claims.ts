@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { kept } from '../claim-words';
 
 const PROMISES = [
   'replay-matches-live',
@@ -21,10 +22,6 @@ function ofServices(of: (id: string) => number): number {
 /** Events replayed for a load or for a read of the past, on average over both services. */
 function meanReplayed(run: RunView): number {
   return (run.mean('service-1.eventsReplayed') + run.mean('service-2.eventsReplayed')) / 2;
-}
-
-function kept(held: boolean): string {
-  return held ? 'kept' : 'broken';
 }
 
 export const claims: Claims = {

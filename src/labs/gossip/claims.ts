@@ -1,11 +1,10 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent } from '../claim-words';
 import { MEMBERS, ofAll } from './members';
 
 const OTHERS = MEMBERS - 1;
 /** Counters are read in windows of this length. */
 const WINDOW_SEC = 0.1;
-
-const percent = (share: number): string => `${(100 * share).toFixed(2)} %`;
 
 /** A gauge at the end of a run, added up over all members. */
 function atEnd(run: RunView, gauge: string): number {
@@ -45,7 +44,7 @@ export const claims: Claims = {
     const [alone, helped] = [run, other].map((one) => one.count('failedProbes') / one.count('probes'));
     return {
       held: Math.abs(alone - 0.1) < 0.025 && helped < 1 / 200,
-      says: `Without helpers ${percent(alone)} of the probes accused a healthy member; with three, ${percent(helped)}.`,
+      says: `Without helpers ${percent(alone, 2)} of the probes accused a healthy member; with three, ${percent(helped, 2)}.`,
     };
   },
   size: (run, other) => {

@@ -1,11 +1,8 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { millis } from '../claim-words';
 
 function sqlPerAnswer(run: RunView): number {
   return Math.round(run.mean('api.sqlPerAnswer'));
-}
-
-function ms(value: number): string {
-  return `${value.toFixed(0)} ms`;
 }
 
 /** @param how the setting of the other run */
@@ -35,7 +32,7 @@ export const claims: Claims = {
     const [failed, failedBeside] = [run, other].map((view) => view.count('errorsPerSec'));
     return {
       held: run.count('feed.requests.failed') > 10 && failedBeside === 0 && own > 5 * others,
-      says: `${failed} requests failed, and the profile page took ${ms(own)}. With batching ${failedBeside} failed, and it took ${ms(others)}.`,
+      says: `${failed} requests failed, and the profile page took ${millis(own)}. With batching ${failedBeside} failed, and it took ${millis(others)}.`,
     };
   },
   'larger-pool': (run, other) => {
@@ -43,7 +40,7 @@ export const claims: Claims = {
     const [inDb, inDbBeside] = [run, other].map((view) => view.mean('db.responseTimeMs'));
     return {
       held: own < others && own > others / 3 && inDb > inDbBeside,
-      says: `The feed took ${ms(own)} instead of ${ms(others)}. An SQL query spent ${ms(inDb)} in the database instead of ${ms(inDbBeside)}.`,
+      says: `The feed took ${millis(own)} instead of ${millis(others)}. An SQL query spent ${millis(inDb)} in the database instead of ${millis(inDbBeside)}.`,
     };
   },
   'same-authors': takes(5, 13, 'without a cache'),
@@ -54,7 +51,7 @@ export const claims: Claims = {
     const refused = other.count('api.overLimit');
     return {
       held: run.count('api.overLimit') === 0 && refused > 20 && own > 10 * others,
-      says: `Behind the aliases the profile page took ${ms(own)}. The node limit refused ${refused} queries, and the profile page took ${ms(others)}.`,
+      says: `Behind the aliases the profile page took ${millis(own)}. The node limit refused ${refused} queries, and the profile page took ${millis(others)}.`,
     };
   },
 };

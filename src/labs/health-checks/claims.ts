@@ -1,13 +1,10 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { seconds } from '../claim-words';
 
 /** The time at which the fault starts in every experiment. */
 const FAULT_SEC = 5;
 /** The length of an interval in which counters are read. */
 const WINDOW_SEC = 0.1;
-
-function seconds(value: number): string {
-  return `${value.toFixed(1)} s`;
-}
 
 function times(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;

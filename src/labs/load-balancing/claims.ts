@@ -1,16 +1,9 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent, seconds } from '../claim-words';
 
 const CRASH_SEC = 6;
 /** Interval × threshold + probe timeout + request timeout, and 100 ms for the length of a window. */
 const LAST_ERROR_SEC = 0.5 * 3 + 0.4 + 2 + 0.1;
-
-function percent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
-}
-
-function seconds(value: number): string {
-  return `${value.toFixed(1)} s`;
-}
 
 /** The time after the crash during which the balancer still sent requests to the dead server. */
 function outAfterSec(run: RunView): number {

@@ -1,10 +1,7 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { smallPercent } from '../claim-words';
 
 const SETTLED_SEC = 10;
-
-function percent(share: number): string {
-  return `${(share * 100).toFixed(share < 0.1 ? 1 : 0)} %`;
-}
 
 /** Reads per second that reached the disk. */
 function diskRate(run: RunView, fromSec = SETTLED_SEC, toSec = run.untilSec): number {
@@ -42,7 +39,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => hitRatio(view, 'proxy'));
     return {
       held: own < 0.1 && others >= 2 * own,
-      says: `Behind the CDN the proxy answered ${percent(own)} of the reads that reached it, and ${percent(others)} without the CDN.`,
+      says: `Behind the CDN the proxy answered ${smallPercent(own)} of the reads that reached it, and ${smallPercent(others)} without the CDN.`,
     };
   },
   'edge-emptied': (run) => {
@@ -77,7 +74,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map(staleRatio);
     return {
       held: own > 0.02 && others < own / 2,
-      says: `${percent(own)} of the reads were stale, and ${percent(others)} with a TTL of a second.`,
+      says: `${smallPercent(own)} of the reads were stale, and ${smallPercent(others)} with a TTL of a second.`,
     };
   },
   'times-add-up': (run, other) => ({
@@ -90,7 +87,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((view) => hitRatio(view, 'browser'));
     return {
       held: own <= (2 / 3) * others,
-      says: `Browsers answered ${percent(own)} of the reads, and ${percent(others)} with the same time to live everywhere.`,
+      says: `Browsers answered ${smallPercent(own)} of the reads, and ${smallPercent(others)} with the same time to live everywhere.`,
     };
   },
 };

@@ -1,5 +1,6 @@
 import type { WriteOrder } from '../../nodes/replication/shown';
 import type { Claims, RunView } from '../../scenario/types';
+import { seconds, whole } from '../claim-words';
 
 const CRASH_SEC = 10.9;
 /** Three check intervals and the timeout of a check, and the TTL. */
@@ -9,8 +10,6 @@ const TTL_SEC = 6;
 const ROUND_TRIP_MS = 80;
 const CLOCK_ERROR_MS = 200;
 
-const whole = (value: number): string => value.toFixed(0);
-const seconds = (value: number): string => `${value.toFixed(1)} s`;
 const lost = (run: RunView): number => run.count('lostWrites');
 const dropped = (run: RunView): number => run.count('east.droppedWrites') + run.count('west.droppedWrites');
 const hasForked = (run: RunView): boolean => !run.held('one-primary-acknowledges');

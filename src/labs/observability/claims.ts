@@ -1,11 +1,9 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent, whole } from '../claim-words';
 
 /** Thirty days, as hours run as minutes. */
 const PERIOD_SEC = 30 * 24 * 60;
 const ALLOWED_RATIO = 0.001;
-
-const whole = (value: number): string => value.toFixed(0);
-const percent = (share: number): string => `${whole(share * 100)} %`;
 
 /** The shares of all requests, and of the failed ones, whose trace is kept. */
 function keptShares(run: RunView): { all: number; errors: number } {

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { counted } from '../claim-words';
 
 const BROKERS = ['b1', 'b2', 'b3'];
 
@@ -13,17 +14,13 @@ function lost(run: RunView): number {
 
 const repeats = (run: RunView): number => run.count('results.repeats');
 
-function records(count: number): string {
-  return count === 1 ? '1 record' : `${count} records`;
-}
-
 const writing: Claims = {
   'leader-crash': (run, other) => {
     const [own, all] = [run, other].map(lost);
     const cut = sum(run, BROKERS, 'acknowledgedLost');
     return {
       held: own >= 4 && own === cut && all === 0 && other.held('records-conserved'),
-      says: `With acks 1, ${records(own)} acknowledged and lost; with acks all, ${all}.`,
+      says: `With acks 1, ${counted(own, 'record')} acknowledged and lost; with acks all, ${all}.`,
     };
   },
   'too-few': (run, other) => {
@@ -34,7 +31,7 @@ const writing: Claims = {
     const gone = Math.max(lost(run), lost(other));
     return {
       held: before > 15 && after === 0 && single > 60 && gone === 0 && run.count('errorsPerSec') === 0,
-      says: `${records(after)} acknowledged while two brokers were down, and ${single} with a minimum of one. ${gone} lost.`,
+      says: `${counted(after, 'record')} acknowledged while two brokers were down, and ${single} with a minimum of one. ${gone} lost.`,
     };
   },
   unclean: (run, other) => {
@@ -49,7 +46,7 @@ const writing: Claims = {
         lost(other) === 0 &&
         !run.held('readable-records-stay') &&
         other.held('readable-records-stay'),
-      says: `${records(own)} cut off, ${lost(run)} of them before any consumer had read them. With in-sync replicas only it was ${clean}, and no record was written for a while.`,
+      says: `${counted(own, 'record')} cut off, ${lost(run)} of them before any consumer had read them. With in-sync replicas only it was ${clean}, and no record was written for a while.`,
     };
   },
   'sent-again': (run, other) => {
@@ -63,14 +60,14 @@ const writing: Claims = {
         sum(other, BROKERS, 'repeatsKeptOut') > 5 &&
         !run.held('keys-in-order') &&
         other.held('keys-in-order'),
-      says: `${records(own)} took effect twice and ${late} out of order; with an idempotent producer, ${once} and ${inPlace}.`,
+      says: `${counted(own, 'record')} took effect twice and ${late} out of order; with an idempotent producer, ${once} and ${inPlace}.`,
     };
   },
   'no-keys': (run, other) => {
     const [own, byKey] = [run, other].map((view) => view.count('results.outOfOrder'));
     return {
       held: own > 5 && byKey === 0 && !run.held('keys-in-order') && other.held('keys-in-order'),
-      says: `${records(own)} took effect after a newer one with the same key; with partitions by key, ${byKey}.`,
+      says: `${counted(own, 'record')} took effect after a newer one with the same key; with partitions by key, ${byKey}.`,
     };
   },
 };
@@ -81,7 +78,7 @@ const reading: Claims = {
     const [againFirst, missingFirst] = [repeats(other), lost(other)];
     return {
       held: again > 0 && missing === 0 && againFirst === 0 && missingFirst > 0,
-      says: `${records(again)} processed again and ${missing} lost; with the commit first, ${againFirst} and ${missingFirst}.`,
+      says: `${counted(again, 'record')} processed again and ${missing} lost; with the commit first, ${againFirst} and ${missingFirst}.`,
     };
   },
   zombie: (run, other) => {
@@ -95,7 +92,7 @@ const reading: Claims = {
         other.count('group.commitsRefused') > 0 &&
         !run.held('offsets-go-forward') &&
         other.held('offsets-go-forward'),
-      says: `Offsets went back by ${back}, and ${records(own)} were processed again; with the check, ${checked} and ${few}.`,
+      says: `Offsets went back by ${back}, and ${counted(own, 'record')} were processed again; with the check, ${checked} and ${few}.`,
     };
   },
   'one-more': (run, other) => {
@@ -129,21 +126,21 @@ const keeping: Claims = {
     const [before, again] = [run.count('results.effects', 0, 12), repeats(run)];
     return {
       held: again > 0.95 * before && again < 1.05 * before && run.held('offsets-go-forward'),
-      says: `${records(before)} had been processed, and ${again} were processed again.`,
+      says: `${counted(before, 'record')} had been processed, and ${again} were processed again.`,
     };
   },
   compaction: (run, other) => {
     const [own, whole] = [run, other].map(repeats);
     return {
       held: own > 20 && own < whole / 2 && sum(run, BROKERS, 'compacted') > 0,
-      says: `${records(own)} read again, instead of ${whole}.`,
+      says: `${counted(own, 'record')} read again, instead of ${whole}.`,
     };
   },
   'too-late': (run, other) => {
     const [own, kept] = [run, other].map(lost);
     return {
       held: own > 20 && kept === 0,
-      says: `${records(own)} deleted before they were read; with records kept for an hour, ${kept}.`,
+      says: `${counted(own, 'record')} deleted before they were read; with records kept for an hour, ${kept}.`,
     };
   },
 };

@@ -1,12 +1,9 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { counted } from '../claim-words';
 
 const missed = (run: RunView, id: string): number => run.count(`${id}.missed`);
 const ageMs = (run: RunView, id: string, from: number, to: number): number =>
   run.mean(`${id}.ageMs`, from, to);
-
-function messages(count: number): string {
-  return count === 1 ? '1 message' : `${count} messages`;
-}
 
 function time(ms: number): string {
   return ms < 1000 ? `${ms.toFixed(0)} ms` : `${(ms / 1000).toFixed(1)} s`;
@@ -18,7 +15,7 @@ export const claims: Claims = {
     const [screen, durable, mail] = [missed(run, 'screen'), missed(other, 'screen'), missed(run, 'mail')];
     return {
       held: meanwhile > 30 && Math.abs(screen - meanwhile) <= 5 && mail === 0 && durable === 0,
-      says: `${messages(meanwhile)} were published during the outage. The screen missed ${screen}, mail ${mail}, and a durable screen ${durable}.`,
+      says: `${counted(meanwhile, 'message')} were published during the outage. The screen missed ${screen}, mail ${mail}, and a durable screen ${durable}.`,
     };
   },
   'slow-one': (run, other) => {
@@ -47,21 +44,21 @@ export const claims: Claims = {
     const [own, instead] = [run, other].map((view) => missed(view, 'screen'));
     return {
       held: own > 60 && instead === 0 && missed(run, 'mail') === 0,
-      says: `The screen missed ${messages(own)}, and mail ${missed(run, 'mail')}. A screen that is fast enough missed ${instead}.`,
+      says: `The screen missed ${counted(own, 'message')}, and mail ${missed(run, 'mail')}. A screen that is fast enough missed ${instead}.`,
     };
   },
   resume: (run, other) => {
     const [own, instead] = [run, other].map((view) => missed(view, 'phone'));
     return {
       held: own === 0 && instead > 40,
-      says: `The phone missed ${messages(own)} with a resuming subscription, and ${instead} with an ephemeral one.`,
+      says: `The phone missed ${counted(own, 'message')} with a resuming subscription, and ${instead} with an ephemeral one.`,
     };
   },
   'short-history': (run, other) => {
     const [own, instead] = [run, other].map((view) => missed(view, 'phone'));
     return {
       held: own > 10 && instead === 0,
-      says: `The phone missed ${messages(own)}, and ${instead === 0 ? 'none' : String(instead)} with the longer history.`,
+      says: `The phone missed ${counted(own, 'message')}, and ${instead === 0 ? 'none' : String(instead)} with the longer history.`,
     };
   },
   filter: (run, other) => {
@@ -77,7 +74,7 @@ export const claims: Claims = {
     const durable = missed(run, 'mail') + missed(run, 'stock');
     return {
       held: run.count('screen.missed', 10, 14) === own && own > 10 && instead === 0 && durable === 0,
-      says: `The screen missed ${messages(own)}, mail and stock ${durable}. A durable screen missed ${instead}.`,
+      says: `The screen missed ${counted(own, 'message')}, mail and stock ${durable}. A durable screen missed ${instead}.`,
     };
   },
   'done-when-sent': (run, other) => {
@@ -88,7 +85,7 @@ export const claims: Claims = {
         instead === 0 &&
         !run.held('durable-misses-nothing') &&
         other.held('durable-misses-nothing'),
-      says: `Mail lost ${messages(own)} in the crash, and ${instead === 0 ? 'none' : String(instead)} when it had to acknowledge them.`,
+      says: `Mail lost ${counted(own, 'message')} in the crash, and ${instead === 0 ? 'none' : String(instead)} when it had to acknowledge them.`,
     };
   },
 };

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { kept } from '../claim-words';
 
 const LINEARIZABLE = 'linearizable';
 const FRESH = 'no-stale-quorum-read';
@@ -22,15 +23,11 @@ function p50(run: RunView): number {
   return run.quantile('responseTimeMs', 0.5, 1, run.untilSec);
 }
 
-function kept(run: RunView, promise: string): string {
-  return run.held(promise) ? 'kept' : 'broken';
-}
-
 /** A promise breaks in this run, and is kept in the run beside. */
 function breaks(run: RunView, other: RunView, promise: string) {
   return {
     held: !run.held(promise) && other.held(promise),
-    says: `The promise is ${kept(run, promise)}; in the run beside it is ${kept(other, promise)}.`,
+    says: `The promise is ${kept(run.held(promise))}; in the run beside it is ${kept(other.held(promise))}.`,
   };
 }
 
@@ -47,7 +44,7 @@ export const claims: Claims = {
   },
   'new-then-old': (run, other) => ({
     held: run.held(FRESH) && !run.held(LINEARIZABLE) && other.held(FRESH) && other.held(LINEARIZABLE),
-    says: `Stale reads: none. Linearizability is ${kept(run, LINEARIZABLE)}; with repair before the reply it is ${kept(other, LINEARIZABLE)}.`,
+    says: `Stale reads: none. Linearizability is ${kept(run.held(LINEARIZABLE))}; with repair before the reply it is ${kept(other.held(LINEARIZABLE))}.`,
   }),
   'sloppy-quorum': (run, other) => {
     const [own, others] = [run, other].map(
@@ -55,7 +52,7 @@ export const claims: Claims = {
     );
     return {
       held: own < others / 2 && !run.held(FRESH) && other.held(FRESH),
-      says: `${own} operations got no good answer instead of ${others}. The promise that reads find the newest write is ${kept(run, FRESH)}, and ${kept(other, FRESH)} with a strict quorum.`,
+      says: `${own} operations got no good answer instead of ${others}. The promise that reads find the newest write is ${kept(run.held(FRESH))}, and ${kept(other.held(FRESH))} with a strict quorum.`,
     };
   },
   split: (run, other) => {
@@ -65,7 +62,7 @@ export const claims: Claims = {
     const back = run.count('c1.answered', 15, run.untilSec);
     return {
       held: few === 0 && many > 0 && back > 0 && both && run.held(LINEARIZABLE) && !other.held(FRESH),
-      says: `From 7 s to 12 s c1 got ${few} good answers and c2 ${many}. With ONE both sides went on, and the promise that reads find the newest write is ${kept(other, FRESH)}.`,
+      says: `From 7 s to 12 s c1 got ${few} good answers and c2 ${many}. With ONE both sides went on, and the promise that reads find the newest write is ${kept(other.held(FRESH))}.`,
     };
   },
   handoff: (run, other) => {
@@ -92,7 +89,7 @@ export const claims: Claims = {
     const [own, others] = [run, other].map((one) => sum(one, NODES, 'revived'));
     return {
       held: own > 0 && others === 0 && !run.held(FRESH) && other.held(FRESH) && other.held(LINEARIZABLE),
-      says: `Replicas took back ${own} deleted values, and ${others} with a longer tombstone lifetime. The promise that reads find the newest write is ${kept(run, FRESH)}, and ${kept(other, FRESH)}.`,
+      says: `Replicas took back ${own} deleted values, and ${others} with a longer tombstone lifetime. The promise that reads find the newest write is ${kept(run.held(FRESH))}, and ${kept(other.held(FRESH))}.`,
     };
   },
   'anti-entropy': (run, other) => {

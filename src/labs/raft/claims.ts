@@ -1,4 +1,5 @@
 import type { Claim, Claims, RunView } from '../../scenario/types';
+import { seconds, whole } from '../claim-words';
 import { SAFETY } from './promises';
 
 const SERVERS = ['s1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
@@ -31,14 +32,6 @@ function level(run: RunView, server: string, metric: string, atSec: number): num
 
 function others(...left: readonly string[]): string[] {
   return SERVERS.filter((id) => !left.includes(id));
-}
-
-function seconds(value: number): string {
-  return `${value.toFixed(1)} s`;
-}
-
-function whole(value: number): string {
-  return value.toFixed(0);
 }
 
 /** A promise breaks, and is kept in the run beside. */

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { perSec, percent } from '../claim-words';
 
 /** The limit of the bot: 20 requests in 4 s. */
 const LIMIT_PER_SEC = 5;
@@ -6,10 +7,6 @@ const LIMIT_PER_SEC = 5;
 const FLOOD_SEC = 4;
 /** From this time on the burst is used up and answered. */
 const SETTLED_SEC = 10;
-
-function perSec(rate: number): string {
-  return `${rate.toFixed(1)} per second`;
-}
 
 /** Answers per second to the bot, once its burst is used up. */
 function botRate(run: RunView): number {
@@ -27,10 +24,6 @@ function lostShare(run: RunView, fromSec: number): number {
   );
   const arrived = run.count('clients.requests.arrived', fromSec, run.untilSec);
   return bad.reduce((sum, count) => sum + count, 0) / arrived;
-}
-
-function percent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
 }
 
 /** Requests per second that the gateways refuse. */

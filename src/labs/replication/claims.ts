@@ -1,11 +1,8 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { msAsSeconds } from '../claim-words';
 
 const ONE = 'one-primary-acknowledges';
 const KEPT = 'primary-has-acknowledged-writes';
-
-function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(1)} s`;
-}
 
 function lost(run: RunView): number {
   return run.count('lostWrites');
@@ -40,19 +37,19 @@ export const claims: Claims = {
       lost(other) === 0 &&
       other.held(KEPT) &&
       [run, other].every((one) => one.mean('outageMs') < 4000 && addsUp(one)),
-    says: `No write was accepted for ${seconds(run.mean('outageMs'))}, and ${lost(run)} acknowledged writes were lost; semi-synchronous, ${lost(other)}.`,
+    says: `No write was accepted for ${msAsSeconds(run.mean('outageMs'))}, and ${lost(run)} acknowledged writes were lost; semi-synchronous, ${lost(other)}.`,
   }),
   lease: (run, other) => {
     const [whole, detection] = ['outageMs', 'detectionMs'].map((part) => run.mean(part) - other.mean(part));
     return {
       held:
         addsUp(run) && addsUp(other) && Math.abs(detection - 4000) < 100 && Math.abs(detection - whole) < 600,
-      says: `No write was accepted for ${seconds(run.mean('outageMs'))} instead of ${seconds(other.mean('outageMs'))}. Detection took ${seconds(detection)} of the difference.`,
+      says: `No write was accepted for ${msAsSeconds(run.mean('outageMs'))} instead of ${msAsSeconds(other.mean('outageMs'))}. Detection took ${msAsSeconds(detection)} of the difference.`,
     };
   },
   'hand-over': (run) => ({
     held: run.held(KEPT) && run.held(ONE) && run.count('db1.discarded') === 0 && run.mean('outageMs') < 1500,
-    says: `No write was accepted for ${seconds(run.mean('outageMs'))}, and ${run.held(KEPT) ? 'none was' : 'some were'} lost.`,
+    says: `No write was accepted for ${msAsSeconds(run.mean('outageMs'))}, and ${run.held(KEPT) ? 'none was' : 'some were'} lost.`,
   }),
   'at-once': (run, other) => ({
     held:

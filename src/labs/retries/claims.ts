@@ -1,11 +1,8 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { perSec, percent } from '../claim-words';
 
 /** The time at which the stall ends in most experiments. */
 const STALL_ENDS_SEC = 9;
-
-function perSec(rate: number): string {
-  return `${rate.toFixed(1)} per second`;
-}
 
 /** Share of calls that were answered in time, of all calls that ended in an interval. */
 function answeredShare(run: RunView, fromSec: number, toSec = run.untilSec): number {
@@ -19,10 +16,6 @@ function unanswered(run: RunView, fromSec: number, toSec = run.untilSec): number
     (sum, end) => sum + run.count(`clients.requests.${end}`, fromSec, toSec),
     0,
   );
-}
-
-function percent(share: number): string {
-  return `${(share * 100).toFixed(0)} %`;
 }
 
 /** Tells whether no call is answered in time, beginning one second after the stall. */

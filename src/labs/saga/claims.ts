@@ -1,16 +1,9 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { counted, kept } from '../claim-words';
 
 /** Number of sagas for which payments still hold money at the end. */
 function heldAtEnd(run: RunView): number {
   return run.mean('payments.held', run.untilSec - 1, run.untilSec);
-}
-
-function sagas(count: number): string {
-  return count === 1 ? '1 saga' : `${Math.round(count)} sagas`;
-}
-
-function kept(holds: boolean): string {
-  return holds ? 'kept' : 'broken';
 }
 
 function p50(run: RunView, metric: string): number {
@@ -28,7 +21,7 @@ export const claims: Claims = {
         instead > 0 &&
         run.held('no-saga-forgotten') &&
         !other.held('no-saga-forgotten'),
-      says: `After the crashes ${sagas(resumed)} continued, and at the end money was held for ${sagas(left)}; without a log, for ${sagas(instead)}.`,
+      says: `After the crashes ${counted(resumed, 'saga')} continued, and at the end money was held for ${counted(left, 'saga')}; without a log, for ${counted(instead, 'saga')}.`,
     };
   },
   back: (run) => {
@@ -38,7 +31,7 @@ export const claims: Claims = {
     const share = back / (done + back);
     return {
       held: Math.abs(share - 0.5) < 0.2 && heldAtEnd(run) === 0 && run.held('undone-in-reverse'),
-      says: `${sagas(back)} of ${done + back} were undone. The promise of reverse order was ${kept(run.held('undone-in-reverse'))}, and money is held for ${sagas(heldAtEnd(run))}.`,
+      says: `${counted(back, 'saga')} of ${done + back} were undone. The promise of reverse order was ${kept(run.held('undone-in-reverse'))}, and money is held for ${counted(heldAtEnd(run), 'saga')}.`,
     };
   },
   'two-ways': (run) => {
@@ -53,7 +46,7 @@ export const claims: Claims = {
     const [others, slowMs] = [run.count('orders.sagasCompensated'), run.quantile('orders.sagaMs', 0.99)];
     return {
       held: cancelled > 3 && others === 0 && slowMs > 6000 && heldAtEnd(run) === 0,
-      says: `The orchestrator cancelled ${sagas(cancelled)}. Of the choreographed sagas ${others} were cancelled, and the slowest hundredth took ${(slowMs / 1000).toFixed(1)} s.`,
+      says: `The orchestrator cancelled ${counted(cancelled, 'saga')}. Of the choreographed sagas ${others} were cancelled, and the slowest hundredth took ${(slowMs / 1000).toFixed(1)} s.`,
     };
   },
   'needs-a-person': (run) => {
@@ -65,7 +58,7 @@ export const claims: Claims = {
     return {
       held:
         listed > 2 && before === listed && after === 0 && heldAtEnd(run) === 0 && run.held('sagas-end-whole'),
-      says: `${sagas(listed)} needed a person, and ${after} after the person retried. Money is held for ${sagas(heldAtEnd(run))}.`,
+      says: `${counted(listed, 'saga')} needed a person, and ${after} after the person retried. Money is held for ${counted(heldAtEnd(run), 'saga')}.`,
     };
   },
   'no-keys': (run, other) => {
@@ -96,14 +89,14 @@ export const claims: Claims = {
     const [left, instead] = [run, other].map(heldAtEnd);
     return {
       held: left > 0 && instead === 0 && !run.held('sagas-end-whole') && other.held('sagas-end-whole'),
-      says: `At the end money was still held for ${sagas(left)}, and for ${sagas(instead)} when undos are repeated.`,
+      says: `At the end money was still held for ${counted(left, 'saga')}, and for ${counted(instead, 'saga')} when undos are repeated.`,
     };
   },
   'late-step': (run, other) => {
     const [left, instead] = [run, other].map(heldAtEnd);
     return {
       held: left > 0 && instead === 0 && !run.held('sagas-end-whole') && other.held('sagas-end-whole'),
-      says: `At the end money was still held for ${sagas(left)} when services forget undos, and for ${sagas(instead)} when they remember them.`,
+      says: `At the end money was still held for ${counted(left, 'saga')} when services forget undos, and for ${counted(instead, 'saga')} when they remember them.`,
     };
   },
 };

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { percent } from '../claim-words';
 
 /** The time of the fault in most experiments. */
 const FAULT_SEC = 5;
@@ -8,7 +9,6 @@ const TIMEOUT_SEC = 1;
 const errors = (run: RunView, fromSec?: number, toSec?: number): number =>
   run.count('errorsPerSec', fromSec, toSec);
 const evictions = (run: RunView): number => run.count('registry.evictions');
-const percent = (share: number): string => `${(100 * share).toFixed(0)} %`;
 
 /** The share of the requests that ended between two times and failed. */
 function failing(run: RunView, fromSec: number, toSec = run.untilSec): number {

@@ -1,8 +1,9 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { finePercent } from '../claim-words';
 
 const errors = (run: RunView, fromSec?: number, toSec?: number): number =>
   run.count('errorsPerSec', fromSec, toSec);
-const percent = (share: number): string => `${Number((100 * share).toFixed(1))} %`;
+
 const checks = (run: RunView, verdict: string): number => run.count(`control.${verdict}Checks`);
 const rollbacks = (run: RunView): number => run.count('control.rollbacks');
 
@@ -37,7 +38,7 @@ export const claims: Claims = {
         errors(run, 16) === 0 &&
         rollbacks(other) === 0 &&
         Math.abs(failing(other, 6) - 0.02) < 0.005,
-      says: `The canary was rolled back after ${afterSec.toFixed(0)} s. Judged by all errors it stayed, and ${percent(failing(other, 6))} of all requests failed.`,
+      says: `The canary was rolled back after ${afterSec.toFixed(0)} s. Judged by all errors it stayed, and ${finePercent(failing(other, 6))} of all requests failed.`,
     };
   },
   'too-few': (run, other) => ({
@@ -54,7 +55,7 @@ export const claims: Claims = {
       errors(other) === other.count('canary.requests.failed') &&
       rollbacks(other) === 1 &&
       errors(other, 9.5) === 0,
-    says: `Pushed to all, ${percent(failing(run, 7))} fail. Pushed to the canary first, ${percent(failing(other, 6, 9))} failed for 3 s, and then none.`,
+    says: `Pushed to all, ${finePercent(failing(run, 7))} fail. Pushed to the canary first, ${finePercent(failing(other, 6, 9))} failed for 3 s, and then none.`,
   }),
   'last-good-file': (run, other) => {
     const [served, without] = [run, other].map((one) => one.count('orders1.requests.completed', 9));

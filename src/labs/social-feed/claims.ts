@@ -1,7 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
-
-const whole = (value: number): string => value.toFixed(0);
-const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
+import { msAsSeconds, whole } from '../claim-words';
 
 /** The work that the run has really done. */
 const workOf = (run: RunView): number => run.count('feedWrites') + run.count('posts.authorsAsked');
@@ -13,7 +11,7 @@ export const claims: Claims = {
     return {
       held:
         took > 10_000 && took < 10_500 && waited > 5000 && instead < 600 && other.count('celebritySeen') > 0,
-      says: `Her photo took ${seconds(took)}, and other posts up to ${seconds(waited)}; by hybrid, ${seconds(instead)}.`,
+      says: `Her photo took ${msAsSeconds(took)}, and other posts up to ${msAsSeconds(waited)}; by hybrid, ${msAsSeconds(instead)}.`,
     };
   },
   fetch: (run) => {
@@ -29,7 +27,7 @@ export const claims: Claims = {
     const reached = run.count('feedWrites') / 75;
     return {
       held: waited > 4000 && failed === 0 && reached === run.count('posts.posted'),
-      says: `Posts waited up to ${seconds(waited)}, and ${whole(failed)} requests failed. ${whole(reached)} of ${whole(run.count('posts.posted'))} posts reached their feeds.`,
+      says: `Posts waited up to ${msAsSeconds(waited)}, and ${whole(failed)} requests failed. ${whole(reached)} of ${whole(run.count('posts.posted'))} posts reached their feeds.`,
     };
   },
   'hot-feed': (run, other) => {

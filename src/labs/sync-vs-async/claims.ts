@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { finePercent, whole } from '../claim-words';
 
 /** The share of the orders of some clients that failed, among those that ended in a period. */
 function failedShare(run: RunView, clients: string, fromSec?: number, toSec?: number): number {
@@ -13,9 +14,6 @@ function growthOfWait(run: RunView): number {
   return (late - early) / (25 - (late - early));
 }
 
-const percent = (share: number): string => `${(share * 100).toFixed(1).replace('.0', '')} %`;
-const whole = (value: number): string => value.toFixed(0);
-
 export const claims: Claims = {
   'stock-down': (run) => {
     const [chain, queue] = [failedShare(run, 'sync', 7, 65), failedShare(run, 'async')];
@@ -23,14 +21,14 @@ export const claims: Claims = {
     return {
       held:
         chain === 1 && queue === 0 && Math.abs(piled - 600) < 60 && left < 15 && run.held('accepted-ends'),
-      says: `${percent(chain)} of the orders from sync failed, and ${percent(queue)} of those from async. ${whole(piled)} orders piled up. At the end ${whole(left)} were under way.`,
+      says: `${finePercent(chain)} of the orders from sync failed, and ${finePercent(queue)} of those from async. ${whole(piled)} orders piled up. At the end ${whole(left)} were under way.`,
     };
   },
   'four-at-95': (run) => {
     const [chain, queue] = ['sync', 'async'].map((clients) => 1 - failedShare(run, clients));
     return {
       held: Math.abs(chain - 0.815) < 0.02 && queue === 1 && run.mean('desk.open', 50, 60) < 15,
-      says: `${percent(chain)} of the orders from sync succeeded, and ${percent(queue)} of those from async.`,
+      says: `${finePercent(chain)} of the orders from sync succeeded, and ${finePercent(queue)} of those from async.`,
     };
   },
   'queue-down': (run, other) => {
@@ -38,7 +36,7 @@ export const claims: Claims = {
     const [withOutbox, held] = [failedShare(other, 'async'), other.mean('desk.outbox', 14.9, 15)];
     return {
       held: queue === 1 && chain === 0 && withOutbox === 0 && other.mean('desk.open', 28, 30) < 15,
-      says: `${percent(queue)} of the orders from async failed, and ${percent(chain)} of those from sync. With an outbox ${percent(withOutbox)} failed: it held ${whole(held)} orders.`,
+      says: `${finePercent(queue)} of the orders from async failed, and ${finePercent(chain)} of those from sync. With an outbox ${finePercent(withOutbox)} failed: it held ${whole(held)} orders.`,
     };
   },
   'slow-stock': (run, other) => {
@@ -69,7 +67,7 @@ export const claims: Claims = {
     const [none, refused] = [run, other].map((view) => failedShare(view, 'async', 30, 60));
     return {
       held: Math.abs(growth - 0.2) < 0.02 && none === 0 && Math.abs(bounded) < 0.02 && refused > 0.1,
-      says: `Each second added ${growth.toFixed(2)} s to the wait. With 50 places it added ${Math.abs(bounded).toFixed(2)} s, and ${percent(refused)} of the orders were refused.`,
+      says: `Each second added ${growth.toFixed(2)} s to the wait. With 50 places it added ${Math.abs(bounded).toFixed(2)} s, and ${finePercent(refused)} of the orders were refused.`,
     };
   },
   'accepted-as-done': (run, other) => {

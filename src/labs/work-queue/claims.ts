@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { counted, msAsSeconds } from '../claim-words';
 
 const CONSUMERS = ['c1', 'c2', 'c3', 'c4', 'c5', 'c6'];
 
@@ -17,14 +18,6 @@ function processCrashes(run: RunView): number {
   return CONSUMERS.reduce((sum, id) => sum + run.count(`${id}.processCrashes`), 0);
 }
 
-function messages(count: number): string {
-  return count === 1 ? '1 message' : `${count} messages`;
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1000).toFixed(1)} s`;
-}
-
 export const claims: Claims = {
   'consumer-crash': (run, other) => {
     const [redelivered, missing, instead] = [
@@ -34,7 +27,7 @@ export const claims: Claims = {
     const done = run.count('queue.done') === run.count('queue.accepted');
     return {
       held: done && redelivered > 0 && missing === 0 && instead > 0,
-      says: `${messages(redelivered)} were delivered again and all ${run.count('queue.done')} were done. With at most once, ${messages(instead)} never took effect.`,
+      says: `${counted(redelivered, 'message')} were delivered again and all ${run.count('queue.done')} were done. With at most once, ${counted(instead, 'message')} never took effect.`,
     };
   },
   'hidden-too-short': (run, other) => {
@@ -59,7 +52,7 @@ export const claims: Claims = {
     const [missing, none] = [run, other].map(withoutEffect);
     return {
       held: deaths > 0 && missing === deaths && instead === 0 && none === 0,
-      says: `${messages(deaths)} went to the dead-letter queue, and ${missing} never took effect. With six attempts ${instead} went there.`,
+      says: `${counted(deaths, 'message')} went to the dead-letter queue, and ${missing} never took effect. With six attempts ${instead} went there.`,
     };
   },
   redrive: (run) => {
@@ -68,7 +61,7 @@ export const claims: Claims = {
     const twice = run.count('ledger.duplicateEffects');
     return {
       held: deaths > 0 && redriven === deaths && done === accepted && withoutEffect(run) === 0 && twice === 0,
-      says: `${messages(redriven)} of ${deaths} dead ones were redriven. ${done} of ${accepted} are done, and ${twice} took effect twice.`,
+      says: `${counted(redriven, 'message')} of ${deaths} dead ones were redriven. ${done} of ${accepted} are done, and ${twice} took effect twice.`,
     };
   },
   burst: (run, other) => {
@@ -83,7 +76,7 @@ export const claims: Claims = {
     const [own, without] = [run, other].map((view) => view.quantile('queue.timeToDoneMs', 0.97, 5, 60));
     return {
       held: own > 2 * without && run.held('groups-in-order'),
-      says: `The p97 of the time to completion is ${seconds(own)} in groups, and ${seconds(without)} without order.`,
+      says: `The p97 of the time to completion is ${msAsSeconds(own)} in groups, and ${msAsSeconds(without)} without order.`,
     };
   },
   'out-of-order': (run, other) => {
@@ -111,7 +104,7 @@ export const claims: Claims = {
     const [gone, stored] = [run, other].map(withoutEffect);
     return {
       held: gone > 10 && stored === 0 && !run.held('messages-conserved') && other.held('messages-conserved'),
-      says: `${messages(gone)} acknowledged and lost, and ${stored} when they were stored first.`,
+      says: `${counted(gone, 'message')} acknowledged and lost, and ${stored} when they were stored first.`,
     };
   },
 };

@@ -1,4 +1,5 @@
 import type { Claims, RunView } from '../../scenario/types';
+import { seconds } from '../claim-words';
 
 /** The thief asks ten times a second at random, and an answer is under way for about 0.3 s. */
 const SLACK_SEC = 0.6;
@@ -9,10 +10,6 @@ function thiefUntil(run: RunView): number {
 
 function isNear(sec: number, wanted: number): boolean {
   return Math.abs(sec - wanted) <= SLACK_SEC;
-}
-
-function at(sec: number): string {
-  return `${sec.toFixed(1)} s`;
 }
 
 const REASONS = [
@@ -31,22 +28,22 @@ export const claims: Claims = {
       isNear(thiefUntil(run), 23) &&
       run.count('gateway.expired') > 0 &&
       isNear(thiefUntil(other), other.untilSec),
-    says: `The thief got his last answer at ${at(thiefUntil(run))}. With tokens for an hour he got one at ${at(thiefUntil(other))}.`,
+    says: `The thief got his last answer at ${seconds(thiefUntil(run))}. With tokens for an hour he got one at ${seconds(thiefUntil(other))}.`,
   }),
   'clock-behind': (run) => ({
     held: isNear(thiefUntil(run), 28) && !run.held('nobody-beyond-rights'),
-    says: `The thief got his last answer at ${at(thiefUntil(run))}.`,
+    says: `The thief got his last answer at ${seconds(thiefUntil(run))}.`,
   }),
   revoke: (run, other) => ({
     held: isNear(thiefUntil(run), 15) && run.count('gateway.revoked') > 0 && thiefUntil(other) < 13,
-    says: `The thief got his last answer at ${at(thiefUntil(run))}, and at ${at(thiefUntil(other))} with frequent fetches.`,
+    says: `The thief got his last answer at ${seconds(thiefUntil(run))}, and at ${seconds(thiefUntil(other))} with frequent fetches.`,
   }),
   risk: (run) => ({
     held:
       isNear(thiefUntil(run), 13) &&
       run.count('gateway.highRisk') > 0 &&
       run.count('gateway.status401') === 0,
-    says: `The thief got his last answer at ${at(thiefUntil(run))}, and then ${run.count('gateway.highRisk')} × 403.`,
+    says: `The thief got his last answer at ${seconds(thiefUntil(run))}, and then ${run.count('gateway.highRisk')} × 403.`,
   }),
   'wrong-tokens': (run, other) => {
     const [refused, beside] = [run, other].map((view) => view.count('ann.requests.rejected'));
@@ -70,7 +67,7 @@ export const claims: Claims = {
         run.count('requests.completed', 15, 20) === 0 &&
         run.held('nobody-beyond-rights') &&
         !other.held('nobody-beyond-rights'),
-      says: `The last cached decision was used at ${at(lastKept)}. Failing open, ${undecided} requests passed without a decision.`,
+      says: `The last cached decision was used at ${seconds(lastKept)}. Failing open, ${undecided} requests passed without a decision.`,
     };
   },
   'audit-down': (run, other) => {

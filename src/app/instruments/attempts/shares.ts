@@ -1,5 +1,6 @@
 /** Attempts as shares: what comes in at the left is split into a stream to each callee. */
 import type { Size } from '../../charts/use-size';
+import { formatPercent } from '../../format';
 import type { Named } from '../drawers';
 import { around, box, group, line, text, type Ink, type Leg, type Mark } from '../marks';
 import { noteMarks } from '../note';
@@ -13,8 +14,8 @@ const LABEL = { size: 15, isBold: true, align: 'middle' } as const;
 const CARD = { above: 42, below: 12 };
 const LEAST = 24;
 
-const percentOf = (share: number): string => `${Math.round(100 * share)} %`;
-const labelOf = ({ name, share }: Row): string => (share === null ? name : `${name}: ${percentOf(share)}`);
+const labelOf = ({ name, share }: Row): string =>
+  share === null ? name : `${name}: ${formatPercent(share)}`;
 
 function rowMarks(row: Row, { width, height }: Size, y: number, pitch: number): [stream: Mark, rest: Mark] {
   const { share, dots, note } = row;

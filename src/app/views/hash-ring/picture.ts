@@ -1,7 +1,7 @@
 /** The ring of a hash router, and the words of the view. Pure. */
 import type { RingPicture } from '../../../nodes/placement/shown';
 import { counted } from '../../../scenario/wording';
-import { formatNumber } from '../../format';
+import { formatNumber, formatPercent } from '../../format';
 
 /** The owner of a drawn key; empty when it has none. */
 export function ownerOf({ ids, owners }: RingPicture, key: number): string {
@@ -15,24 +15,20 @@ export function movedFrom(picture: RingPicture, key: number): string {
   return was === ownerOf(picture, key) ? '' : was;
 }
 
-function percent(share: number): string {
-  return `${(share * 100).toFixed(1)} %`;
-}
-
 /** The keys moved by the last change, with the expected share: `34 of 200 keys moved, 17.0 %`. */
 export function sayMove({ last, keys, ids, before }: RingPicture): string {
   if (last === null) return 'No node has joined or left yet.';
-  const moved = `${last.why}: ${formatNumber(last.moved)} of ${formatNumber(keys)} keys moved, ${percent(last.moved / keys)}.`;
+  const moved = `${last.why}: ${formatNumber(last.moved)} of ${formatNumber(keys)} keys moved, ${formatPercent(last.moved / keys, 1)}.`;
   const n = Math.max(last.nodesBefore, ids.length);
   const byOne = Math.abs(last.nodesBefore - ids.length) === 1 && before !== null;
-  return byOne ? `${moved} Expected: 1/${n} = ${percent(1 / n)}.` : moved;
+  return byOne ? `${moved} Expected: 1/${n} = ${formatPercent(1 / n, 1)}.` : moved;
 }
 
 /** The keys that the same change moves under modulo; empty when the change was not a single node. */
 export function sayModulo({ last, ids }: RingPicture): string {
   if (last === null || Math.abs(last.nodesBefore - ids.length) !== 1) return '';
   const n = Math.max(last.nodesBefore, ids.length);
-  return `Modulo n: ${n - 1}/${n} = ${percent(1 - 1 / n)}.`;
+  return `Modulo n: ${n - 1}/${n} = ${formatPercent(1 - 1 / n, 1)}.`;
 }
 
 /** Describes how evenly the keys are distributed. */

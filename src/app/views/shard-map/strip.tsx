@@ -1,13 +1,9 @@
-import { formatNumber } from '../../format';
+import { cssPercent, formatNumber, formatPercent } from '../../format';
 import type { Recent, Stretch } from './picture';
 import styles from './shard-map.module.css';
 
 /** A part of the strip shows the name of its shard from this share of the strip on. */
 const NAMED = 0.07;
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(2)}%`;
-}
 
 /** All keys in their order, in the colours of their shards. The latest requests are shown above their keys. */
 export function Strip({
@@ -25,7 +21,7 @@ export function Strip({
   out: readonly string[];
 }) {
   const named = stretches.filter(({ from, to }) => to - from >= NAMED);
-  const says = named.map(({ owner, from, to }) => `${owner} ${percentInWords(from, to)}`).join(', ');
+  const says = named.map(({ owner, from, to }) => `${owner} ${formatPercent(to - from)}`).join(', ');
   return (
     <figure
       className={styles.strip}
@@ -35,9 +31,9 @@ export function Strip({
         {recent.map(({ at, age, shard }, i) => (
           <line
             key={i}
-            x1={percent(at)}
-            x2={percent(at)}
-            y1={percent(0.9 * age)}
+            x1={cssPercent(at)}
+            x2={cssPercent(at)}
+            y1={cssPercent(0.9 * age)}
             y2="100%"
             stroke={colours.get(shard)}
             opacity={1 - age}
@@ -54,8 +50,8 @@ export function Strip({
             data-wide={to - from >= NAMED || undefined}
             // Each part is drawn slightly wider, so that there is no gap between neighbours.
             style={{
-              left: percent(from),
-              width: `calc(${percent(to - from)} + 1px)`,
+              left: cssPercent(from),
+              width: `calc(${cssPercent(to - from)} + 1px)`,
               backgroundColor: out.includes(owner) ? 'var(--bad)' : colours.get(owner),
             }}
             title={`${owner}, epoch ${epoch}`}
@@ -75,8 +71,4 @@ export function Strip({
       </figcaption>
     </figure>
   );
-}
-
-function percentInWords(from: number, to: number): string {
-  return `${Math.round(100 * (to - from))} %`;
 }

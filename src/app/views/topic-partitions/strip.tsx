@@ -1,11 +1,7 @@
-import { formatNumber } from '../../format';
+import { cssPercent, formatNumber } from '../../format';
 import { NodeName } from '../rows/node-name';
 import { CELLS, crowdsOf, lagOf, placeOf, stretchesOf, type Copy, type Strip as StripData } from './strips';
 import styles from './topic-partitions.module.css';
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(2)}%`;
-}
 
 /**
  * A topic partition as a strip of its newest offsets, with the positions of readers, the states of records, and the
@@ -68,7 +64,7 @@ export function Strip({
             key={i}
             className={styles.stretch}
             data-fate={fate}
-            style={{ left: percent(left), width: percent(width) }}
+            style={{ left: cssPercent(left), width: cssPercent(width) }}
           >
             {Array.from({ length: span <= CELLS ? Math.round(width * span) : 1 }, (_, cell) => (
               <i key={cell} />
@@ -80,7 +76,7 @@ export function Strip({
         {marked && !isUnread && (
           <span
             className={marked.fate === 'again' ? styles.again : styles.unread}
-            style={{ right: percent(1 - marked.left - marked.width) }}
+            style={{ right: cssPercent(1 - marked.left - marked.width) }}
           >
             {marked.fate === 'again' ? 'read twice' : 'skipped'}
           </span>
@@ -128,7 +124,7 @@ function Pin({
       data-works={works || undefined}
       data-zombie={!isMember || undefined}
       style={{
-        left: percent(at ?? (isBeyond ? 1 : 0)),
+        left: cssPercent(at ?? (isBeyond ? 1 : 0)),
         ['--who' as string]: colour,
         ['--aside' as string]: `${28 * crowd}px`,
       }}
@@ -139,7 +135,9 @@ function Pin({
 }
 
 function Mark({ kind, at }: { kind: 'committed' | 'water'; at: number | null }) {
-  return at === null ? null : <span className={styles.mark} data-kind={kind} style={{ left: percent(at) }} />;
+  return at === null ? null : (
+    <span className={styles.mark} data-kind={kind} style={{ left: cssPercent(at) }} />
+  );
 }
 
 /** The ends of the copies that lack records, and of the copies that are not in sync. */
@@ -147,7 +145,7 @@ function Copies({ strip, span, down }: { strip: StripData; span: number; down: R
   const behind = strip.copies.filter(({ id, end, inSync }) => end !== strip.end || !inSync || down.has(id));
   const places = new Map<string, Copy[]>();
   for (const copy of behind) {
-    const place = percent(placeOf(copy.end, strip, span) ?? (copy.end > strip.end ? 1 : 0));
+    const place = cssPercent(placeOf(copy.end, strip, span) ?? (copy.end > strip.end ? 1 : 0));
     places.set(place, [...(places.get(place) ?? []), copy]);
   }
   return [...places].map(([left, copies]) => (
