@@ -2,7 +2,19 @@ import js from '@eslint/js';
 import hooks from 'eslint-plugin-react-hooks';
 import refresh from 'eslint-plugin-react-refresh';
 import globals from 'globals';
+import ts from 'typescript';
 import tseslint from 'typescript-eslint';
+
+/** A template writes a number by itself. */
+const plainNumbers = {
+  create: (context) => ({
+    'TemplateLiteral > CallExpression[callee.name="String"][arguments.length=1]'(node) {
+      const type = context.sourceCode.parserServices.getTypeAtLocation(node.arguments[0]);
+      if (type.flags & ts.TypeFlags.NumberLike)
+        context.report({ node, message: 'A number in a template needs no String().' });
+    },
+  }),
+};
 
 export default tseslint.config(
   { ignores: ['dist', 'package', 'node_modules', 'test-results', 'playwright-report'] },
@@ -11,7 +23,9 @@ export default tseslint.config(
     files: ['**/*.{ts,tsx}'],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
+    plugins: { own: { rules: { 'plain-numbers': plainNumbers } } },
     rules: {
+      'own/plain-numbers': 'error',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_' }],
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
     },
