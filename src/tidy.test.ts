@@ -217,12 +217,14 @@ const sources: Source[] = all
 interface Import {
   target: string;
   typesOnly: boolean;
+  /** The file is loaded at run time. `import { type A }` loads it too, and `import type { A }` does not. */
+  loads: boolean;
 }
 
 /** Imports of our own files, as paths from `src` without their ending. */
 function importsOf(source: Source): Import[] {
   const found: Import[] = [];
-  const add = (specifier: string, typesOnly: boolean): void => {
+  const add = (specifier: string, typesOnly: boolean, loads = !typesOnly): void => {
     if (!specifier.startsWith('.')) return;
     const path = relative(SRC, resolve(SRC, dirname(source.path), specifier.split('?')[0]));
     found.push({
@@ -231,14 +233,13 @@ function importsOf(source: Source): Import[] {
         .join('/')
         .replace(/\.(ts|tsx|mjs|css)$/, ''),
       typesOnly,
+      loads: loads && !/\?|\.css$/.test(specifier),
     });
   };
   const visit = (node: ts.Node): void => {
     if (ts.isImportDeclaration(node) && ts.isStringLiteral(node.moduleSpecifier)) {
-      add(
-        node.moduleSpecifier.text,
-        node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword || everyNameIsType(node),
-      );
+      const isErased = node.importClause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
+      add(node.moduleSpecifier.text, isErased || everyNameIsType(node), !isErased);
     } else if (
       ts.isExportDeclaration(node) &&
       node.moduleSpecifier &&
@@ -280,7 +281,64 @@ function isNamedBy(path: string, rule: string): boolean {
   return folders.length === wanted.length && wanted.every((name, i) => name === '*' || name === folders[i]);
 }
 
+/**
+ * Ways of imports that lead back to their start. `import()` counts: it is safe for the order of loading, but neither
+ * file can be read or tested without the other.
+ */
+function circles(): string[] {
+  const byName = new Map(sources.map((source) => [source.path.replace(/\.\w+$/, ''), source]));
+  const seen = new Set<Source>();
+  const follow = (source: Source | undefined, way: readonly string[]): string[] => {
+    if (!source) return [];
+    const further = [...way, source.path];
+    if (way.includes(source.path)) return [further.slice(way.indexOf(source.path)).join(' → ')];
+    if (seen.has(source)) return [];
+    seen.add(source);
+    return importsOf(source)
+      .filter(({ loads }) => loads)
+      .flatMap(({ target }) => follow(byName.get(target) ?? byName.get(`${target}/index`), further));
+  };
+  return sources.flatMap((source) => follow(source, []));
+}
+
+/** Names of kinds that are also words for glyphs, roles and modes. They name a kind only beside the word `kind`. */
+const COMMON_WORDS =
+  'balancer broker cache consumer database gateway orchestrator queue replica results service shard stage'.split(
+    ' ',
+  );
+
+describe('shared code knows no single system', () => {
+  it('run imports no room but the base of all', () => {
+    const wrong = sources
+      .filter(({ isTest, layer }) => !isTest && layer === 'run')
+      .flatMap((source) =>
+        importsOf(source)
+          .filter(({ target }) => /^nodes\/(?!serving\/).+\//.test(target))
+          .map(({ target }) => `${source.path} imports ${target}`),
+      );
+    expect(wrong).toEqual([]);
+  });
+
+  it('run, worker and page name no kind: they ask what a node gives', () => {
+    const kinds = sources.flatMap(({ path }) => /^nodes\/[^/]+\/([^/]+)\/index\.ts$/.exec(path)?.[1] ?? []);
+    const plain = kinds.filter((kind) => !COMMON_WORDS.includes(kind));
+    const naming = new RegExp(
+      `'(${plain.join('|')})'|(kind [!=]== |kind\\(|kinds\\b.*)'(${kinds.join('|')})'`,
+      'gi',
+    );
+    const wrong = sources
+      // The gallery names labs, and a lab may have the name of a kind.
+      .filter(({ isTest, path }) => !isTest && /^(run|worker|app)\/(?!gallery\/)/.test(path))
+      .flatMap(({ path, text }) => (text.match(naming) ?? []).map((found) => `${path}: ${found}`));
+    expect(wrong).toEqual([]);
+  });
+});
+
 describe('layers', () => {
+  it('no files import values of each other in a circle: what both need stands below both', () => {
+    expect(circles()).toEqual([]);
+  });
+
   it('a layer imports only from those named for it', () => {
     const wrong = sources
       .filter(({ isTest, layer }) => !isTest && layer in LAYERS)
