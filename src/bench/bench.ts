@@ -2,7 +2,8 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { median } from './measure';
 import { Stage, type Setting } from './places';
-import { pairRows, singleRows, type PairRow, type SingleRow } from './rows';
+import type { PairRow, SingleRow } from './row';
+import { pairRows, singleRows } from './rows';
 
 const USAGE = `Measures how fast Faultline is, and compares it with its goals.
 

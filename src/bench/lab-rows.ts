@@ -3,7 +3,7 @@ import { labEntries } from '../labs/index';
 import type { LabPace } from './lab-case';
 import { median } from './measure';
 import { inNode, runInNode, type Setting, type Stage } from './places';
-import type { Finding, SingleRow } from './rows';
+import type { Finding, SingleRow } from './row';
 
 /** The goals are for a core on which simjs handles this many million events per second. They scale with its speed. */
 const SIMJS_M = 1.5;

@@ -4,7 +4,7 @@ import { MESSAGE_STRIDE } from '../protocol/messages';
 import { crowd } from './crowd';
 import { takeDoings, timeFrames, watch } from './in-page';
 import type { Stage } from './places';
-import type { SingleRow } from './rows';
+import type { SingleRow } from './row';
 
 const FRAMES_MS = 10_000;
 /** 60 frames per second, minus the measurement error on a shared machine. */

@@ -4,34 +4,8 @@ import { median } from './measure';
 import { beliefMatrix, longTasks, openedCards, smoothness, workWhilePaused } from './page-rows';
 import type { Place, Stage } from './places';
 import { inNode } from './places';
+import type { PairRow, SingleRow } from './row';
 import { sizes } from './sizes';
-
-/** A row with our result divided by that of another library. Both are measured in alternating rounds. */
-export interface PairRow {
-  name: string;
-  ours: () => Promise<number>;
-  peer: () => Promise<number>;
-  /** The lowest allowed ratio. */
-  atLeast: number;
-  rounds: number;
-}
-
-/** A row without a comparison. */
-export interface SingleRow {
-  name: string;
-  measure: () => Promise<Finding>;
-  goal: string;
-}
-
-/** The result in words, and whether it meets the goal. */
-export interface Finding {
-  says: string;
-  /** The result of a peer library in the same run. */
-  peer?: string;
-  /** All details of the row, one per line. They are printed when the row is selected by name. */
-  all?: readonly string[];
-  met: boolean;
-}
 
 /** The longest allowed jump to any earlier moment, in milliseconds. */
 const SEEK_MS = 50;

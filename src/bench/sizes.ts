@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { labEntries } from '../labs/index';
 import type { Stage } from './places';
-import type { Finding, SingleRow } from './rows';
+import type { Finding, SingleRow } from './row';
 
 const BYTES_PER_KIB = 1024;
 const PAGE_KIB = 280;

@@ -4,7 +4,6 @@ import { PROTOCOL_VERSION } from '../protocol/messages';
 import type {
   Acted,
   Answer,
-  FromWorker,
   Moved,
   Opened,
   Position,
@@ -16,29 +15,22 @@ import type {
 import { machinesOf } from '../run/cards/faces';
 import { EditProblem } from '../run/history/log';
 import { ScenarioProblem } from '../scenario/build';
-import type { Claims } from '../scenario/types';
 import { formatInput } from '../scenario/words';
 import { buffersOf } from './frame';
 import { glance } from './glances';
+import type { HostOptions } from './host-options';
 import type { JudgingMessage } from './judging';
+import { loading, NotLoaded } from './loading';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
-import { Line, loadFor, loading, NotLoaded, PARTS } from './parts';
+import { Line, loadFor, PARTS } from './parts';
 import { finite, messageOf, nodeIn, Refused } from './refused';
 import type { Searches, SearchMessage } from './searches';
 import { momentFacts, scenarioWith } from './sharing';
-import { SHOWN_EVERY_MS, ShownRun, SLICE_MS } from './shown-run';
+import { ShownRun } from './shown-run';
+import { SHOWN_EVERY_MS, SLICE_MS } from './slices';
 import type { SweepMessage, Sweeps } from './sweeps';
 import type { TaskMessage, Tasks } from './tasks';
-
-/** The services that the host needs from outside. */
-export interface HostOptions {
-  post: (message: FromWorker, transfer?: ArrayBufferLike[]) => void;
-  clockMs: () => number;
-  /** Calls the function after the waiting messages have been read. */
-  later: (action: () => void) => void;
-  loadClaims: (lab: string) => Promise<Claims>;
-}
 
 /** Requests that handle events of the run. When one of them throws, the run is broken. Other requests only read. */
 const RUNNING: ReadonlySet<RequestType> = new Set<RequestType>([

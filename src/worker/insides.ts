@@ -2,7 +2,7 @@
 import { lentIn, showInsides, type InsidesAsk, type ShownInsides } from '../run/cards/insides';
 import type { Session } from '../run/session';
 import { loadInsides } from '../scenario/parts';
-import { loading } from './parts';
+import { loading } from './loading';
 
 export async function insidesOf(
   session: Session,

@@ -4,8 +4,8 @@ import { GoalJudge } from '../run/judging/goal';
 import { questionsOf } from '../run/judging/questions';
 import { rightsOf, type Steps } from '../run/judging/walk';
 import { builtIn } from '../scenario/parts';
-import type { HostOptions } from './host';
-import { SLICE_MS } from './shown-run';
+import type { HostOptions } from './host-options';
+import { SLICE_MS } from './slices';
 
 type JudgingType = 'rights' | 'tryGoal' | 'questions';
 export type JudgingMessage = Extract<RequestMessage, { type: JudgingType }>;

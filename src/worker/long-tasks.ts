@@ -9,8 +9,9 @@ import { compareRuns, type Course } from '../run/steering/divergence';
 import { editLog, type LogEdit } from '../run/steering/edits';
 import { EditProblem, type InputLog } from '../run/history/log';
 import { setOut, type Progress, type Until } from '../run/steering/until';
-import { SHOWN_EVERY_MS, SLICE_MS, type ShownRun } from './shown-run';
+import type { ShownRun } from './shown-run';
 import { adopt } from '../run/steering/inherit';
+import { SHOWN_EVERY_MS, SLICE_MS } from './slices';
 
 export interface LongTaskOptions {
   clockMs: () => number;

@@ -5,14 +5,7 @@
 import type { RequestMessage } from '../protocol/messages';
 import { promisesOf } from '../scenario/outcome';
 import { loadParts, together } from '../scenario/parts';
-
-/** Code could not be loaded. The message is for the user, and the run continues. */
-export class NotLoaded extends Error {
-  override readonly name = 'NotLoaded';
-  constructor(cause: unknown) {
-    super('A part of the simulator could not be loaded. Try again, or reload the page.', { cause });
-  }
-}
+import { loading } from './loading';
 
 /** A module that is loaded when it is first needed. */
 class Part<T> {
@@ -58,28 +51,6 @@ export const PARTS = {
   beats: new Part(() => import('./beats')),
   telling: new Part(() => import('./teller')),
 };
-
-const SAID_EVERY_MS = 1_000;
-
-/**
- * Waits for code. @param say called with true every second while the code is being loaded, and then with false
- * @throws NotLoaded
- */
-export async function loading<T>(code: Promise<T>, say: (loading: boolean) => void): Promise<T> {
-  let said = 0;
-  const saying = setInterval(() => {
-    said++;
-    say(true);
-  }, SAID_EVERY_MS);
-  try {
-    return await code;
-  } catch (error) {
-    throw new NotLoaded(error);
-  } finally {
-    clearInterval(saying);
-    if (said > 0) say(false);
-  }
-}
 
 /** Loads all code that a request needs, at the same time. Returns null when it is already loaded. */
 export function loadFor(message: RequestMessage, say: (loading: boolean) => void): Promise<unknown> | null {

@@ -11,12 +11,9 @@ import { builtIn } from '../scenario/parts';
 import { AdaptivePace } from './adaptive';
 import { collectFlashes, packDials, packLinks, packMessages } from './frame';
 import { PARTS } from './parts';
+import { SLICE_MS } from './slices';
 import type { Teller } from './teller';
 
-/** Computing time between two reads of the waiting messages. A command never waits longer. */
-export const SLICE_MS = 8;
-/** Interval of frames of a run without pacing, in real milliseconds. They show the user that the run continues. */
-export const SHOWN_EVERY_MS = 250;
 /** A run that is too slow is still shown, this many real milliseconds after its tick. */
 const LATE_MS = 50;
 /** The real speed is averaged over about this many real milliseconds. */

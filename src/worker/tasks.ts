@@ -3,7 +3,7 @@ import type { Plain } from '../kernel/plain';
 import type { RequestMessage, RunId, SentFile } from '../protocol/messages';
 import type { StepMeans } from '../kernel/tasks';
 import { TASKS } from '../nodes/tasks';
-import type { HostOptions } from './host';
+import type { HostOptions } from './host-options';
 
 export type TaskMessage = RequestMessage & { type: 'task' };
 type Step = (ask: Plain, means: StepMeans) => Plain;

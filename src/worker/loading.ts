@@ -1,0 +1,31 @@
+/** Waits for code, and tells the page meanwhile. */
+
+/** Code could not be loaded. The message is for the user, and the run continues. */
+export class NotLoaded extends Error {
+  override readonly name = 'NotLoaded';
+  constructor(cause: unknown) {
+    super('A part of the simulator could not be loaded. Try again, or reload the page.', { cause });
+  }
+}
+
+const SAID_EVERY_MS = 1_000;
+
+/**
+ * Waits for code. @param say called with true every second while the code is being loaded, and then with false
+ * @throws NotLoaded
+ */
+export async function loading<T>(code: Promise<T>, say: (loading: boolean) => void): Promise<T> {
+  let said = 0;
+  const saying = setInterval(() => {
+    said++;
+    say(true);
+  }, SAID_EVERY_MS);
+  try {
+    return await code;
+  } catch (error) {
+    throw new NotLoaded(error);
+  } finally {
+    clearInterval(saying);
+    if (said > 0) say(false);
+  }
+}
