@@ -6,6 +6,7 @@ import { normalizePath, runnerImport, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { canvasWithoutGliding } from './src/build/canvas.ts';
 import { labsToRead } from './src/build/reading.ts';
+import { besideLibrary } from './src/build/library.ts';
 import { notices } from './src/build/notices.ts';
 import { site } from './src/build/site.ts';
 import { ADD_STYLES, stylesInTwo } from './src/build/styles.ts';
@@ -261,6 +262,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
     contentSecurityPolicy(),
     stylesInTwo(),
     fetchBeforeImport('page'),
+    besideLibrary(),
     listsStayFresh(),
     exportsAreValues(),
     ...(isSsrBuild === true && mode !== 'package' ? [] : [ofPage()]),

@@ -22,7 +22,9 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   run: ['kernel', 'patterns', 'nodes', 'scenario', 'labs'],
   protocol: ['types:kernel', 'types:run', 'types:scenario'],
   worker: ['run', 'protocol', 'labs', 'scenario', 'kernel', 'nodes/tasks'],
-  cli: ['run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
+  // Runs, searches and sweeps in Node: for programs, and for the command line.
+  library: ['run', 'labs', 'scenario', 'kernel'],
+  cli: ['library', 'run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
   bench: ['run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
   tools: [],
   // Plugins of the build.
@@ -160,6 +162,7 @@ const GLOB_FILES = [
   'labs/guides.ts',
   'labs/released.ts',
   'labs/words.ts',
+  'library/at-hand.ts',
   'app/instruments/drawers.ts',
   'app/views/views.ts',
   'app/panels/stories.ts',
@@ -171,6 +174,7 @@ const ENTRIES = [
   /^app\/main\.tsx$/,
   /^worker\/main\.ts$/,
   /^cli\/main\.ts$/,
+  /^library\/(main|thread)\.ts$/,
   /^bench\/main\.ts$/,
   /^tools\/[a-z]+\.mjs$/,
   /^build\/[a-z-]+\.ts$/,

@@ -1,23 +1,18 @@
 import { loadBeats } from '../labs/beats';
 import { loadClaims } from '../labs/claims';
-import { labEntries, loadLab } from '../labs/index';
+import { loadLab } from '../labs/index';
+import { noSuchLab } from '../library/subject';
 import { judgeBeats } from '../run/beats/judge';
 import { judgeExperiment } from '../run/judging/experiment';
 import { builtIn, loadParts } from '../scenario/parts';
-import { UsageError } from './usage-error';
 
 /** The time at which the buttons of the beats are pressed. */
 const PRESS_SEC = 11;
 
 /** Runs every experiment and every beat of a lab. The exit code is 1 when a claim did not hold. */
 export async function checkLab(id: string, json: boolean): Promise<void> {
-  const loading = loadLab(id);
-  if (!loading) {
-    throw new UsageError(
-      `There is no lab called ${id}; there are ${labEntries.map((entry) => entry.id).join(', ')}.`,
-    );
-  }
-  const lab = await loading;
+  const lab = await loadLab(id);
+  if (!lab) throw noSuchLab(id);
   await loadParts(lab.scenario, lab.invariants);
   const claims = await loadClaims(id);
   const tell = (title: string, held: boolean, says: string): void => {

@@ -1,6 +1,8 @@
 /** Opens a scenario, a recording or a guide from a file, like the page. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { loadLab } from '../labs/index';
+import { ownSubject, type Subject } from '../library/subject';
+import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
 import { labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
@@ -9,8 +11,6 @@ import { placedInFile, readFile, sizeProblem, type FileContent } from '../scenar
 import { stopSetup, stopUs } from '../scenario/guide';
 import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
-import { UsageError } from './usage-error';
-import type { Subject } from './run';
 
 /** Tells whether a word is a file: the file exists, or the word cannot be the name of a lab. */
 export function isFile(word: string): boolean {
@@ -36,7 +36,7 @@ export async function openFile(path: string): Promise<Subject> {
 function subjectOf(path: string, content: FileContent): Subject | Promise<Subject> {
   if ('guide' in content) return openGuide(path, content.guide);
   if (content.moment) return openRecording(path, content.moment);
-  return { scenario: content.scenario, invariants: [], outcomes: [], charts: null };
+  return ownSubject(path, content.scenario);
 }
 
 async function openRecording(path: string, moment: Moment): Promise<Subject> {
@@ -44,7 +44,7 @@ async function openRecording(path: string, moment: Moment): Promise<Subject> {
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${moment.lab}.`);
   const made = await labMadeWith(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;
-  return { scenario, invariants, outcomes, charts, recorded: { moment, known: made !== null } };
+  return { name: path, scenario, invariants, outcomes, charts, recorded: { moment, known: made !== null } };
 }
 
 /** A guide is a recording of the run that leads to its last stop. */

@@ -1,10 +1,10 @@
 import { actionSpec, ACTIONS } from '../kernel/input';
 import type { ParamSpec, ParamSpecs } from '../kernel/params';
 import type { Model } from '../kernel/model';
+import { outcomesFor } from '../library/search';
 import { buildModel } from '../scenario/build';
 import { builtIn } from '../scenario/parts';
-import { findScenario } from './run';
-import { outcomesFor } from './search';
+import { findScenario } from './subject';
 
 /** All settings and actions of a lab, as text. */
 export async function helpForLab(subject: string): Promise<string> {
@@ -25,7 +25,7 @@ export async function helpForLab(subject: string): Promise<string> {
   lines.push('', 'Actions (--input "<time> <action> <target> [value]")');
   for (const name of Object.keys(ACTIONS)) lines.push(`  ${name.padEnd(10)} ${actionLine(name)}`);
   lines.push(...kindActionLines(model));
-  const outcomes = outcomesFor(found);
+  const outcomes = outcomesFor(builtIn, found);
   if (outcomes.length > 0) lines.push('', `Outcomes (search ${subject} --outcome <id>)`);
   for (const { id, title, help } of outcomes) lines.push(`  ${id.padEnd(24)} ${title}. ${help}`);
   return `${lines.join('\n')}\n`;

@@ -2,19 +2,21 @@
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { labEntries } from '../labs/index';
-import { wordsOf } from '../labs/words';
+import { listLabs } from '../library/labs';
+import { serveThread } from '../library/threads';
+import { UsageError } from '../library/usage-error';
+import { builtIn, loadParts } from '../scenario/parts';
 import { FAMILIES } from '../scenario/types';
 import { checkLab } from './check';
 import { COMMAND, isPackage, VERSION } from './command';
 import { helpForLab } from './help';
 import { mergeFiles } from './merge';
+import { note } from './note';
 import { printResults } from './results';
 import { runLab } from './run';
 import { searchLab } from './search';
 import { readServeOptions, servePage } from './serve';
 import { sweepLab } from './sweep';
-import { serveThread } from './threads';
-import { UsageError } from './usage-error';
 import { readWords } from './words';
 
 const PLAYGROUND = `Playground:
@@ -56,7 +58,7 @@ student and question. What it cannot read is named on standard error, and the ex
 async function main(words: string[]): Promise<void> {
   const { values, positionals } = readWords(words);
   const [command, subject] = positionals as (string | undefined)[];
-  const bundle = new URL(import.meta.url);
+  const host = { catalogue: builtIn, note, thread: new URL(import.meta.url) };
   if (values.version === true) process.stdout.write(`${VERSION}\n`);
   else if (values.help === true && subject !== undefined && isAboutLab(command)) {
     process.stdout.write(await helpForLab(subject));
@@ -73,10 +75,10 @@ async function main(words: string[]): Promise<void> {
     throw new UsageError(
       `${command} needs the name of a lab${command === 'run' ? ', or a scenario file' : ''}.`,
     );
-  else if (command === 'run') await runLab(subject, values);
+  else if (command === 'run') await runLab(host, subject, values);
   else if (command === 'check') await checkLab(subject, values.json === true);
-  else if (command === 'search') await searchLab(subject, values, bundle);
-  else if (command === 'sweep') await sweepLab(subject, values, bundle);
+  else if (command === 'search') await searchLab(host, subject, values);
+  else if (command === 'sweep') await sweepLab(host, subject, values);
   else if (command === 'results') await printResults(positionals.slice(1), values);
   else mergeFiles(positionals.slice(1));
 }
@@ -88,8 +90,7 @@ function isAboutLab(command: string | undefined): boolean {
 
 function list(json: boolean): void {
   if (json) {
-    const labs = labEntries.map((lab) => ({ ...lab, ...wordsOf(lab.id) }));
-    process.stdout.write(`${JSON.stringify(labs, null, 2)}\n`);
+    process.stdout.write(`${JSON.stringify(listLabs(), null, 2)}\n`);
     return;
   }
   for (const family of FAMILIES) {
@@ -103,7 +104,7 @@ function list(json: boolean): void {
 /** The threads of a search or a sweep also run this file. */
 async function start(): Promise<void> {
   if (isMainThread) await main(process.argv.slice(2));
-  else await serveThread();
+  else await serveThread(builtIn, loadParts);
 }
 
 // The reader of the output may close it early, as `head` does.

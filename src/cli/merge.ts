@@ -1,9 +1,9 @@
 /** `merge`: joins the lines of the shards of a sweep into the output that one machine would have printed. */
 import { fstatSync, openSync, readSync } from 'node:fs';
+import { UsageError } from '../library/usage-error';
 import { Joining, parseShardLine, wholeLine } from '../run/sweeping/joining';
 import { readJson } from '../patterns/reading/json';
 import { readText } from '../patterns/reading/text';
-import { UsageError } from './usage-error';
 
 /** The place of a line: its open file, and the position of its first byte. */
 interface Place {

@@ -1,9 +1,10 @@
 /** Tests the package as users have it: installed in an empty folder, without the checkout. */
-import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 
 // The package is built, packed and installed.
@@ -38,17 +39,48 @@ function tryIn(folder: string): { packages: string[]; run: unknown } {
   return { packages, run: JSON.parse(npm(folder, 'exec', '--offline', '--', 'faultline', ...RUN)) };
 }
 
+/** Checks the types of the example in the documents, and runs it. Its comments say what it prints. */
+function tryExampleIn(folder: string): void {
+  const page = readFileSync(join(ROOT, 'docs', 'library.md'), 'utf8');
+  const example = /```ts\n(.*?)```/s.exec(page)?.[1] ?? '';
+  writeFileSync(join(folder, 'example.mts'), example);
+  // A thread that is left running would keep the process alive.
+  const node = (...words: string[]) =>
+    spawnSync(process.execPath, words, { cwd: folder, encoding: 'utf8', timeout: 120_000 });
+  const tsc = join(ROOT, 'node_modules', '@typescript', 'native', 'bin', 'tsc');
+  for (const [module, moduleResolution] of [
+    ['nodenext', 'nodenext'],
+    ['esnext', 'bundler'],
+  ]) {
+    const compilerOptions = {
+      module,
+      moduleResolution,
+      target: 'es2022',
+      strict: true,
+      skipLibCheck: false,
+      types: [],
+    };
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
+    expect(node(tsc)).toMatchObject({ status: 0, stdout: '' });
+  }
+  const { status, stdout, stderr } = node('example.mjs');
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+  const printed = stripVTControlCharacters(stdout).replace(/[\w-]+\.e$/m, '…');
+  expect(printed.trim().split('\n')).toEqual(example.match(/(?<=; \/\/ ).*/g));
+}
+
 const here = (): unknown =>
   JSON.parse(
     execFileSync(process.execPath, [join(ROOT, 'src', 'tools', 'sim.mjs'), ...RUN], { encoding: 'utf8' }),
   );
 
 describe('the package', () => {
-  it('brings no other, gives the runs of the checkout, and serves the page', async () => {
+  it('brings no other, gives the runs of the checkout, is a library with types, and serves the page', async () => {
     const folder = emptyFolder();
     const file = npm(ROOT, 'pack', '--silent', '--pack-destination', folder).trim().split('\n').at(-1) ?? '';
     npm(folder, 'install', '--offline', `./${file}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });
+    tryExampleIn(folder);
 
     const main = join(folder, 'node_modules', 'faultline', 'package', 'cli', 'main.js');
     const server = spawn(process.execPath, [main, '--no-open'], { cwd: folder });
@@ -71,5 +103,6 @@ describe('the package', () => {
     const folder = emptyFolder();
     npm(folder, 'install', `git+${pathToFileURL(ROOT).href}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });
+    tryExampleIn(folder);
   });
 });

@@ -1,5 +1,6 @@
 /** The results of a class as a table, and the answers of a guide. */
 import { readFileSync, statSync } from 'node:fs';
+import { UsageError } from '../library/usage-error';
 import {
   CLASS_LIMITS,
   gather,
@@ -16,7 +17,7 @@ import { allowedWords, verdictWords, type GuideLab } from '../scenario/guide-goa
 import { dateWords, oneLine } from '../scenario/guide-result';
 import { builtIn, loadParts } from '../scenario/parts';
 import { counted } from '../scenario/wording';
-import { note, UsageError } from './usage-error';
+import { note } from './note';
 
 function sourceOf(path: string): Source {
   const name = path === '-' ? 'Standard input' : path;

@@ -5,11 +5,10 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import sirv from 'sirv';
-import { readPort } from './options';
+import { PORT, readCount } from '../library/options';
 import { readWords } from './words';
 
-/** The default port. When it is in use, the next free one is taken, unless the user has chosen a port. */
-const PORT = 4170;
+/** When the default port is in use, the next free one is taken, unless the user has chosen a port. */
 const PORTS_TRIED = 20;
 
 export interface ServeOptions {
@@ -92,4 +91,9 @@ function openBrowser(address: string): void {
   // If there is no such program, the printed address is enough.
   child.on('error', () => undefined);
   child.unref();
+}
+
+/** Without the option there is no port to check. */
+function readPort(text: string | undefined): number | undefined {
+  return text === undefined ? undefined : readCount('--port', text, 1, 65_535);
 }

@@ -3,7 +3,8 @@
  * Other words are refused, because the user would think that they have an effect.
  */
 import { parseArgs } from 'node:util';
-import { note, UsageError } from './usage-error';
+import { UsageError } from '../library/usage-error';
+import { note } from './note';
 
 /** The arguments of a command: how many words follow its name, their meaning, and its options. */
 interface Command {

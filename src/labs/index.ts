@@ -40,20 +40,21 @@ export function releasedRevision(scenario: Scenario): string | null {
 }
 
 /**
- * Loads a lab as it was in a released revision, for links, recordings and drafts made with it. The title and the
- * positions of cards are those of today.
+ * Loads a lab as it was in a released revision, for links, recordings and drafts made with it.
  * @returns null when no such revision has been released
  */
 export async function loadReleased(id: string, today: Lab, revision: string): Promise<ReleasedLab | null> {
-  const name = revisionName(revision);
-  const path = `./${id}/released/${name}.json`;
+  const path = `./${id}/released/${revisionName(revision)}.json`;
   const { released } = await import('./released');
-  if (!Object.hasOwn(released, path)) return null;
-  const { scenario, invariants } = await released[path]();
+  return Object.hasOwn(released, path) ? asReleased(today, revision, await released[path]()) : null;
+}
+
+/** A stored revision of a lab, with the title and the positions of cards of today. */
+export function asReleased(today: Lab, revision: string, { scenario, invariants }: ReleasedLab): ReleasedLab {
   const places = new Map(today.scenario.nodes.map((node) => [node.id, node.at]));
   const { title, pace } = today.scenario;
   const nodes = scenario.nodes.map((node) => ({ ...node, at: places.get(node.id) ?? node.at }));
   const found = { ...scenario, title, pace, nodes };
-  revisions.set(found, name);
+  revisions.set(found, revisionName(revision));
   return { scenario: found, invariants };
 }

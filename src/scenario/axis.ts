@@ -29,9 +29,13 @@ export function parseAxis(text: string, valueOf: ValueOf = (_, word) => parseVal
       `"${text}" varies nothing: it must look like lb.strategy=roundRobin,powerOfTwo or servers.present=2..6:2.`,
     );
   }
-  const target = text.slice(0, at);
+  return axisOf(text.slice(0, at), text.slice(at + 1).split(text.includes(';') ? ';' : ','), valueOf);
+}
+
+/** @param items values and ranges */
+export function axisOf(target: string, items: readonly string[], valueOf: ValueOf): Checked<Axis> {
   const values: ParamValue[] = [];
-  for (const item of text.slice(at + 1).split(text.includes(';') ? ';' : ',')) {
+  for (const item of items) {
     const read = (item.includes('..') ? parseRange : parseItem)(target, item.trim(), valueOf);
     if (!read.ok) return read;
     values.push(...read.value);

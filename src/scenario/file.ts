@@ -71,7 +71,7 @@ function contentOf(bytes: Uint8Array): Checked<FileContent> {
 }
 
 /** The content without the field that tells editors the schema of the file. */
-function withoutSchema(content: unknown): unknown {
+export function withoutSchema(content: unknown): unknown {
   if (typeof content !== 'object' || content === null || Array.isArray(content)) return content;
   return Object.fromEntries(Object.entries(content).filter(([name]) => name !== '$schema'));
 }

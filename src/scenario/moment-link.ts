@@ -5,9 +5,27 @@
  */
 import type { Checked } from '../patterns/reading/checked';
 import { outlawProblem } from './checking';
-import { checkMoment, MOMENT_LIMITS, writeMoment, type Moment, type WrittenMoment } from './moment';
+import {
+  checkMoment,
+  MOMENT_LIMITS,
+  MOMENT_VERSION,
+  writeMoment,
+  type Moment,
+  type WrittenMoment,
+} from './moment';
 
 const FIRST_TITLE = 'main';
+
+/**
+ * The end of the packed moment. It separates the moment from text that other programs add. Early links have no such
+ * end.
+ */
+export const END = '.e';
+
+/** The address of a packed moment of a lab, for this address of the page. */
+export function addressOf(page: string, lab: string, packed: string): string {
+  return `${page.replace(/#.*$/s, '')}#/${lab}/m/${MOMENT_VERSION}.${packed}${END}`;
+}
 
 /** The text of a link. The same moment always gives the same text. The address itself contains the lab. */
 export function shortMoment(moment: Moment): string {

@@ -27,9 +27,9 @@ declare function atob(text: string): string;
  * The maximum size of an unpacked text. A link has some hundred bytes, but a malicious text could unpack to a
  * thousand times its size.
  */
-const UNPACKED_BYTES = 1_000_000;
+export const UNPACKED_BYTES = 1_000_000;
 /** The maximum size of an address that is read. */
-const PACKED_CHARS = 200_000;
+export const PACKED_CHARS = 200_000;
 
 /** Packs a text. */
 export async function pack(text: string): Promise<string> {

@@ -1,5 +1,5 @@
 /**
- * Builds the content of the package: the page, and the command line with all its code. npm runs this before it packs.
+ * Builds the content of the package: the page, the command line and the library. npm runs this before it packs.
  * With `--for-others`, as in npm's *prepare*, it only builds when npm makes the package from a git address. So an
  * installation in a checkout does not wait for it.
  */
@@ -21,4 +21,5 @@ if (!process.argv.includes('--for-others') || process.env.INIT_CWD !== process.c
   rmSync(join(root, 'package'), { recursive: true, force: true });
   vite('--outDir', 'package/page');
   vite('--ssr', 'src/cli/main.ts', '--outDir', 'package/cli');
+  vite('--ssr', 'src/library/main.ts', '--outDir', 'package/library');
 }

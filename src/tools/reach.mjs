@@ -25,7 +25,10 @@ const SETS_UP_ALL =
 /** Programs that tests start, and that no import shows. */
 const STARTS = new Map([
   ['src/cli/testing/sim.ts', ['src/cli/main.ts', 'src/tools/build.mjs']],
-  ['src/cli/package.test.ts', ['src/cli/main.ts', 'src/tools/package.mjs']],
+  [
+    'src/cli/package.test.ts',
+    ['src/cli/main.ts', 'src/library/main.ts', 'src/library/thread.ts', 'src/tools/package.mjs'],
+  ],
   ['e2e/support.ts', ['src/app/main.tsx', 'src/worker/main.ts', 'src/offline/service-worker.ts']],
 ]);
 

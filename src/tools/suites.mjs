@@ -6,7 +6,7 @@ import { root } from './build.mjs';
 /** The tag of browser tests in `npm test`. */
 export const MAIN_JOURNEY = '@main';
 
-const QUICK = /^src\/(kernel|patterns|scenario|cli)\/|^src\/labs\/(golden|released)\.test/;
+const QUICK = /^src\/(kernel|patterns|scenario|cli|library)\/|^src\/labs\/(golden|released)\.test/;
 /** Statistics over many samples, searches through all states, commands with many threads, and the package. */
 const SLOW =
   /\/(truths|hit-ratios|load|random|distributions|elections|states|memory|package)\.test|cli\/(search|sweep)\.test/;

@@ -1,18 +1,12 @@
 /** Links to a moment: `#/raft/m/1.<packed>.e`. */
 import type { Checked } from '../../patterns/reading/checked';
-import { MOMENT_VERSION, type Moment } from '../../scenario/moment';
-import { readShortMoment, shortMoment } from '../../scenario/moment-link';
+import type { Moment } from '../../scenario/moment';
+import { addressOf, END, readShortMoment, shortMoment } from '../../scenario/moment-link';
 import { pack, unpack } from '../../scenario/pack';
 import { pathOf } from './address';
 
 /** Many programs cut longer links. */
 export const LINK_CHARS = 2_000;
-
-/**
- * The end of the packed moment. It separates the moment from text that other programs add. Early links have no such
- * end.
- */
-export const END = '.e';
 
 /**
  * A mark that protects the end of a link. Programs remove some characters there or add others: Markdown uses such lines
@@ -23,8 +17,7 @@ const EDGES = 3;
 
 /** The link to a moment of a lab, for this address of the page. */
 export async function linkOf(moment: Moment, page: string): Promise<string> {
-  const packed = await pack(shortMoment(moment));
-  return `${page.replace(/#.*$/s, '')}#/${moment.lab}/m/${MOMENT_VERSION}.${packed}${END}`;
+  return addressOf(page, moment.lab, await pack(shortMoment(moment)));
 }
 
 /** The packed moment in the fragment of an address; null when there is none for this lab. */

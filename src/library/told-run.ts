@@ -1,4 +1,4 @@
-/** One run of the command line, with the line that the page shows at its end. */
+/** One run, with the line that the page shows at its end. */
 import { US_PER_S } from '../kernel/time';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
@@ -7,7 +7,7 @@ import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import { tell, Without } from '../run/telling/index';
 import { textOf } from '../run/telling/parts';
 import { summarise } from '../run/measuring/view';
-import { builtIn } from '../scenario/parts';
+import type { Catalogue } from '../scenario/catalogue';
 
 /** The line goes back once, to the newest fault. A few checkpoints shorten that way. */
 const CHECKPOINT_BYTES = 4 * 2 ** 20;
@@ -20,12 +20,16 @@ const STEP_US = 5 * US_PER_S;
  * Makes the first run of a plan. Its line is null when no input has happened.
  * @param events the run ends after this many events at the latest
  */
-export function toldRun(plan: SweepPlan, events: number): Swept & { told: string | null } {
+export function toldRun(
+  catalogue: Catalogue,
+  plan: SweepPlan,
+  events: number,
+): Swept & { told: string | null } {
   // Without an input there is nothing to tell, so the run stores no past.
-  if (plan.inputs.length === 0) return { ...new Sweeper(builtIn, plan).run(0, events), told: null };
+  if (plan.inputs.length === 0) return { ...new Sweeper(catalogue, plan).run(0, events), told: null };
   const { scenario, knobs, invariants, seeds, inputs, untilUs } = plan;
   const session = new Session(
-    builtIn,
+    catalogue,
     { scenario, knobs, invariants, seed: seeds[0], log: createLog(inputs) },
     { clockMs: () => performance.now() / RARER, budgetBytes: () => CHECKPOINT_BYTES },
   );

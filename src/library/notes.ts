@@ -4,13 +4,17 @@ import { parseParamTarget } from '../kernel/input';
 import { formatDuration, US_PER_S } from '../kernel/time';
 import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import { buildModel } from '../scenario/build';
+import type { Catalogue } from '../scenario/catalogue';
 import { lacksOf } from '../scenario/lacks';
 import { MOMENT_LIMITS } from '../scenario/moment';
-import { builtIn } from '../scenario/parts';
-import type { Subject } from './run';
+import type { Subject } from './subject';
 
 /** The parts of a plan that have no effect. @param typed the knobs in the command, and the number of its inputs, which come last */
-export function notesOn(plan: SweepPlan, typed: { inputs: number; knobs: readonly string[] }): string[] {
+export function notesOn(
+  catalogue: Catalogue,
+  plan: SweepPlan,
+  typed: { inputs: number; knobs: readonly string[] },
+): string[] {
   const { scenario, inputs, inputWords, untilUs } = plan;
   const end = formatDuration(untilUs);
   const late = inputWords.filter(
@@ -29,13 +33,17 @@ export function notesOn(plan: SweepPlan, typed: { inputs: number; knobs: readonl
     ...(untilUs <= MOMENT_LIMITS.us
       ? []
       : ['This run lasts over a day. The page and its recordings hold a day at most.']),
-    ...(plan.axes.length > 0 ? [] : idleKnobs(plan, typed.knobs)),
+    ...(plan.axes.length > 0 ? [] : idleKnobs(catalogue, plan, typed.knobs)),
   ];
 }
 
 /** Knobs that another knob has switched off, and that no input switches on. */
-function idleKnobs({ scenario, knobs, inputs }: SweepPlan, targets: readonly string[]): string[] {
-  const { nodes, groups } = buildModel(builtIn, scenario, knobs);
+function idleKnobs(
+  catalogue: Catalogue,
+  { scenario, knobs, inputs }: SweepPlan,
+  targets: readonly string[],
+): string[] {
+  const { nodes, groups } = buildModel(catalogue, scenario, knobs);
   const turned = inputs
     .filter(({ action }) => action === 'set')
     .map(({ target }) => parseParamTarget(target)?.param);
@@ -53,13 +61,14 @@ function idleKnobs({ scenario, knobs, inputs }: SweepPlan, targets: readonly str
 
 /** What the parts of an own system lack. A knob that a sweep varies may mend a lack, like an input. */
 export function lacksIn(
+  catalogue: Catalogue,
   { scenario, charts, recorded }: Subject,
   { knobs, axes, inputs }: Pick<SweepPlan, 'knobs' | 'axes' | 'inputs'>,
 ): string[] {
   if (charts !== null && !recorded?.moment.scenario) return [];
-  if (axes.length === 0) return lacksOf(buildModel(builtIn, scenario, knobs), inputs);
+  if (axes.length === 0) return lacksOf(buildModel(catalogue, scenario, knobs), inputs);
   const targets = [...Object.keys(knobs), ...axes.map(({ target }) => target)];
-  return lacksOf(buildModel(builtIn, scenario), [
+  return lacksOf(buildModel(catalogue, scenario), [
     ...inputs,
     ...targets.map((target) => ({ action: 'set', target, args: [''] })),
   ]);

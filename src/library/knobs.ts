@@ -2,24 +2,25 @@
 import type { Model } from '../kernel/model';
 import type { ValueOf } from '../scenario/axis';
 import { buildModel, type KnobValues } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
 import { readingOf } from '../scenario/typed';
 import { readValue } from '../scenario/typed-input';
 import type { Scenario } from '../scenario/types';
-import { note, UsageError } from './usage-error';
+import type { Host } from './host';
+import { UsageError } from './usage-error';
 
 /** Reads values as people type them, and says how a number with two readings was read. */
-export function valueIn(scenario: Scenario): ValueOf {
+export function valueIn({ catalogue, note }: Host, scenario: Scenario): ValueOf {
   let model: Model | undefined;
   return (target, word) => {
-    const value = readValue((model ??= buildModel(builtIn, scenario)), target, word);
-    note(readingOf(word, value));
+    const value = readValue((model ??= buildModel(catalogue, scenario)), target, word);
+    const reading = readingOf(word, value);
+    if (reading !== null) note(reading);
     return value;
   };
 }
 
-export function readKnobs(scenario: Scenario, texts: readonly string[]): KnobValues {
-  const valueOf = valueIn(scenario);
+export function readKnobs(host: Host, scenario: Scenario, texts: readonly string[]): KnobValues {
+  const valueOf = valueIn(host, scenario);
   const knobs = texts.map((text) => {
     const at = text.indexOf('=');
     if (at <= 0) throw new UsageError(`--set must look like lb.strategy=powerOfTwo, not "${text}".`);
@@ -28,6 +29,6 @@ export function readKnobs(scenario: Scenario, texts: readonly string[]): KnobVal
   });
   const targets = knobs.map(([target]) => target);
   for (const target of new Set(targets.filter((one, index) => targets.indexOf(one) < index)))
-    note(`${target} is set more than once; the last value counts.`);
+    host.note(`${target} is set more than once; the last value counts.`);
   return Object.fromEntries(knobs);
 }

@@ -1,8 +1,11 @@
 /** Options that several commands share. */
 import { availableParallelism } from 'node:os';
+import { parseDurationUs, US_PER_S } from '../kernel/time';
 import type { Shard } from '../run/sweeping/joining';
 import { UsageError } from './usage-error';
 
+/** The port of the playground, unless it is taken. */
+export const PORT = 4170;
 const MOST_WORKERS = 256;
 const MOST_SEED = 4294967295;
 
@@ -30,7 +33,23 @@ export function readShard(text: string): Shard {
   throw new UsageError(`--shard must be a part and the number of parts, such as 2/8, not "${text}".`);
 }
 
-/** Without the option there is no port to check. */
-export function readPort(text: string | undefined): number | undefined {
-  return text === undefined ? undefined : readCount('--port', text, 1, 65_535);
+export function readSeed(text: string | undefined, otherwise: number): number {
+  if (text === undefined) return otherwise;
+  const seed = Number(text);
+  if (/^\d+$/.test(text) && seed <= MOST_SEED) return seed;
+  throw new UsageError(`The seed must be a whole number from 0 to ${MOST_SEED}, not "${text}".`);
+}
+
+export const DEFAULT_UNTIL_US = 30 * US_PER_S;
+
+/** A longer run is a typing error: nobody would see its end. */
+const LONGEST_DAYS = 30;
+
+export function readUntil(text: string | undefined, otherwiseUs: number): number {
+  if (text === undefined) return otherwiseUs;
+  const us = parseDurationUs(text);
+  if (us !== null && us > LONGEST_DAYS * 86_400 * US_PER_S)
+    throw new UsageError(`--until must be at most ${24 * LONGEST_DAYS}h, not "${text}".`);
+  if (us !== null && us > 0) return us;
+  throw new UsageError(`--until must be a duration such as 30s, not "${text}".`);
 }

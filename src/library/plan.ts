@@ -5,53 +5,54 @@ import { currentBranch } from '../run/history/log';
 import type { SweepPlan } from '../run/sweeping/sweep-plan';
 import type { Axis } from '../scenario/axis';
 import { buildModel } from '../scenario/build';
-import { builtIn } from '../scenario/parts';
 import { readInput } from '../scenario/typed-input';
 import { formatInput } from '../scenario/words';
+import type { Host } from './host';
 import { readKnobs, valueIn } from './knobs';
 import { lacksIn, notesOn } from './notes';
-import { note, UsageError } from './usage-error';
-import { DEFAULT_UNTIL_US, readUntil, type Subject } from './run';
+import { DEFAULT_UNTIL_US, readUntil } from './options';
+import type { Subject } from './subject';
+import { UsageError } from './usage-error';
 
-export interface PlanOptions {
+export interface PlanWords {
   until?: string;
-  set?: string[];
-  input?: string[];
+  set?: readonly string[];
+  input?: readonly string[];
 }
 
-/** The runs of a command. @param subject the lab or file in the command @throws UsageError for an invalid word */
+/** The runs of a command. @throws UsageError for an invalid word */
 export function readPlan(
-  subject: string,
+  host: Host,
   found: Subject,
-  options: PlanOptions,
+  options: PlanWords,
   seeds: SweepPlan['seeds'],
   axes: readonly Axis[] = [],
 ): SweepPlan {
   const { scenario, invariants, recorded } = found;
   const moment = recorded?.moment;
   const { input = [] } = options;
-  const knobs = readKnobs(scenario, options.set ?? []);
+  const knobs = readKnobs(host, scenario, options.set ?? []);
   const done = moment ? currentBranch(moment.log).inputs.filter(({ muted }) => !muted) : [];
   const plan = {
-    lab: nameOf(subject, found),
+    lab: nameOf(found),
     scenario,
     invariants,
     knobs: { ...knobsOf(found, axes), ...knobs },
     axes,
     seeds,
-    inputs: [...done, ...readInputs(found, input)],
+    inputs: [...done, ...readInputs(host, found, input)],
     inputWords: [...done.map(formatInput), ...input],
     // A recording at time 0 has no run to report, so the default length is used.
     untilUs: readUntil(options.until, moment?.us || DEFAULT_UNTIL_US),
   };
-  const notes = notesOn(plan, { inputs: input.length, knobs: Object.keys(knobs) });
-  for (const one of new Set([...notes, ...lacksIn(found, plan)])) note(one);
+  const notes = notesOn(host.catalogue, plan, { inputs: input.length, knobs: Object.keys(knobs) });
+  for (const one of new Set([...notes, ...lacksIn(host.catalogue, found, plan)])) host.note(one);
   return plan;
 }
 
 /** The argument with which `run` starts the same lab again. A user's own scenario is named by its file. */
-export function nameOf(subject: string, { scenario, recorded }: Subject): string {
-  if (!recorded || recorded.moment.scenario) return subject;
+export function nameOf({ name, scenario, recorded }: Subject): string {
+  if (!recorded || recorded.moment.scenario) return name;
   const revision = releasedRevision(scenario);
   return revision === null ? recorded.moment.lab : `${recorded.moment.lab}@${revision}`;
 }
@@ -62,10 +63,10 @@ export function knobsOf({ recorded }: Subject, axes: readonly Axis[] = []): Swee
   return Object.fromEntries(turned.filter(([knob]) => !axes.some(({ target }) => target === knob)));
 }
 
-function readInputs({ scenario, recorded }: Subject, texts: readonly string[]): Input[] {
+export function readInputs(host: Host, { scenario, recorded }: Subject, texts: readonly string[]): Input[] {
   if (texts.length === 0) return [];
-  const model = buildModel(builtIn, scenario);
-  const valueOf = valueIn(scenario);
+  const model = buildModel(host.catalogue, scenario);
+  const valueOf = valueIn(host, scenario);
   // No input of a recording has such an id.
   const prefix = recorded ? 'typed' : 'i';
   return texts.map((text, index) => {

@@ -1,11 +1,13 @@
-/** The threads of a search or a sweep. Each runs this same bundle and answers questions. */
+/** The threads of a search or a sweep. Each runs the script of its host and answers questions. */
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { Searcher, type Hit, type SearchPlan } from '../run/searching/search';
 import { SeedBook, type Searched, type Seeds } from '../run/searching/seeds';
 import { InOrder, Sweeper, type Spared, type Swept } from '../run/sweeping/sweep';
 import type { SweepPlan } from '../run/sweeping/sweep-plan';
+import type { Catalogue } from '../scenario/catalogue';
 import { promisesOf } from '../scenario/outcome';
-import { builtIn, loadParts } from '../scenario/parts';
+import type { Scenario } from '../scenario/types';
+import type { Host } from './host';
 
 /** Number of seeds per question. */
 const BLOCK = 64;
@@ -16,30 +18,36 @@ const SLICE_MS = 50;
 type Task = { kind: 'search'; plan: SearchPlan } | { kind: 'sweep'; plan: SweepPlan; without: Spared };
 
 /** The function with which a thread handles the seeds it receives. */
-function searchFor(plan: SearchPlan): (seeds: Seeds) => Searched<Hit> {
-  const searcher = new Searcher(builtIn, plan);
+function searchFor(catalogue: Catalogue, plan: SearchPlan): (seeds: Seeds) => Searched<Hit> {
+  const searcher = new Searcher(catalogue, plan);
   return (seeds) => {
     const untilMs = performance.now() + SLICE_MS;
     return searcher.search(seeds, () => performance.now() < untilMs);
   };
 }
 
-function sweepFor(plan: SweepPlan, without: Spared): (run: number) => Swept {
-  const sweeper = new Sweeper(builtIn, plan, without);
+function sweepFor(catalogue: Catalogue, plan: SweepPlan, without: Spared): (run: number) => Swept {
+  const sweeper = new Sweeper(catalogue, plan, without);
   return (run) => sweeper.run(run);
 }
 
-/** The loop of a thread, which answers questions until the search or sweep ends. */
-export async function serveThread(): Promise<void> {
+/**
+ * The loop of a thread, which answers questions until the search or sweep ends.
+ * @param load for a catalogue that loads its code on demand
+ */
+export async function serveThread(
+  catalogue: Catalogue,
+  load?: (scenario: Scenario, promises: readonly string[]) => Promise<unknown> | null,
+): Promise<void> {
   const task = workerData as Task;
   const { scenario } = task.plan;
   if (task.kind === 'search') {
-    await loadParts(scenario, promisesOf(task.plan.outcome));
-    const search = searchFor(task.plan);
+    await load?.(scenario, promisesOf(task.plan.outcome));
+    const search = searchFor(catalogue, task.plan);
     serve((seeds) => search(seeds as Seeds));
   } else {
-    await loadParts(scenario, task.plan.invariants);
-    const sweep = sweepFor(task.plan, task.without);
+    await load?.(scenario, task.plan.invariants);
+    const sweep = sweepFor(catalogue, task.plan, task.without);
     serve((run) => sweep(run as number));
   }
 }
@@ -68,7 +76,11 @@ async function withThreads<Q, A>(
     await work((question) => Promise.resolve(answer(question)));
     return;
   }
-  const workers = Array.from({ length: threads }, () => new Worker(bundle, { workerData: task }));
+  // The flags of the user's program are not for these threads: with --input-type they would not start.
+  const workers = Array.from(
+    { length: threads },
+    () => new Worker(bundle, { workerData: task, execArgv: [] }),
+  );
   try {
     await Promise.all(workers.map((worker) => work((question) => ask(worker, question) as Promise<A>)));
   } finally {
@@ -98,17 +110,17 @@ function ask(worker: Worker, question: unknown): Promise<unknown> {
 
 /** Searches with this many threads. The result is the same for any number. */
 export async function searchInThreads(
+  host: Host,
   plan: SearchPlan,
   seeds: Seeds,
   threads: number,
-  bundle: URL,
 ): Promise<SeedBook<Hit>> {
   const book = new SeedBook<Hit>(seeds, BLOCK);
   await withThreads(
     { kind: 'search', plan },
     threads,
-    bundle,
-    () => searchFor(plan),
+    host.thread,
+    () => searchFor(host.catalogue, plan),
     (ask) => book.workThrough(ask),
   );
   return book;
@@ -120,11 +132,11 @@ export async function searchInThreads(
  * @param take receives the results, in this order for any number of threads
  */
 export async function sweepInThreads(
+  host: Host,
   plan: SweepPlan,
   without: Spared,
   { from, step, count }: Seeds,
   threads: number,
-  bundle: URL,
   take: (swept: Swept, run: number) => void,
 ): Promise<void> {
   const inOrder = new InOrder<Swept>((swept, place) => {
@@ -134,8 +146,8 @@ export async function sweepInThreads(
   await withThreads(
     { kind: 'sweep', plan, without },
     Math.max(1, Math.min(threads, count)),
-    bundle,
-    () => sweepFor(plan, without),
+    host.thread,
+    () => sweepFor(host.catalogue, plan, without),
     async (ask) => {
       while (given < count) {
         const place = given++;

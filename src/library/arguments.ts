@@ -1,0 +1,115 @@
+/**
+ * Checks the types of what a program hands in, and turns options into the words of the command line. Their values are
+ * then read, and refused, by the same code.
+ */
+import { buildModel } from '../scenario/build';
+import { withoutSchema } from '../scenario/file';
+import { checkScenario } from '../scenario/schema';
+import type { Scenario } from '../scenario/types';
+import { labCalled, wholeCatalogue } from './at-hand';
+import { ownSubject, type Subject } from './subject';
+import { UsageError } from './usage-error';
+
+/** Stands in a result where a lab has its name. */
+export const OWN_NAME = 'scenario';
+
+type Read<T> = (value: unknown, name: string) => T;
+
+/** `Object`, `Array`, `Map`: also for values of another realm, as in the sandbox of a test runner. */
+function classOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+function wrong(name: string, wanted: string, value: unknown): never {
+  const shown =
+    typeof value === 'string'
+      ? JSON.stringify(value.slice(0, 60))
+      : Object(value) === value || typeof value === 'bigint'
+        ? classOf(value)
+        : String(value);
+  throw new UsageError(`${name} must be ${wanted}; it is ${shown}.`);
+}
+
+function fieldsOf(value: unknown, name: string, wanted = 'an object'): [string, unknown][] {
+  return classOf(value) === 'Object' ? Object.entries(value as object) : wrong(name, wanted, value);
+}
+
+function textLike(example: string): Read<string> {
+  return (value, name) =>
+    typeof value === 'string' ? value : wrong(name, `a text such as "${example}"`, value);
+}
+
+function listOf(read: Read<string>): Read<string[]> {
+  return (value, name) =>
+    Array.isArray(value)
+      ? Array.from(value, (item, i) => read(item, `${name}[${i}]`))
+      : wrong(name, 'a list', value);
+}
+
+const number: Read<string> = (value, name) =>
+  typeof value === 'number' ? String(value) : wrong(name, 'a number', value);
+
+const knobValue: Read<string> = (value, name) =>
+  ['number', 'string', 'boolean'].includes(typeof value)
+    ? String(value)
+    : wrong(name, 'a number, a text, true or false', value);
+
+const OPTIONS = {
+  seed: number,
+  faults: number,
+  workers: number,
+  until: textLike('30s'),
+  seeds: textLike('1..20'),
+  shard: textLike('2/8'),
+  outcome: textLike('invariant:no-stale-read'),
+  base: textLike('https://example.org/faultline/'),
+  inputs: listOf(textLike('5s crash s1')),
+  promises: listOf(textLike('no-stale-read')),
+  healed: (value, name) => (typeof value === 'boolean' ? value : wrong(name, 'true or false', value)),
+  set: (value, name) =>
+    fieldsOf(value, name, "an object such as { 'lb.strategy': 'powerOfTwo' }").map(
+      ([knob, one]) => `${knob}=${knobValue(one, knob)}`,
+    ),
+  vary: (value, name) =>
+    fieldsOf(value, name, "an object such as { 'servers.present': [2, 4] }").map(([knob, values]) => {
+      if (typeof values === 'string') return `${knob}=${values}`;
+      const items = listOf(knobValue)(values, knob);
+      return items.length === 0 ? `${knob}=` : ([knob, items] as const);
+    }),
+} satisfies Record<string, Read<unknown>>;
+
+type Words = { [Name in keyof typeof OPTIONS]?: ReturnType<(typeof OPTIONS)[Name]> };
+
+/**
+ * An option that is undefined counts as left out.
+ * @param given the arguments of the function, from its options on
+ */
+export function readOptions(of: string, known: readonly (keyof Words)[], given: readonly unknown[]): Words {
+  const [options = {}, ...more] = given;
+  if (more.length > 0) throw new UsageError(`${of} takes two arguments at most.`);
+  const words = fieldsOf(options, `The second argument of ${of}`).map(([name, value]) => {
+    const option = known.find((one) => one === name);
+    if (option === undefined)
+      throw new UsageError(`${of} has no option ${name}; it has ${known.join(', ')}.`);
+    return [name, value === undefined ? value : OPTIONS[option](value, name)] as const;
+  });
+  return Object.fromEntries(words);
+}
+
+/** A lab by its name, or a checked copy of a scenario. */
+export function readSystem(of: string, system: unknown, promises?: readonly string[]): Subject {
+  if (typeof system === 'string') {
+    if (promises) throw new UsageError('The option promises is for a scenario: a lab has its own.');
+    return labCalled(system);
+  }
+  fieldsOf(system, `The first argument of ${of}`, 'the name of a lab, or a scenario');
+  const checked = checkScenario(withoutSchema(system));
+  if (!checked.ok) throw new UsageError(checked.problem);
+  // No file holds a Map, which the schema would take for an empty object.
+  for (const [i, { params = {} }] of (system as Scenario).nodes.entries())
+    fieldsOf(params, `nodes.${i}.params of the scenario`);
+  const unknown = promises?.find((id) => !wholeCatalogue.promise(id));
+  if (unknown !== undefined) throw new UsageError(`There is no promise called ${unknown}.`);
+  buildModel(wholeCatalogue, checked.value);
+  return ownSubject(OWN_NAME, checked.value, [...new Set(promises)]);
+}

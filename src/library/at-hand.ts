@@ -1,0 +1,39 @@
+/**
+ * All labs, kinds and promises, loaded with the library: so `run` need not wait. The command line starts anew for each
+ * run, and does not import this.
+ */
+import type { AnyNodeKind } from '../kernel/contract';
+import type { AnyInvariant } from '../kernel/invariant';
+import { asReleased, revisionName } from '../labs/index';
+import type { ReleasedLab } from '../labs/released';
+import type { Catalogue } from '../scenario/catalogue';
+import type { Lab } from '../scenario/types';
+import { labSubject, noSuchLab, splitName, type Subject } from './subject';
+
+const kinds = import.meta.glob<AnyNodeKind>('../nodes/*/*/index.ts', { eager: true, import: 'kind' });
+const promises = import.meta.glob<AnyInvariant>(['../nodes/*/promises/*.ts', '!**/*.test.ts'], {
+  eager: true,
+  import: 'invariant',
+});
+const labs = import.meta.glob<Lab | undefined>('../labs/*/lab.ts', { eager: true, import: 'lab' });
+const released = import.meta.glob<ReleasedLab | undefined>('../labs/*/released/*.json', {
+  eager: true,
+  import: 'default',
+});
+
+const kindsByName = new Map(Object.values(kinds).map((kind) => [kind.kind, kind]));
+const promisesById = new Map(Object.values(promises).map((promise) => [promise.id, promise]));
+
+export const wholeCatalogue: Catalogue = {
+  kind: (name) => kindsByName.get(name),
+  promise: (id) => promisesById.get(id),
+};
+
+/** A lab by its name, as it is today or in a released revision. */
+export function labCalled(name: string): Subject {
+  const { id, revision = '' } = splitName(name);
+  const lab = labs[`../labs/${id}/lab.ts`];
+  if (!lab) throw noSuchLab(name);
+  const stored = released[`../labs/${id}/released/${revisionName(revision)}.json`];
+  return labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
+}

@@ -1,0 +1,10 @@
+import type { Catalogue } from '../scenario/catalogue';
+
+/** What the command line and a program each bring to their runs. */
+export interface Host {
+  catalogue: Catalogue;
+  /** Takes a sentence on what had no effect, or on how it was read. The work goes on. */
+  note: (sentence: string) => void;
+  /** The script of a thread. It calls `serveThread`. */
+  thread: URL;
+}

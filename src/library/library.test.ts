@@ -1,0 +1,175 @@
+/** The library beside the command line and the page. Its threads need the built package: see `cli/package.test.ts`. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import { codeOf, readLink } from '../app/share/link';
+import { openMoment } from '../app/share/testing/samples';
+import { fileOf, sim } from '../cli/testing/sim';
+import { lab as caches } from '../labs/cache-patterns/lab';
+import * as library from './main';
+
+const { labs, linkTo, run, search, sweep, UsageError } = library;
+
+const printed = (...words: string[]): unknown => JSON.parse(sim(...words, '--json').out);
+const STALE = {
+  outcome: 'invariant:no-stale-read',
+  set: { 'app.updatesInsteadOfDeleting': true },
+  workers: 1,
+};
+const own = caches.scenario;
+
+it('exports these names and no others', () => {
+  expect(Object.keys(library).sort()).toEqual(['UsageError', 'labs', 'linkTo', 'run', 'search', 'sweep']);
+});
+
+describe('what --json prints is returned', () => {
+  it('by labs, whatever was done to an earlier result', () => {
+    Object.assign(labs()[0].keywords, ['changed']);
+    expect(labs()).toStrictEqual(printed('list'));
+  });
+
+  it('by run', () => {
+    expect(run('raft', { seed: 7, until: '20s', inputs: ['5s crash s1'], set: undefined })).toStrictEqual(
+      printed('run', 'raft', '--seed=7', '--until=20s', '--input=5s crash s1'),
+    );
+  });
+
+  it('by search, for a lab and for its scenario', async () => {
+    const found = printed(
+      'search',
+      'cache-patterns',
+      `--outcome=${STALE.outcome}`,
+      '--set=app.updatesInsteadOfDeleting=true',
+      '--workers=1',
+    );
+    const both = [search('cache-patterns', STALE), search(own, { ...STALE, promises: ['no-stale-read'] })];
+    expect(await Promise.all(both)).toStrictEqual([found, found]);
+  });
+
+  it('by sweep', async () => {
+    const vary = { 'lb.strategy': ['roundRobin', 'powerOfTwo'], 'servers.present': '2..3' };
+    const runs = await sweep('load-balancing', {
+      vary,
+      seeds: '1..2',
+      until: '2s',
+      shard: '1/2',
+      workers: 1,
+    });
+    const words =
+      '--vary lb.strategy=roundRobin,powerOfTwo --vary servers.present=2..3 --seeds 1..2 --until 2s';
+    const { out } = sim(
+      'sweep',
+      'load-balancing',
+      ...words.split(' '),
+      '--shard=1/2',
+      '--workers=1',
+      '--json',
+    );
+    expect(runs.map((one) => JSON.stringify(one))).toEqual(out.trim().split('\n'));
+  });
+
+  it('for a scenario, which stays as it is', () => {
+    const scenario = { $schema: 'for editors', ...own };
+    const text = JSON.stringify(scenario);
+    const file = fileOf('own.json', text);
+    expect({ ...run(scenario, { until: '2s', set: STALE.set }), lab: file }).toStrictEqual(
+      printed('run', file, '--until=2s', '--set=app.updatesInsteadOfDeleting=true'),
+    );
+    expect(JSON.stringify(scenario)).toBe(text);
+  });
+});
+
+it('notes what had no effect in the result of that call, and prints nothing', async () => {
+  const writes = [process.stdout, process.stderr].map((stream) => vi.spyOn(stream, 'write'));
+  const { exitCode } = process;
+  expect(run('raft', { until: '3s', inputs: ['5s crash s1'] }).notes).toEqual([
+    sim('run', 'raft', '--until=3s', '--input=5s crash s1').err.trim(),
+  ]);
+  const { seed, notes } = await search('cache-patterns', { ...STALE, seeds: '1..1', until: '1ms' });
+  expect([seed, notes, process.exitCode]).toEqual([null, [], exitCode]);
+  for (const write of writes) {
+    expect(write).not.toHaveBeenCalled();
+    write.mockRestore();
+  }
+});
+
+describe('a link', () => {
+  const [released] = readdirSync(join(import.meta.dirname, '..', 'labs', 'load-balancing', 'released'));
+
+  it.each<[string, library.RunOptions]>([
+    ['raft', { seed: 7, inputs: ['4s crash s2', '1s..3s crash s1', '6s crash s3', '9s restart s2'] }],
+    ['load-balancing', { set: { 'lb.strategy': 'Power of two', 'servers.present': 2 }, seed: 0 }],
+    [`load-balancing@${released.replace('.json', '')}`, { inputs: ['2s set lb.strategy power-of-two'] }],
+  ])('to %s opens with the same hash', async (name, options) => {
+    const result = run(name, { until: '6s', ...options });
+    const link = linkTo(structuredClone(result), { base: 'https://example.org/play/' });
+    const [id] = name.split('@');
+    expect(link).toContain(`https://example.org/play/#/${id}/m/1.`);
+    const read = await readLink(id, codeOf(new URL(link).hash, id) ?? '');
+    if (!read.ok) throw new Error(read.problem);
+    const stand = { us: result.untilUs, events: result.events, hash: result.traceHash };
+    expect(read.value).toMatchObject(stand);
+    expect(await openMoment(read.value)).toMatchObject({ known: true, stand });
+  });
+});
+
+describe('wrong input throws a UsageError', () => {
+  type Name = Exclude<keyof typeof library, 'UsageError'>;
+
+  async function sentenceOf(name: Name, ...given: unknown[]): Promise<string> {
+    try {
+      await (library[name] as (...given: unknown[]) => unknown)(...given);
+    } catch (error) {
+      if (error instanceof UsageError) return error.message;
+      throw error;
+    }
+    throw new Error('It was taken.');
+  }
+
+  it.each<[Name, string, object, ...string[]]>([
+    ['run', 'rafts', {}],
+    ['run', 'raft@0', {}],
+    ['run', 'raft', { seed: NaN }, '--seed=NaN'],
+    ['run', 'raft', { until: '721h' }, '--until=721h'],
+    ['run', 'raft', { set: { 's1.nothing': 1 } }, '--set=s1.nothing=1'],
+    ['run', 'raft', { inputs: ['5s crash s99'] }, '--input=5s crash s99'],
+    ['search', 'raft', {}],
+    ['sweep', 'raft', { workers: 257 }, '--workers=257'],
+  ])('with the sentence of the command line: %s %s %j', async (name, lab, options, ...words) => {
+    expect(await sentenceOf(name, lab, options)).toBe(sim(name, lab, ...words).err.trim());
+  });
+
+  const circle = { ...own, nodes: [] as unknown[] };
+  circle.nodes.push({ ...own.nodes[0], params: { to: circle } });
+  const withNode = (more: object) => ({ ...own, nodes: [{ ...own.nodes[0], ...more }], links: [] });
+  const short = run('raft', { until: '1ms' });
+
+  it.each<[string, Name, ...unknown[]]>([
+    ['labs takes no arguments.', 'labs', {}],
+    ['must be the name of a lab, or a scenario; it is undefined.', 'run'],
+    ['must be an object; it is null.', 'run', 'raft', null],
+    ['two arguments at most', 'run', 'raft', {}, {}],
+    ['run has no option input; it has seed, until, set, inputs, promises.', 'run', 'raft', { input: [] }],
+    ['seed must be a number; it is "7".', 'run', 'raft', { seed: '7' }],
+    ['until must be a text such as "30s"; it is 20.', 'run', 'raft', { until: 20 }],
+    ['inputs[0] must be a text', 'run', 'raft', { inputs: new Array(1) }],
+    ['it is Map.', 'run', 'raft', { set: new Map() }],
+    ['__proto__ is no knob', 'run', 'raft', { set: { ['__proto__']: 1 } }],
+    ['a.b must be a number, a text', 'run', 'raft', { set: { 'a.b': circle } }],
+    ['a lab has its own', 'run', 'raft', { promises: [] }],
+    ['There is no promise called peace.', 'run', own, { promises: ['peace'] }],
+    ['nodes.0.params.to of the scenario', 'run', circle],
+    ['it is Map.', 'run', withNode({ params: new Map() })],
+    ['which does not exist', 'sweep', withNode({ kind: 'oracle' })],
+    ['without the option promises', 'search', own, STALE],
+    ['is given an empty value', 'sweep', 'raft', { vary: { 'links.latencyMs': [] } }],
+    ['at most 10000 runs', 'sweep', 'raft', { seeds: '0..10000' }],
+    ['needs the result of run', 'linkTo', { seed: 1 }],
+    ['base must be an address', 'linkTo', short, { base: 'example.org' }],
+    ['no scenario of your own', 'linkTo', run(own, { until: '1ms' })],
+    ['over a day', 'linkTo', { ...short, untilUs: 1e11 }],
+    ['at most 2000 inputs', 'linkTo', { ...short, inputs: new Array(2001).fill('1s crash s1') }],
+  ])('that says: %s', async (says, name, ...given) => {
+    expect(await sentenceOf(name, ...given)).toContain(says);
+  });
+});

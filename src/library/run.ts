@@ -1,0 +1,31 @@
+/** `run`: one run, and its summary. */
+import { isSameRun, OTHER_VERSION } from '../run/history/made-with';
+import type { RunSummary } from '../run/measuring/view';
+import type { Host } from './host';
+import { readSeed } from './options';
+import { readPlan, type PlanWords } from './plan';
+import type { Subject } from './subject';
+import { toldRun } from './told-run';
+
+export interface RunWords extends PlanWords {
+  seed?: string;
+}
+
+export function runSubject(
+  host: Host,
+  found: Subject,
+  options: RunWords,
+): RunSummary & { told: string | null } {
+  const { recorded } = found;
+  const seed = readSeed(options.seed, recorded?.moment.seed ?? found.scenario.seed);
+  const plan = readPlan(host, found, options, [seed, seed]);
+  const isAsRecorded = recorded && ![options.seed, options.until, options.set, options.input].some(Boolean);
+  const events = isAsRecorded ? recorded.moment.events || Infinity : Infinity;
+  const { summary, refusals, told } = toldRun(host.catalogue, plan, events);
+  // An input without an effect is part of the run, as in the page.
+  for (const sentence of refusals) host.note(sentence);
+  const reached = { us: summary.untilUs, events: summary.events, hash: summary.traceHash };
+  if (isAsRecorded && !(recorded.known && (found.guide !== undefined || isSameRun(recorded.moment, reached))))
+    host.note(OTHER_VERSION);
+  return { ...summary, told };
+}

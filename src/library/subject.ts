@@ -1,0 +1,51 @@
+/** What is run: a lab, or a system of the user. */
+import { labEntries } from '../labs/index';
+import type { ReleasedLab } from '../labs/released';
+import type { Guide } from '../scenario/guide';
+import type { GuideLab } from '../scenario/guide-goal';
+import type { Moment } from '../scenario/moment';
+import type { Outcome } from '../scenario/outcome';
+import { labRevision } from '../scenario/revision';
+import type { ChartSpec, Lab, Scenario } from '../scenario/types';
+import { UsageError } from './usage-error';
+
+export interface Subject {
+  /** As the user gave it. */
+  name: string;
+  scenario: Scenario;
+  invariants: readonly string[];
+  outcomes: readonly Outcome[];
+  /** The charts of the lab; a scenario file has none. */
+  charts: readonly ChartSpec[] | null;
+  /** The run of a recording, and whether its scenario still exists. */
+  recorded?: { moment: Moment; known: boolean };
+  guide?: { lab: GuideLab; guide: Guide };
+}
+
+/** The parts of `raft` or `raft@1a2b3c4d`. */
+export function splitName(name: string): { id: string; revision?: string } {
+  const [id, revision] = name.split('@');
+  return { id, revision };
+}
+
+export function noSuchLab(name: string): UsageError {
+  return new UsageError(
+    `There is no lab called ${name}; there are ${labEntries.map(({ id }) => id).join(', ')}.`,
+  );
+}
+
+/** @param released the lab in the revision that the name has, if there is such a one */
+export function labSubject(name: string, lab: Lab, released: ReleasedLab | null): Subject {
+  const { id, revision } = splitName(name);
+  const { scenario, invariants, outcomes = [], charts } = lab;
+  const today = { name, scenario, invariants, outcomes, charts };
+  if (revision === undefined || revision === labRevision(lab)) return today;
+  if (released) return { ...today, ...released };
+  throw new UsageError(
+    `There is no revision ${revision} of ${id}. Without @${revision} it runs as it is today.`,
+  );
+}
+
+export function ownSubject(name: string, scenario: Scenario, invariants: readonly string[] = []): Subject {
+  return { name, scenario, invariants, outcomes: [], charts: null };
+}

@@ -1,0 +1,70 @@
+/** `sweep`: the same run with one or two varied knobs, and many seeds for each point. */
+import type { RunSummary } from '../run/measuring/view';
+import { shardOf, type Seeds } from '../run/searching/seeds';
+import { markOf, type ShardMark, type Shard } from '../run/sweeping/joining';
+import type { Spared } from '../run/sweeping/sweep';
+import { runCount, type SweepPlan } from '../run/sweeping/sweep-plan';
+import { axisOf, parseAxis } from '../scenario/axis';
+import type { Host } from './host';
+import { valueIn } from './knobs';
+import { readSeeds, readShard, readWorkers } from './options';
+import { readPlan, type PlanWords } from './plan';
+import type { Subject } from './subject';
+import { sweepInThreads } from './threads';
+import { UsageError } from './usage-error';
+
+export interface SweepWords extends PlanWords {
+  /** `lb.strategy=roundRobin,powerOfTwo`, or a knob with its values apart. */
+  vary?: readonly (string | readonly [target: string, items: readonly string[]])[];
+  seeds?: string;
+  workers?: string;
+  shard?: string;
+}
+
+export interface Sweep {
+  plan: SweepPlan;
+  shard: Shard | null;
+  /** The runs of the shard, by their indexes in the whole sweep. */
+  runs: Seeds;
+  workers: number;
+}
+
+const SEEDS = '1..20';
+
+/** Reads a sweep. `checkSweep` checks its points. */
+export function readSweep(host: Host, found: Subject, options: SweepWords): Sweep {
+  const { vary = [] } = options;
+  if (vary.length > 2)
+    throw new UsageError(`A sweep varies at most two knobs with --vary, not ${vary.length}.`);
+  const valueOf = valueIn(host, found.scenario);
+  const axes = vary.map((one) => {
+    const read = typeof one === 'string' ? parseAxis(one, valueOf) : axisOf(...one, valueOf);
+    if (!read.ok) throw new UsageError(read.problem);
+    return read.value;
+  });
+  const plan = readPlan(host, found, options, readSeeds(options.seeds ?? SEEDS), axes);
+  const shard = options.shard === undefined ? null : readShard(options.shard);
+  const workers = readWorkers(options.workers);
+  return { plan, shard, workers, runs: shardOf(0, runCount(plan) - 1, shard?.part ?? 1, shard?.of ?? 1) };
+}
+
+/**
+ * Makes the runs. Each sentence on an input without an effect is noted once.
+ * @param take receives the summaries in their order. Those of a shard have its mark.
+ */
+export async function makeRuns(
+  host: Host,
+  { plan, shard, runs, workers }: Sweep,
+  without: Spared,
+  take: (summary: RunSummary & { sweep?: ShardMark }, run: number) => void,
+): Promise<void> {
+  const mark = shard && markOf(plan, shard);
+  const told = new Set<string>();
+  await sweepInThreads(host, plan, without, runs, workers, ({ summary, refusals }, run) => {
+    for (const sentence of refusals) {
+      if (!told.has(sentence)) host.note(sentence);
+      told.add(sentence);
+    }
+    take(mark ? { ...summary, sweep: mark(run) } : summary, run);
+  });
+}

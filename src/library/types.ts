@@ -1,0 +1,173 @@
+/** The public types. They import nothing, so that no change inside reaches them unnoticed. */
+
+/** A text is read as on the command line: `50%`, `2s`, `on`. */
+export type KnobValue = number | string | boolean;
+
+/** A system of your own: the content of a scenario file. `docs/formats.md` has the range of each field. */
+export interface Scenario {
+  $schema?: string;
+  /** 1 */
+  version: number;
+  title: string;
+  seed: number;
+  /** Simulated seconds per real second, in the playground. */
+  pace: number;
+  /** The time at the start that the metrics leave out. */
+  warmUpSec?: number;
+  nodes: readonly ScenarioNode[];
+  /** Links that the nodes need and that are missing here are added, without a delay. */
+  links: readonly ScenarioLink[];
+}
+
+export interface ScenarioNode {
+  id: string;
+  /** One of those in `docs/reference`, such as `service`. */
+  kind: string;
+  group?: string;
+  /** False for a member of a group that joins later. */
+  present?: boolean;
+  /** The place of its card: x and y. */
+  at: readonly number[];
+  /** Its knobs. The type of imported JSON needs `undefined` here; as a value it is refused. */
+  params?: Readonly<Record<string, KnobValue | undefined>>;
+  memoryLimitBytes?: number;
+}
+
+export interface ScenarioLink {
+  /** The ids of two nodes. */
+  between: readonly string[];
+  oneWay?: boolean;
+  /** The mean delay of one way. */
+  latencyMs?: number;
+  /** A distribution, such as `constant` or `exponential`. */
+  latencyShape?: string;
+  latencyCv?: number;
+  lossRatio?: number;
+  duplicateRatio?: number;
+  reorderRatio?: number;
+  reorderWindowMs?: number;
+  bytesPerSec?: number;
+  /** Messages may overtake each other. */
+  unordered?: boolean;
+}
+
+export interface RunOptions {
+  /** From 0 to 4294967295. By default that of the lab or scenario. */
+  seed?: number;
+  /** Simulated time. By default `30s`; in a search, what the outcome needs. */
+  until?: string;
+  /** Knobs that are turned before the start: `{ 'lb.strategy': 'powerOfTwo' }`. */
+  set?: Readonly<Record<string, KnobValue>>;
+  /** Faults and other inputs: `['5s crash s1']`. */
+  inputs?: readonly string[];
+  /** Ids of the promises to check on a scenario. A lab has its own. */
+  promises?: readonly string[];
+}
+
+export interface SweepOptions extends Omit<RunOptions, 'seed'> {
+  /** Up to two knobs, each with a list of values or a range such as `2..6:2`. */
+  vary?: Readonly<Record<string, readonly KnobValue[] | string>>;
+  /** A range. By default `1..20`; in a search `1..10000`. */
+  seeds?: string;
+  /** A part of the work, such as `2/8`. */
+  shard?: string;
+  /** The number of threads, by default one for each core. It changes no result. */
+  workers?: number;
+}
+
+export interface SearchOptions extends Omit<SweepOptions, 'vary' | 'inputs'> {
+  /** An outcome of the lab, or `invariant:` and the id of a promise that is to break. */
+  outcome: string;
+  /** The most faults in a run, by default 4. */
+  faults?: number;
+  /** All faults end in time. */
+  healed?: boolean;
+}
+
+export interface LinkOptions {
+  /** The address of the playground. By default that of `npx faultline`, `http://127.0.0.1:4170/`. */
+  base?: string;
+}
+
+/**
+ * A counter has `count` and `rate`, a gauge `mean` and `last`, and a histogram `count`, `mean`, percentiles, `min` and
+ * `max`. A figure that cannot be known is null.
+ */
+export interface Metric {
+  count?: number;
+  /** Per second. */
+  rate?: number | null;
+  mean?: number | null;
+  last?: number | null;
+  /** For how long a gauge was unknown, if ever. */
+  unknownSec?: number;
+  p50?: number;
+  p95?: number;
+  p99?: number;
+  min?: number;
+  max?: number;
+}
+
+/** A finished run. Times are simulated microseconds. */
+export interface Summary {
+  /** The name of the lab, or `scenario`. */
+  lab: string;
+  seed: number;
+  untilUs: number;
+  warmUpUs: number;
+  knobs: Record<string, KnobValue>;
+  inputs: readonly string[];
+  events: number;
+  /** Equal for runs in which the same happened. */
+  traceHash: string;
+  /** By name, such as `responseTimeMs`. A counter or a histogram that got nothing may be missing. */
+  metrics: Record<string, Metric>;
+  /** The nodes at the end, by id. */
+  nodes: Record<string, { up: boolean; mode: string }>;
+  /** The promises. */
+  invariants: { id: string; held: boolean; firstBrokenAtUs: number | null }[];
+}
+
+export interface RunResult extends Summary {
+  /** What followed from the newest input, in words; null when no input has happened. */
+  told: string | null;
+}
+
+export interface SweepRun extends Summary {
+  /** In a shard: the mark by which `faultline merge` joins the runs. */
+  sweep?: { id: string; run: number; runs: number; shard: string };
+}
+
+export interface SearchResult {
+  outcome: string;
+  /** The lowest seed with the outcome; null when none has it. */
+  seed: number | null;
+  /** When the outcome occurs, in simulated microseconds. */
+  atUs: number | null;
+  /** The faults that it needs, as `run` takes them. */
+  inputs: string[];
+  /** The number of seeds that were tried. */
+  tried: number;
+}
+
+export interface Noted {
+  /**
+   * What the command line says on standard error, such as that an input had no effect. The field is not enumerable:
+   * JSON and comparisons leave it out.
+   */
+  readonly notes: readonly string[];
+}
+
+export interface LabInfo {
+  /** The name that `run` takes. */
+  id: string;
+  title: string;
+  family: string;
+  summary: string;
+  question: string;
+  /** Its place in its family. */
+  order: number;
+  keywords: readonly string[];
+  products: readonly string[];
+  symptoms: readonly string[];
+}
