@@ -4,7 +4,6 @@ import type {
   AppendLog,
   Context,
   MachineView,
-  MetricSpec,
   ModeChange,
   ModeChart,
   NoteMeaning,
@@ -38,14 +37,6 @@ export function isCommitNote(message: Received<CommitMessages>): message is Told
 export function noteMeaning({ type: says }: Received<CommitMessages>): NoteMeaning {
   if (says === 'yes' || says === 'ready' || says === 'done') return 'answer';
   return says === 'no' || says === 'abort' || says === 'unsure' || says === 'lost' ? 'refusal' : 'news';
-}
-
-export function counter(
-  unit: string,
-  help: string,
-  better: MetricSpec['better'] = 'neither',
-): { type: 'counter'; unit: string; help: string; better: MetricSpec['better'] } {
-  return counter(unit, help, better);
 }
 
 /** A transaction that has ended at a node. */

@@ -1,5 +1,5 @@
 /** The display of a coordinator. */
-import { gauge, histogram } from '../../../kernel/index';
+import { counter, gauge, histogram } from '../../../kernel/index';
 import type { Face, MachineView, ParamValues, Picture, Plain } from '../../../kernel/index';
 import {
   compiledCoordinator,
@@ -8,7 +8,7 @@ import {
   type CoordinatorMode,
 } from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
-import { counter, lastEntries, machineOf, type CommitDisk } from '../committing';
+import { lastEntries, machineOf, type CommitDisk } from '../committing';
 import type { CoordinatorPicture, Transactions } from '../shown';
 import type { CoordinatorContext, CoordinatorState } from './state';
 

@@ -1,10 +1,10 @@
 /** The display of a participant. */
-import { gauge, histogram } from '../../../kernel/index';
+import { counter, gauge, histogram } from '../../../kernel/index';
 import type { Face, MachineView, ParamValues, Picture, Plain, Tone } from '../../../kernel/index';
 import { compiledParticipant, isInDoubt } from '../../../patterns/two-phase-commit/index';
 import { optionsOn } from '../../../patterns/machine/index';
 import { counted } from '../../serving/phrases';
-import { counter, lastEntries, machineOf, type CommitDisk } from '../committing';
+import { lastEntries, machineOf, type CommitDisk } from '../committing';
 import type { ParticipantPicture, Transactions } from '../shown';
 import type { ParticipantContext, ParticipantState } from './state';
 

@@ -74,7 +74,7 @@ export function workerPool<C extends Server, S extends Pooled>(
     takeWaiting(ctx, state.station, beginAt(ctx));
   };
   return {
-    ...EVERY_POOL,
+    ...ownPool,
     take,
     offer,
     events: work === 'serve' ? SERVING : {},
@@ -87,7 +87,8 @@ export function workerPool<C extends Server, S extends Pooled>(
   };
 }
 
-const EVERY_POOL: Trait<Server, Pooled> = {
+/** The same workers and queue, for a kind that gives the requests to them itself. */
+export const ownPool: Trait<Server, Pooled> = {
   params: stationParams,
   groups: { Workers: Object.keys(stationParams) },
   metrics: stationMetrics,
