@@ -93,6 +93,7 @@ export const ownPool: Trait<Server, Pooled> = {
   groups: { Workers: Object.keys(stationParams) },
   metrics: stationMetrics,
   onStart: resize,
+  onParams: resize,
   onProbe: (ctx, state, probe) => {
     probeStation(withPool(ctx), state, probe);
   },
