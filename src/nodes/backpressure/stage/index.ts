@@ -2,36 +2,32 @@
  * A stage of a pipeline: a buffer, workers, and a policy for a full buffer. It sends finished items to the next
  * stage; the last stage is the sink. Any source or service may send items to a stage.
  */
-import { counter, defineNodeKind, gauge, histogram, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Face, Message, Received, Timer, Work } from '../../../kernel/index';
 import { buffered, isLimited } from '../../../patterns/backpressure/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { STAGE } from '../kinds';
 import type { StageMessages } from '../messages';
 import { onItem, onReady, refill, useParams } from './intake';
-import { handOver, onAnswer, onDemand, sendOn, usePolicies, sendClosedAgain } from './outflow';
+import { handOver, onAnswer, onDemand, sendOn, DOWNSTREAM, sendClosedAgain } from './outflow';
 import { stageParams } from './params';
 import { createState, showLoad, type StageContext, type StageState } from './state';
 
 /** The interval at which a publisher without demand reports that it is ready. */
 const READY_EVERY_US = 500 * US_PER_MS;
 
-function boot(ctx: StageContext): StageState {
-  usePolicies(ctx);
-  const state = createState(ctx);
+function onStart(ctx: StageContext, state: StageState): void {
   if (ctx.nowUs > 0) ctx.count('restarts');
-  if (ctx.params.downstream !== '') {
-    sayReady(ctx, state);
-    ctx.setTimer('ready', READY_EVERY_US);
-  }
-  return state;
+  if (ctx.params.downstream === '') return;
+  sayReady(ctx, state);
+  ctx.setTimer('ready', READY_EVERY_US);
 }
 
 function sayReady(ctx: StageContext, { session }: StageState): void {
   ctx.send(ctx.params.downstream, 'ready', { session });
 }
 
-function onTimer(ctx: StageContext, state: StageState, timer: Timer): void {
+function remind(ctx: StageContext, state: StageState, timer: Timer): void {
   ctx.repeatTimer(timer, READY_EVERY_US);
   sendClosedAgain(ctx, state);
   if (state.outlet.subscription === 0 || state.outgoing.length > 0) sayReady(ctx, state);
@@ -58,7 +54,7 @@ function onCancel(ctx: StageContext, state: StageState, { from, call, attempt }:
   showLoad(ctx, state);
 }
 
-function onWork(ctx: StageContext, state: StageState, work: Work): void {
+function finishItem(ctx: StageContext, state: StageState, work: Work): void {
   handOver(ctx, state, Number(work.data));
   showLoad(ctx, state);
 }
@@ -69,7 +65,6 @@ function onOutcome(ctx: StageContext, state: StageState, end: CallEnd): void {
 }
 
 function onParams(ctx: StageContext, state: StageState): void {
-  usePolicies(ctx);
   useParams(ctx, state);
   if (ctx.params.downstream !== '') sendOn(ctx, state);
   showLoad(ctx, state);
@@ -138,11 +133,10 @@ function memoryMeter({ bytes }: StageState, { memoryMb }: StageContext['params']
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: STAGE,
   title: 'Stage',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: stageParams,
   metrics: {
     buffered: gauge('items', 'items in the buffer', 'less', 'memory'),
@@ -169,14 +163,16 @@ export const kind = defineNodeKind({
     waitMs: histogram('ms', 'time an item waits in the buffer before processing starts', 'less'),
     ageMs: histogram('ms', 'time from the source to the end of the last stage', 'less'),
   },
-  boot,
+  traits: [timeout(DOWNSTREAM, 'answerTimeoutMs')],
+  state: createState,
+  onStart,
+  timers: { ready: remind },
+  works: { item: finishItem },
   comesBackAfterUs: ({ startMs }) => startMs * US_PER_MS,
   memoryLimitBytes: ({ memoryMb }) => memoryMb * 1e6,
   expects: { received: { ready: 'session', demand: 'subscription' } },
   onMessage,
   onCancel,
-  onTimer,
-  onWork,
   onOutcome,
   onParams,
   face,

@@ -9,14 +9,10 @@ import { refill } from './intake';
 import { letGo, type Outgoing, type StageContext, type StageState } from './state';
 
 /** Key of the policies of calls downstream. */
-const DOWNSTREAM = 'downstream';
+export const DOWNSTREAM = 'downstream';
 
 /** The item for which a call was made. */
 type Sent = { subscription: number; number: number };
-
-export function usePolicies(ctx: StageContext): void {
-  ctx.usePolicies(DOWNSTREAM, [{ id: 'timeout', params: { timeoutMs: ctx.params.answerTimeoutMs } }]);
-}
 
 /** The work on an item is done. The item leaves the pipeline here, or goes to the next stage. */
 export function handOver(ctx: StageContext, state: StageState, worker: number): void {
