@@ -3,48 +3,32 @@
  * questions about itself: whether it is alive, and whether it can serve requests. A new process needs some time to
  * start.
  */
-import { counter, defineNodeKind, histogram, isGood, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, histogram, isGood, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Message, Work } from '../../../kernel/index';
-import { timeUs } from '../../serving/distribution-params';
 import { SERVING } from '../../serving/step-words';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { forward } from '../../serving/routing';
-import {
-  admit,
-  createStation,
-  release,
-  resizeStation,
-  stationMetrics,
-  takeWaiting,
-  waitingCount,
-  type Job,
-} from '../../serving/station';
+import { admit, createStation, release, takeWaiting, waitingCount, type Job } from '../../serving/station';
+import { ownPool, serviceUs } from '../../serving/traits/worker-pool';
+import { timeout } from '../../serving/traits/timeout';
 import { CHECKED_SERVICE } from '../kinds';
 import { face } from './face';
 import { answerHealth, endCheck, isHealthCheck, listOf } from './health';
 import { checkedServiceParams } from './params';
 import { dependenciesOf, type CheckedContext, type CheckedServiceState } from './state';
 
-function boot(ctx: CheckedContext): CheckedServiceState {
-  usePolicies(ctx);
+function createState(ctx: CheckedContext): CheckedServiceState {
   // Processes that exist at the beginning of a run are already started.
   const cold = ctx.nowUs > 0 && ctx.params.startMs > 0;
   if (cold) ctx.work('start', ctx.params.startMs * US_PER_MS);
   return {
     process: cold ? 'starting' : 'running',
     unreadySinceUs: cold ? ctx.nowUs : -1,
-    station: createStation(ctx.params.workers),
+    station: createStation(),
     pending: new Map(),
     rounds: new Map(),
     numbered: 0,
     report: null,
   };
-}
-
-function usePolicies(ctx: CheckedContext): void {
-  const { callTimeoutMs, checkTimeoutMs } = ctx.params;
-  ctx.usePolicies('call', [{ id: 'timeout', params: { timeoutMs: callTimeoutMs } }]);
-  ctx.usePolicies('check', [{ id: 'timeout', params: { timeoutMs: checkTimeoutMs } }]);
 }
 
 function onMessage(ctx: CheckedContext, state: CheckedServiceState, message: Message): void {
@@ -65,23 +49,18 @@ function onMessage(ctx: CheckedContext, state: CheckedServiceState, message: Mes
 }
 
 function serve(ctx: CheckedContext, { message }: Job, worker: number): void {
-  const { serviceTimeMs, serviceShape, serviceCv } = ctx.params;
-  const isProbe = isHealthCheck(message);
-  ctx.work(
-    'serve',
-    isProbe ? 0 : ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv)),
-    worker,
-  );
+  ctx.work('serve', isHealthCheck(message) ? 0 : serviceUs(ctx), worker);
 }
 
-function onWork(ctx: CheckedContext, state: CheckedServiceState, work: Work): void {
+function endStart(ctx: CheckedContext, state: CheckedServiceState): void {
   if (state.process === 'stuck') return;
-  if (work.name === 'start') {
-    state.process = 'running';
-    state.unreadySinceUs = -1;
-    ctx.log(`${ctx.id} has started`);
-    return;
-  }
+  state.process = 'running';
+  state.unreadySinceUs = -1;
+  ctx.log(`${ctx.id} has started`);
+}
+
+function endWork(ctx: CheckedContext, state: CheckedServiceState, work: Work): void {
+  if (state.process === 'stuck') return;
   const job = release(state.station, Number(work.data), ctx.params.workers);
   if (job === null) return;
   if (isHealthCheck(job.message)) answerHealth(ctx, state, job.message);
@@ -146,27 +125,24 @@ function onOutcome(ctx: CheckedContext, state: CheckedServiceState, end: CallEnd
 }
 
 function onParams(ctx: CheckedContext, state: CheckedServiceState): void {
-  usePolicies(ctx);
-  resizeStation(state.station, ctx.params.workers);
   if (state.process === 'running') goOn(ctx, state);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CHECKED_SERVICE,
   title: 'Service',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: checkedServiceParams,
   metrics: {
-    ...stationMetrics,
     responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
     failedChecks: counter('checks', 'failed health checks of dependencies', 'less'),
     hung: counter('requests', 'requests that never got an answer', 'less'),
   },
-  boot,
+  traits: [timeout('call', 'callTimeoutMs'), timeout('check', 'checkTimeoutMs'), ownPool],
+  state: createState,
+  works: { start: endStart, serve: endWork },
   onMessage,
   onProbe: onMessage,
-  onWork,
   onOutcome,
   onParams,
   actions: {

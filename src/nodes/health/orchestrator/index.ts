@@ -2,17 +2,8 @@
  * An orchestrator: asks every server of a group whether it is alive and whether it can serve requests. A server that
  * is not ready is removed from the balancer; one that is not alive is restarted.
  */
-import { counter, defineNodeKind, gauge, isGood, US_PER_MS } from '../../../kernel/index';
-import type {
-  Context,
-  Ended,
-  Face,
-  MachineView,
-  ModeChange,
-  Plain,
-  Timer,
-  Tone,
-} from '../../../kernel/index';
+import { counter, defineNode, gauge, ignore, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, MachineView, ModeChange, Plain, Tone } from '../../../kernel/index';
 import {
   createSupervised,
   doubtsItself,
@@ -27,7 +18,8 @@ import {
   type SupervisionRules,
 } from '../../../patterns/health-checks/index';
 import type { Change } from '../../../patterns/machine/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { ORCHESTRATOR } from '../kinds';
 import type { HealthMessages } from '../messages';
 import { orchestratorParams } from './params';
@@ -49,23 +41,6 @@ export type OrchestratorState = {
   asksNext: 'live' | 'ready';
   restarts: number;
 };
-
-function boot(ctx: OrchestratorContext): OrchestratorState {
-  usePolicies(ctx);
-  const state: OrchestratorState = { watched: [], asksNext: 'live', restarts: 0 };
-  enrol(ctx, state, 'ready');
-  ctx.setTimer('probe', halfIntervalUs(ctx));
-  return state;
-}
-
-function usePolicies(ctx: OrchestratorContext): void {
-  ctx.usePolicies('probe', [{ id: 'timeout', params: { timeoutMs: ctx.params.probeTimeoutMs } }]);
-}
-
-/** Both kinds of probes have the same interval and alternate, so that they can be distinguished. */
-function halfIntervalUs({ params }: OrchestratorContext): number {
-  return (params.probeIntervalMs * US_PER_MS) / 2;
-}
 
 /** Updates the list of servers to the present members. Known servers keep their data. */
 function enrol(ctx: OrchestratorContext, state: OrchestratorState, newcomer: 'ready' | 'starting'): void {
@@ -97,12 +72,7 @@ export function rulesOf(params: OrchestratorContext['params']): SupervisionRules
   };
 }
 
-function onTimer(ctx: OrchestratorContext, state: OrchestratorState, timer: Timer): void {
-  if (timer.name === 'back-off') {
-    restartDue(ctx, state);
-    return;
-  }
-  ctx.repeatTimer(timer, halfIntervalUs(ctx));
+function probeAll(ctx: OrchestratorContext, state: OrchestratorState): void {
   const type = state.asksNext;
   state.asksNext = type === 'live' ? 'ready' : 'live';
   for (const { id } of state.watched) ctx.call(id, type, null, { policies: 'probe', control: true });
@@ -233,22 +203,31 @@ function machinesOf({ watched }: OrchestratorState): MachineView[] {
   }));
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: ORCHESTRATOR,
   title: 'Orchestrator',
   glyph: 'gateway',
-  policies: [timeoutPolicy],
   params: orchestratorParams,
   metrics: {
     readyServers: gauge('servers', 'servers that report to be ready', 'more', 'knowledge'),
     removals: counter('times', 'times a server was removed from service', 'less'),
     restarts: counter('times', 'times a server was restarted', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [
+    timeout('probe', 'probeTimeoutMs'),
+    // Both kinds of probes have the same interval and alternate, so that they can be distinguished.
+    every('probe', ({ probeIntervalMs }) => probeIntervalMs / 2, probeAll, {
+      setsFirst: true,
+      isRoot: false,
+    }),
+  ],
+  state: (): OrchestratorState => ({ watched: [], asksNext: 'live', restarts: 0 }),
+  onStart: (ctx, state) => {
+    enrol(ctx, state, 'ready');
+  },
+  timers: { 'back-off': restartDue },
+  onMessage: ignore,
   onOutcome,
-  onParams: usePolicies,
   onMembers,
   face,
   machines: machinesOf,
