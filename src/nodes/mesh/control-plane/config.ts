@@ -6,6 +6,7 @@ import type { MeshConfig, Route, Routes } from '../../serving/messages';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyUse } from '../../serving/policies/flatten';
 import { retryParams } from '../../serving/policies/retry/params';
+import { within } from '../../serving/traits/timeout';
 import type { ControlContext, Mesh } from './state';
 
 export function servicesOf({ params }: ControlContext): string[] {
@@ -31,7 +32,7 @@ export function routesOf(
     };
   });
   const policies = [
-    { id: 'timeout', params: { timeoutMs: params.timeoutMs } },
+    ...within(params.timeoutMs),
     ...policyUse('retry', 'retry', retryParams, params),
     ...policyUse('circuit-breaker', 'breaker', breakerParams, params),
   ];

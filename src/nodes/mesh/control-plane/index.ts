@@ -2,8 +2,8 @@
  * The control plane of a service mesh. It carries no request. It lists the instances whose sidecars report, gives them
  * routes, policies, a rule file and certificates, and judges a canary.
  */
-import { counter, defineNodeKind, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Asked, NodeAction, Plain, Received, Timer } from '../../../kernel/index';
+import { counter, defineNode, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Asked, NodeAction, Received, Timer } from '../../../kernel/index';
 import {
   createListing,
   deregister,
@@ -18,6 +18,7 @@ import { createRollout, start } from '../../../patterns/rollout/index';
 import { noteListing } from '../../serving/listed';
 import type { MeshMessages, RuleFile } from '../../serving/messages';
 import { REPORT_US } from '../../serving/service/sidecar';
+import { every } from '../../serving/traits/every';
 import { CONTROL_PLANE } from '../kinds';
 import { beliefs } from './beliefs';
 import { certificateFor, configFor, routesOf, servicesOf, updateRoutes } from './config';
@@ -35,7 +36,7 @@ function enlist(ctx: ControlContext, listing: Listing, id: string): void {
   register(listing, id, REPORT_US, ctx.params.leaseMs * US_PER_MS, ctx.clockUs());
 }
 
-function boot(ctx: ControlContext): ControlState {
+function foundMesh(ctx: ControlContext): Mesh {
   const members = servicesOf(ctx).flatMap((name) => ctx.members(name));
   const listing = createListing();
   for (const id of members) enlist(ctx, listing, id);
@@ -58,26 +59,13 @@ function boot(ctx: ControlContext): ControlState {
   // The mesh has been running for some time, so its certificates are of all ages.
   for (const id of listedIn(listing))
     ctx.send(id, 'config', configFor(ctx, mesh, id, certificateFor(ctx, id, ctx.uniform('age') / 2)));
-  return run(ctx, mesh);
+  return mesh;
 }
 
-/** Nobody could report while the control plane was down, so all get a new lease. */
-function restart(ctx: ControlContext, durable: Plain): ControlState {
-  const mesh = durable as Mesh;
-  for (const id of listedIn(mesh.listing)) enlist(ctx, mesh.listing, id);
-  return run(ctx, mesh);
-}
-
-function run(ctx: ControlContext, mesh: Mesh): ControlState {
-  const state = {
-    durable: mesh,
-    seen: nothingSeen(),
-    othersFail: false,
-    check: { everyMs: 0, timer: NO_EVENT },
-  };
-  ctx.setTimer('sweep', REPORT_US);
-  onParams(ctx, state);
-  return state;
+function createState(ctx: ControlContext, mesh: Mesh, isRestart: boolean): ControlState {
+  // Nobody could report while the control plane was down, so all get a new lease.
+  if (isRestart) for (const id of listedIn(mesh.listing)) enlist(ctx, mesh.listing, id);
+  return { durable: mesh, seen: nothingSeen(), othersFail: false, check: { everyMs: 0, timer: NO_EVENT } };
 }
 
 function onParams(ctx: ControlContext, { durable, check }: ControlState): void {
@@ -110,13 +98,12 @@ function onReport(ctx: ControlContext, state: ControlState, message: Asked<MeshM
   ctx.reply(message, 'completed', configFor(ctx, mesh, from, certificate));
 }
 
-function onTimer(ctx: ControlContext, state: ControlState, timer: Timer): void {
-  if (timer.name === 'check') {
-    state.check.timer = ctx.repeatTimer(timer, state.check.everyMs * US_PER_MS);
-    onCheck(ctx, state);
-    return;
-  }
-  ctx.repeatTimer(timer, REPORT_US);
+function checkRollout(ctx: ControlContext, state: ControlState, timer: Timer): void {
+  state.check.timer = ctx.repeatTimer(timer, state.check.everyMs * US_PER_MS);
+  onCheck(ctx, state);
+}
+
+function dropSilent(ctx: ControlContext, state: ControlState): void {
   const { listing } = state.durable;
   const silent = isPreserving(listing, PRESERVES_UP_TO_PERCENT, ctx.clockUs())
     ? []
@@ -140,9 +127,7 @@ function fileAction(title: string, help: string, rules: number): ControlAction {
   };
 }
 
-const checks = (help: string) => counter('checks', help);
-
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CONTROL_PLANE,
   title: 'Control plane',
   glyph: 'server',
@@ -150,16 +135,18 @@ export const kind = defineNodeKind({
   metrics: {
     listed: gauge('instances', 'instances whose sidecars report', 'more', 'knowledge'),
     canaryPercent: gauge('%', 'share of the canary in the routes', 'neither', 'disk'),
-    goodChecks: checks('checks with few errors'),
-    badChecks: checks('checks with too many errors'),
-    unknownChecks: checks('checks with too few requests for a verdict'),
+    goodChecks: counter('checks', 'checks with few errors'),
+    badChecks: counter('checks', 'checks with too many errors'),
+    unknownChecks: counter('checks', 'checks with too few requests for a verdict'),
     rollbacks: counter('rollbacks', 'versions and rule files taken back'),
   },
   expects: { received: { report: 'wantsCertificate' } },
-  boot,
-  restart,
+  traits: [every('sweep', REPORT_US / US_PER_MS, dropSilent, { setsFirst: true, isRoot: false })],
+  disk: foundMesh,
+  state: createState,
+  onStart: onParams,
+  timers: { check: checkRollout },
   onMessage,
-  onTimer,
   onParams,
   actions: {
     pushDoubled: fileAction(
