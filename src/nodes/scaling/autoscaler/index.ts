@@ -3,7 +3,7 @@
  * when there is much to do, and takes one out when there is little. One that goes is given nothing more, and finishes
  * what it has.
  */
-import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, gauge, ignore, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, Face, Timer } from '../../../kernel/index';
 import {
   changeOfWorkers,
@@ -15,7 +15,8 @@ import {
 } from '../../../patterns/autoscaling/index';
 import { meanUtilisation, noteAnswer, WITH_REPORT, type Watched } from '../../serving/load-answer';
 import type { Depth, FleetMessages, LoadAnswer, ServerMessages } from '../../serving/messages';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { autoscalerParams } from './params';
 
 type ScalerMessages = FleetMessages & ServerMessages;
@@ -55,11 +56,8 @@ type Waits = {
   remove: number;
 };
 
-function boot(ctx: ScalerContext): ScalerState {
-  usePolicies(ctx);
+function createState(ctx: ScalerContext): ScalerState {
   const present = ctx.members(ctx.params.group).length;
-  ctx.setTimer('look', ctx.params.lookEveryMs * US_PER_MS);
-  ctx.gauge('consumers', present);
   return {
     backlog: 0,
     looks: [],
@@ -74,12 +72,6 @@ function boot(ctx: ScalerContext): ScalerState {
     waits: { cool: 0, add: 0, remove: 0 },
     present,
   };
-}
-
-function usePolicies(ctx: ScalerContext): void {
-  const { lookEveryMs, retireTimeoutMs } = ctx.params;
-  ctx.usePolicies('depth', [{ id: 'timeout', params: { timeoutMs: Math.max(1, lookEveryMs) } }]);
-  ctx.usePolicies('retirement', [{ id: 'timeout', params: { timeoutMs: retireTimeoutMs } }]);
 }
 
 function boundsOf(ctx: ScalerContext): ScalingBounds {
@@ -113,25 +105,26 @@ function probeMembers(ctx: ScalerContext, state: ScalerState): void {
   for (const id of members) ctx.call(id, 'probe', WITH_REPORT, LOOK);
 }
 
-function onTimer(ctx: ScalerContext, state: ScalerState, timer: Timer): void {
-  if (timer.name === 'look') {
-    ctx.repeatTimer(timer, ctx.params.lookEveryMs * US_PER_MS);
-    const { rule, balancer } = ctx.params;
-    if (rule === 'utilisation' && balancer === '') probeMembers(ctx, state);
-    else ctx.call(askedOf(ctx.params), rule === 'backlog' ? 'depth' : 'load', null, LOOK);
-  } else if (timer.name === 'boot') {
-    const id = timer.data as string;
-    state.coming.delete(id);
-    ctx.join(id);
-  } else if (timer.name === 'drained') takeOut(ctx, state, timer.data as string);
-  else state.waits[timer.name as keyof Waits]--;
+function look(ctx: ScalerContext, state: ScalerState): void {
+  const { rule, balancer } = ctx.params;
+  if (rule === 'utilisation' && balancer === '') probeMembers(ctx, state);
+  else ctx.call(askedOf(ctx.params), rule === 'backlog' ? 'depth' : 'load', null, LOOK);
+}
+
+function letJoin(ctx: ScalerContext, state: ScalerState, { data }: Timer): void {
+  state.coming.delete(data as string);
+  ctx.join(data as string);
+}
+
+function endWait(_ctx: ScalerContext, { waits }: ScalerState, { name }: Timer): void {
+  waits[name as keyof Waits]--;
 }
 
 function onOutcome(ctx: ScalerContext, state: ScalerState, end: Ended<ScalerMessages>): void {
   if (end.type === 'retirement') {
     const drainUs = ctx.shutDown(end.data as string);
     if (drainUs > 0) ctx.setTimer('drained', drainUs, end.data);
-    else takeOut(ctx, state, end.data as string);
+    else takeOut(ctx, state, end);
     return;
   }
   if (end.type === 'probe') {
@@ -238,9 +231,9 @@ function retire(ctx: ScalerContext, state: ScalerState, id: string): void {
   ctx.call(askedOf(ctx.params), 'retirement', body, { policies: 'retirement', control: true, data: id });
 }
 
-function takeOut(ctx: ScalerContext, state: ScalerState, id: string): void {
+function takeOut(ctx: ScalerContext, state: ScalerState, { data }: Pick<Timer, 'data'>): void {
   state.retiring = '';
-  ctx.leave(id);
+  ctx.leave(data as string);
   wait(ctx, state, 'cool', ctx.params.coolDownMs);
   wait(ctx, state, 'remove', ctx.params.removeWaitMs);
 }
@@ -278,22 +271,26 @@ function face(state: ScalerState, params: ScalerContext['params']): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'autoscaler',
   title: 'Autoscaler',
   glyph: 'balancer',
-  policies: [timeoutPolicy],
   params: autoscalerParams,
   metrics: {
     consumers: gauge('nodes', 'nodes in the group, also those that are down', 'neither', 'members'),
     utilisation: gauge('', 'average share of time in which the servers are busy'),
     changes: counter('nodes', 'nodes added or removed by the autoscaler', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [
+    timeout('depth', ({ lookEveryMs }: ScalerContext['params']) => Math.max(1, lookEveryMs)),
+    timeout('retirement', 'retireTimeoutMs'),
+    every('look', 'lookEveryMs', look, { setsFirst: true, isRoot: false }),
+  ],
+  state: createState,
+  onStart: onMembers,
+  timers: { boot: letJoin, drained: takeOut, cool: endWait, add: endWait, remove: endWait },
+  onMessage: ignore,
   onOutcome,
-  onParams: usePolicies,
   onMembers,
   face,
   inspect: ({ backlog, utilisation, wanted, present, coming, retiring, waits }: ScalerState, params) => ({

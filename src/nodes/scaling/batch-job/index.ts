@@ -5,17 +5,19 @@
  */
 import {
   counter,
-  defineNodeKind,
+  defineNode,
   gauge,
+  ignore,
   isAnswered,
   isGood,
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Context, Ended, Face, MetricSpec, Timer } from '../../../kernel/index';
+import type { Context, Ended, Face, MetricSpec } from '../../../kernel/index';
 import { bestServers, phasesOf, speedUp as lawOf, type Phase } from '../../../patterns/batch-job/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { BATCH_JOB } from '../kinds';
 import type { JobMessages, PartBody } from '../messages';
 import { batchJobParams } from './params';
@@ -50,20 +52,12 @@ export type BatchJobState = {
 const PART = 'part';
 const ASK = 'ask';
 /** The interval of its questions for the number of servers, and its delay after a failure. */
-const LOOK_US = US_PER_S;
+const LOOK_MS = 1_000;
 const AGAIN_US = US_PER_S / 2;
 
-function boot(ctx: JobContext): BatchJobState {
-  usePolicies(ctx);
-  ctx.setTimer('look', LOOK_US);
+function createState(ctx: JobContext): BatchJobState {
   const system = (): SystemState => ({ servers: 0, isDue: false, run: null, done: null });
   return { systems: [ctx.params.to, ctx.params.alsoTo].filter((id) => id !== '').map(system) };
-}
-
-function usePolicies(ctx: JobContext): void {
-  const timeoutMs = ctx.params.partTimeoutSec * 1_000;
-  ctx.usePolicies(PART, [{ id: 'timeout', params: { timeoutMs } }]);
-  ctx.usePolicies(ASK, [{ id: 'timeout', params: { timeoutMs: LOOK_US / US_PER_MS } }]);
 }
 
 function targetOf({ params }: JobContext, system: number): string {
@@ -80,13 +74,6 @@ function askAll(ctx: JobContext, { systems }: BatchJobState): void {
 type PartData = PartBody & {
   system: number;
 };
-
-function onTimer(ctx: JobContext, state: BatchJobState, timer: Timer): void {
-  if (timer.name === 'look') {
-    ctx.repeatTimer(timer, LOOK_US);
-    askAll(ctx, state);
-  } else sendPart(ctx, timer.data as PartData);
-}
 
 function sendPart(ctx: JobContext, part: PartData): void {
   const { system, ...body } = part;
@@ -195,11 +182,10 @@ function progressOf({ run, done, servers, isDue }: SystemState): string {
   return counted(servers, 'server');
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: BATCH_JOB,
   title: 'Batch job',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: batchJobParams,
   metrics: {
     ...figuresOf('first'),
@@ -207,11 +193,19 @@ export const kind = defineNodeKind({
     otherSpeedUp: figuresOf('second').speedUp,
     partsRepeated: counter('parts', 'parts sent again', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [
+    timeout(PART, ({ partTimeoutSec }: JobContext['params']) => partTimeoutSec * 1_000),
+    timeout(ASK, LOOK_MS),
+    every('look', LOOK_MS, askAll, { setsFirst: true, isRoot: false }),
+  ],
+  state: createState,
+  timers: {
+    again: (ctx, _state, { data }) => {
+      sendPart(ctx, data as PartData);
+    },
+  },
+  onMessage: ignore,
   onOutcome,
-  onParams: usePolicies,
   actions: {
     run: {
       title: 'Run the job',

@@ -2,7 +2,7 @@
  * A cost meter: what two groups of machines cost, by the hour. A machine is paid for as long as it is there, whether
  * it works, idles or lies crashed.
  */
-import { defineNodeKind, gauge, real, ref, type Context, type Face } from '../../../kernel/index';
+import { defineNode, gauge, ignore, real, ref, type Context, type Face } from '../../../kernel/index';
 
 function price(title: string, help: string, usual: number) {
   return real({
@@ -41,12 +41,6 @@ type MeterState = {
   second: number;
 };
 
-function boot(ctx: MeterContext): MeterState {
-  const state = { first: 0, second: 0 };
-  addUp(ctx, state);
-  return state;
-}
-
 function addUp(ctx: MeterContext, state: MeterState): void {
   const { first, firstPrice, second, secondPrice } = ctx.params;
   state.first = ctx.members(first).length * firstPrice;
@@ -70,7 +64,7 @@ function face({ first, second }: MeterState, params: MeterContext['params']): Fa
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'cost-meter',
   title: 'Cost meter',
   glyph: 'service',
@@ -79,8 +73,9 @@ export const kind = defineNodeKind({
     firstCost: gauge('¢/h', 'price of the first group', 'less', 'members'),
     secondCost: gauge('¢/h', 'price of the second group', 'less', 'members'),
   },
-  boot,
-  onMessage: () => undefined,
+  state: (): MeterState => ({ first: 0, second: 0 }),
+  onStart: addUp,
+  onMessage: ignore,
   onParams: addUp,
   onMembers: addUp,
   face,

@@ -5,7 +5,7 @@
  */
 import {
   counter,
-  defineNodeKind,
+  defineNode,
   gauge,
   histogram,
   isGood,
@@ -16,7 +16,8 @@ import {
 } from '../../../kernel/index';
 import type { Context, Ended, EventHandle, Face, MetricSpec, Timer } from '../../../kernel/index';
 import { ASKING } from '../../serving/step-words';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { noArrivals } from '../../serving/traits/arrivals';
 import type { SessionMessages } from '../messages';
 import { sessionClientsParams } from './params';
 
@@ -33,25 +34,6 @@ type ClientsState = {
   loggedIn: Set<number>[];
 };
 
-function boot(ctx: ClientsContext): ClientsState {
-  usePolicies(ctx);
-  const state: ClientsState = {
-    nextUs: ctx.nowUs,
-    arrival: NO_EVENT,
-    rate: 0,
-    inFlight: 0,
-    loggedIn: [new Set(), new Set()],
-  };
-  drawArrival(ctx, state, ctx.nowUs);
-  if (state.nextUs < Infinity) state.arrival = ctx.setTimer('arrival', dueInUs(ctx, state));
-  return state;
-}
-
-function usePolicies(ctx: ClientsContext): void {
-  const { timeoutMs } = ctx.params;
-  ctx.usePolicies('request', timeoutMs > 0 ? [{ id: 'timeout', params: { timeoutMs } }] : []);
-}
-
 const UNIT_EXPONENTIAL = { name: 'exponential', mean: 1, cv: 1 } as const;
 
 /** Draws when the next request comes, counted from a time. */
@@ -66,7 +48,7 @@ function dueInUs({ nowUs }: ClientsContext, { nextUs }: ClientsState): number {
   return Math.max(0, Math.round(nextUs) - nowUs);
 }
 
-function onTimer(ctx: ClientsContext, state: ClientsState, timer: Timer): void {
+function arrive(ctx: ClientsContext, state: ClientsState, timer: Timer): void {
   drawArrival(ctx, state, state.nextUs);
   state.arrival = state.nextUs < Infinity ? ctx.repeatTimer(timer, dueInUs(ctx, state)) : NO_EVENT;
   const { to, alsoTo, clients } = ctx.params;
@@ -113,9 +95,12 @@ function onOutcome(ctx: ClientsContext, state: ClientsState, end: Ended<SessionM
 
 /** The rate has changed: Poisson arrivals have no memory, so the next one may be drawn anew. */
 function onParams(ctx: ClientsContext, state: ClientsState): void {
-  usePolicies(ctx);
   if (ctx.params.ratePerSec * ctx.trafficFactor === state.rate) return;
   ctx.cancelTimer(state.arrival);
+  beginArrivals(ctx, state);
+}
+
+function beginArrivals(ctx: ClientsContext, state: ClientsState): void {
   drawArrival(ctx, state, ctx.nowUs);
   state.arrival = state.nextUs < Infinity ? ctx.setTimer('arrival', dueInUs(ctx, state)) : NO_EVENT;
 }
@@ -146,11 +131,10 @@ function figuresOf(where: string): readonly MetricSpec[] {
   ];
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'session-clients',
   title: 'Clients with sessions',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   isSource: true,
   params: sessionClientsParams,
   metrics: {
@@ -162,9 +146,15 @@ export const kind = defineNodeKind({
       }),
     ),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [timeout('request')],
+  state: ({ nowUs }): ClientsState => ({
+    ...noArrivals(),
+    nextUs: nowUs,
+    inFlight: 0,
+    loggedIn: [new Set(), new Set()],
+  }),
+  onStart: beginArrivals,
+  timers: { arrival: arrive },
   onOutcome,
   onParams,
   face,
@@ -175,5 +165,5 @@ export const kind = defineNodeKind({
   }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival'],
-  steps: { events: ASKING },
+  steps: { events: { arrival: ASKING.arrival } },
 });

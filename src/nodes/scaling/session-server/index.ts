@@ -3,28 +3,25 @@
  * store that all servers ask; with a store, each server can serve each client. The server also does parts of batch
  * jobs, which need no session. A faster server does the same work in less time.
  */
-import { defineNodeKind, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import { defineNode, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Context, Face, Probe, Work } from '../../../kernel/index';
-import { timeUs } from '../../serving/distribution-params';
 import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
-  QUEUED,
   assign,
   busyMeter,
   createStation,
   dequeue,
   enqueue,
+  QUEUED,
   queueSlots,
   release,
-  resizeStation,
   showLoad,
-  stationMetrics,
   waitingCount,
-  type Job,
-  type Station,
 } from '../../serving/station';
+import type { Job, Station } from '../../serving/station';
+import { ownPool, serviceUs } from '../../serving/traits/worker-pool';
+import { timeout } from '../../serving/traits/timeout';
 import type {
   PartBody,
   ServedMessage,
@@ -58,14 +55,8 @@ export type SessionServerState = {
 
 const STORE = 'store';
 
-function boot(ctx: ServerContext): SessionServerState {
-  usePolicies(ctx);
-  const station = createStation<ServedMessage>(ctx.params.workers);
-  return { station, sessions: new Set(), asking: 0, workedUs: 0, workedAtUs: ctx.nowUs };
-}
-
-function usePolicies(ctx: ServerContext): void {
-  ctx.usePolicies(STORE, [{ id: 'timeout', params: { timeoutMs: ctx.params.storeTimeoutMs } }]);
+function createState({ nowUs }: ServerContext): SessionServerState {
+  return { station: createStation(), sessions: new Set(), asking: 0, workedUs: 0, workedAtUs: nowUs };
 }
 
 function onMessage(ctx: ServerContext, state: SessionServerState, message: ServedMessage): void {
@@ -157,15 +148,15 @@ function takeIn(
 }
 
 function serve(ctx: ServerContext, { message }: Job<ServedMessage>, worker: number): void {
-  const { speed, serviceTimeMs, serviceShape, serviceCv } = ctx.params;
+  const { speed, serviceTimeMs } = ctx.params;
   const workUs =
     message.type === 'task'
       ? (message.body.workMs * US_PER_MS) / speed
-      : ctx.sample('service', timeUs(serviceTimeMs / speed, serviceShape, serviceCv));
+      : serviceUs(ctx, serviceTimeMs / speed);
   ctx.work('serve', Math.round(workUs), worker);
 }
 
-function onWork(ctx: ServerContext, state: SessionServerState, work: Work): void {
+function answer(ctx: ServerContext, state: SessionServerState, work: Work): void {
   const { station } = state;
   noteWork(ctx, state);
   const job = release(station, Number(work.data), ctx.params.workers) as ServerJob | null;
@@ -194,9 +185,7 @@ function takeWaiting(ctx: ServerContext, { station }: SessionServerState): void 
 }
 
 function onParams(ctx: ServerContext, state: SessionServerState): void {
-  usePolicies(ctx);
   noteWork(ctx, state);
-  resizeStation(state.station, ctx.params.workers);
   takeWaiting(ctx, state);
 }
 
@@ -216,20 +205,19 @@ function face({ station, sessions }: SessionServerState, params: ServerContext['
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'session-server',
   title: 'Server with sessions',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: sessionServerParams,
   metrics: {
-    ...stationMetrics,
     responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
   },
-  boot,
+  traits: [timeout(STORE, 'storeTimeoutMs'), ownPool],
+  state: createState,
+  works: { serve: answer },
   onMessage,
   onProbe,
-  onWork,
   onOutcome,
   onParams,
   face,
