@@ -2,13 +2,23 @@
  * A fan-out: requests the parts of one answer from many leaves. It answers when all parts have arrived, or enough of
  * them. It can request a late part from a second leaf.
  */
-import { counter, defineNodeKind, gauge, histogram, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Message, NodeId, Received, Status } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, isGood, US_PER_MS } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  Face,
+  Message,
+  NodeId,
+  PolicyUse,
+  Received,
+  Status,
+} from '../../../kernel/index';
 import { partEnded, startGathering, type Gathering } from '../../../patterns/tail-tolerance/index';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as hedgePolicy, type HedgePolicyState } from '../../serving/policies/hedge/index';
 import { hedgeParams } from '../../serving/policies/hedge/params';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { within } from '../../serving/traits/timeout';
 import { FAN_OUT } from '../kinds';
 import type { PartBody, PartRequest, TreeMessages } from '../messages';
 import { fanOutParams } from './params';
@@ -42,20 +52,10 @@ export type PartData = {
 
 const PART = 'part';
 
-function boot(ctx: FanOutContext): FanOutState {
-  usePolicies(ctx);
-  return { asked: new Map(), begun: 0, holders: holdersOf(ctx), copies: 0 };
-}
-
-function usePolicies(ctx: FanOutContext): void {
-  const { params } = ctx;
+function policiesOf(params: FanOutContext['params']): PolicyUse[] {
   const { cancels, partTimeoutMs } = params;
-  const timeout =
-    partTimeoutMs > 0
-      ? [{ id: 'timeout', params: { timeoutMs: Math.max(1, partTimeoutMs), tellsCallee: cancels } }]
-      : [];
   const hedge = policyUse('hedge', 'hedge', hedgeParams, { ...params, hedgeTellsCallee: cancels });
-  ctx.usePolicies(PART, [...timeout, ...hedge]);
+  return [...within(partTimeoutMs > 0 ? Math.max(1, partTimeoutMs) : 0, cancels), ...hedge];
 }
 
 /** The present leaves, in groups that have the same part. */
@@ -161,8 +161,7 @@ function onCancel(ctx: FanOutContext, state: FanOutState, note: Message): void {
   }
 }
 
-function onParams(ctx: FanOutContext, state: FanOutState): void {
-  usePolicies(ctx);
+function findHolders(ctx: FanOutContext, state: FanOutState): void {
   state.holders = holdersOf(ctx);
 }
 
@@ -191,7 +190,7 @@ const COPIES_METER: Face['meters'][number] = {
   unit: '/s',
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: FAN_OUT,
   title: 'Fan-out',
   glyph: 'gateway',
@@ -204,17 +203,16 @@ export const kind = defineNodeKind({
     copies: counter('parts', 'parts requested from two leaves', 'less'),
     inFlight: gauge('requests', 'requests whose parts are being collected', 'less', 'memory'),
   },
-  boot,
+  calls: { [PART]: policiesOf },
+  state: (ctx): FanOutState => ({ asked: new Map(), begun: 0, holders: holdersOf(ctx), copies: 0 }),
   onMessage,
   onProbe: (ctx, state, probe) => {
     ctx.answerProbe(probe, { load: state.asked.size });
   },
   onCancel,
   onOutcome,
-  onParams,
-  onMembers: (ctx: FanOutContext, state: FanOutState) => {
-    state.holders = holdersOf(ctx);
-  },
+  onParams: findHolders,
+  onMembers: findHolders,
   face,
   inspect: ({ asked, copies }: FanOutState) => ({
     copies,

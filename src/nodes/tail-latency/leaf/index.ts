@@ -2,30 +2,26 @@
  * A leaf: a server at the bottom of a tree of requests, which answers with one part. Some requests take much longer than
  * others. A leaf stops work on a cancelled request, and drops a tied request that another leaf has started.
  */
-import { counter, defineNodeKind, histogram, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, histogram, US_PER_MS } from '../../../kernel/index';
 import type { Context, EventHandle, Face, Message, Received, Work } from '../../../kernel/index';
 import { forgetsCopy, noteBegun, type Begun, type Copy } from '../../../patterns/tail-tolerance/index';
-import { timeUs } from '../../serving/distribution-params';
 import { SERVING } from '../../serving/step-words';
 import {
-  QUEUED,
   admit,
   busyMeter,
   createStation,
   findWaiting,
   findWorker,
+  QUEUED,
   queueSlots,
   release,
   removeWaiting,
-  resizeStation,
   showLoad,
-  stationMetrics,
   takeWaiting,
   waitingCount,
-  type Job,
-  type Station,
-  probeStation,
 } from '../../serving/station';
+import type { Job, Station } from '../../serving/station';
+import { ownPool, serviceUs } from '../../serving/traits/worker-pool';
 import { LEAF } from '../kinds';
 import type { PartRequest, TreeMessages } from '../messages';
 import { leafParams } from './params';
@@ -40,10 +36,6 @@ export type LeafState = {
   slow: Set<number>;
   begun: Begun;
 };
-
-function boot({ params }: LeafContext): LeafState {
-  return { station: createStation(params.workers), works: [], slow: new Set(), begun: new Set() };
-}
 
 function onMessage(ctx: LeafContext, state: LeafState, message: Received<TreeMessages>): void {
   const { station } = state;
@@ -62,15 +54,13 @@ function onMessage(ctx: LeafContext, state: LeafState, message: Received<TreeMes
 }
 
 function serve(ctx: LeafContext, state: LeafState, job: Job<PartRequest>, worker: number): void {
-  const { slowRatio, slowMs, serviceTimeMs, serviceShape, serviceCv } = ctx.params;
+  const { slowRatio, slowMs, serviceTimeMs } = ctx.params;
   const { message } = job;
   const { work = 1, tied } = message.body ?? {};
   if (job.arrivedAtUs < ctx.nowUs) ctx.span('waiting', job.arrivedAtUs, message);
   const hiccups = slowRatio > 0 && ctx.uniform('hiccups') < slowRatio;
   if (hiccups) state.slow.add(worker);
-  const tookUs = hiccups
-    ? slowMs * US_PER_MS
-    : ctx.sample('service', timeUs(serviceTimeMs * work, serviceShape, serviceCv));
+  const tookUs = hiccups ? slowMs * US_PER_MS : serviceUs(ctx, serviceTimeMs * work);
   state.works[worker] = ctx.work('serve', tookUs, worker);
   if (tied !== undefined) tellOthers(ctx, message, tied);
 }
@@ -125,7 +115,7 @@ function onCancel(ctx: LeafContext, state: LeafState, note: Message): void {
   goOn(ctx, state);
 }
 
-function onWork(ctx: LeafContext, state: LeafState, work: Work): void {
+function answer(ctx: LeafContext, state: LeafState, work: Work): void {
   const job = free(ctx, state, Number(work.data));
   if (job === null) return;
   ctx.observe('responseTimeMs', (ctx.nowUs - job.arrivedAtUs) / US_PER_MS);
@@ -148,11 +138,6 @@ function goOn(ctx: LeafContext, state: LeafState): void {
   });
 }
 
-function onParams(ctx: LeafContext, state: LeafState): void {
-  resizeStation(state.station, ctx.params.workers);
-  goOn(ctx, state);
-}
-
 function face({ station, slow }: LeafState, { workers, queueCapacity }: LeafContext['params']): Face {
   return {
     headline: {
@@ -166,22 +151,21 @@ function face({ station, slow }: LeafState, { workers, queueCapacity }: LeafCont
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LEAF,
   title: 'Leaf',
   glyph: 'server',
   params: leafParams,
   metrics: {
-    ...stationMetrics,
     responseTimeMs: histogram('ms', 'time that a processed request spent in this node', 'less'),
     spared: counter('requests', 'requests dropped because the leaf with the other copy had started'),
   },
-  boot,
+  traits: [ownPool],
+  state: (): LeafState => ({ station: createStation(), works: [], slow: new Set(), begun: new Set() }),
+  works: { serve: answer },
   onMessage,
-  onProbe: probeStation,
   onCancel,
-  onWork,
-  onParams,
+  onParams: goOn,
   face,
   inspect: ({ station, slow }: LeafState) => ({
     busyWorkers: station.busy,
