@@ -181,6 +181,7 @@ const ENTRIES = [
   /^offline\/service-worker\.ts$/,
   /^cli\/serve\.ts$/,
   /^nodes\/[^/]+\/[^/]+\/(index|inside)\.ts$/,
+  /^nodes\/serving\/traits\/insides\//,
   /^app\/instruments\/[^/]+\/draw\.ts$/,
   /^nodes\/serving\/policies\/[^/]+\/index\.ts$/,
   /^nodes\/[^/]+\/promises\/[^/]+\.ts$/,

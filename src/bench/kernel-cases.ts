@@ -1,5 +1,6 @@
 /** The kernel under load: alone, with node kinds, and with links, calls, metrics and trace. */
-import { defineNodeKind, type AnyNodeKind, type Face } from '../kernel/contract';
+import type { AnyNodeKind } from '../kernel/contract';
+import { defineNode } from '../kernel/define-node';
 import { createHistogram, record } from '../kernel/histogram';
 import { createModel } from '../kernel/model';
 import {
@@ -93,26 +94,22 @@ export function mm1Stack(): number {
   });
 }
 
-const FACE: Face = { headline: { value: '', unit: '', help: '' }, meters: [] };
-
 /** Eight node kinds that only differ in their names. Each event schedules the next one of its node. */
 const kinds: AnyNodeKind[] = Array.from({ length: 8 }, (_, kind) =>
-  defineNodeKind({
+  defineNode({
     kind: `kind-${kind}`,
     title: '',
     glyph: 'server',
-    params: {},
-    boot: (ctx) => {
+    state: (ctx) => {
       ctx.setTimer('tick', increments[(kind * 997) % increments.length]);
       return { ticks: 0 };
     },
-    onMessage: () => undefined,
-    onTimer: (ctx, state, timer) => {
-      state.ticks += 1;
-      ctx.repeatTimer(timer, increments[(state.ticks * 8 + kind) % increments.length]);
+    timers: {
+      tick: (ctx, state, timer) => {
+        state.ticks += 1;
+        ctx.repeatTimer(timer, increments[(state.ticks * 8 + kind) % increments.length]);
+      },
     },
-    face: () => FACE,
-    inspect: () => null,
   }),
 );
 const PENDING = 1_000;

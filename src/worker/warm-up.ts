@@ -1,5 +1,5 @@
 /** Lets the engine compile its busiest code while the code of the first run is being loaded. */
-import { defineNodeKind, type Face } from '../kernel/contract';
+import { defineNode } from '../kernel/define-node';
 import type { Message } from '../kernel/message';
 import { createModel, type ModelLink, type ModelNode } from '../kernel/model';
 import { Simulation } from '../kernel/simulation';
@@ -9,38 +9,38 @@ import { copyWorld } from '../kernel/world';
 const EVENTS = 20_000;
 const GAP_US = 1_000;
 const WORK = { name: 'exponential', mean: 1_500, cv: 1 } as const;
-const FACE: Face = { headline: { value: '', unit: '', help: '' }, meters: [] };
 
 /** One node sends requests again and again. The other one works on them and answers. */
-const kind = defineNodeKind({
+const kind = defineNode({
   kind: 'warm-up',
   title: '',
   glyph: 'server',
-  params: {},
   metrics: { answered: { type: 'counter', unit: '', help: '', better: 'more' } },
-  boot: (ctx) => {
+  state: (ctx) => {
     if (ctx.id === 'asker') ctx.setTimer('ask', GAP_US);
     return { asked: 0 };
   },
   onMessage: (ctx, _state, message) => {
     ctx.work('serve', ctx.sample('work', WORK), message);
   },
-  onTimer: (ctx, state, timer) => {
-    state.asked++;
-    ctx.call('worker', 'ask', { asked: state.asked }, { request: ctx.beginRequest(), data: ctx.nowUs });
-    ctx.repeatTimer(timer, GAP_US);
+  timers: {
+    ask: (ctx, state, timer) => {
+      state.asked++;
+      ctx.call('worker', 'ask', { asked: state.asked }, { request: ctx.beginRequest(), data: ctx.nowUs });
+      ctx.repeatTimer(timer, GAP_US);
+    },
   },
-  onWork: (ctx, _state, work) => {
-    const message = work.data as unknown as Message;
-    ctx.span('serving', message.sentAtUs, message);
-    ctx.reply(message, 'completed', null);
+  works: {
+    serve: (ctx, _state, work) => {
+      const message = work.data as unknown as Message;
+      ctx.span('serving', message.sentAtUs, message);
+      ctx.reply(message, 'completed', null);
+    },
   },
   onOutcome: (ctx, _state, end) => {
     ctx.count('answered');
     ctx.endRequest(end.status, Number(end.data));
   },
-  face: () => FACE,
-  inspect: () => null,
 });
 
 function nodeOf(id: string): ModelNode {

@@ -218,7 +218,7 @@ export const lab: Lab = {
     { title: 'The list and its leases', file: 'patterns/registry/listing.ts' },
     { title: 'The cached answer', file: 'patterns/registry/plans.ts' },
     { title: 'Sweeps and updates', file: 'nodes/discovery/registry/rounds.ts' },
-    { title: 'An instance', file: 'nodes/serving/registering.ts' },
-    { title: 'A caller', file: 'nodes/serving/looking-up.ts' },
+    { title: 'An instance', file: 'nodes/serving/traits/registering.ts' },
+    { title: 'A caller', file: 'nodes/serving/traits/looking-up.ts' },
   ],
 };

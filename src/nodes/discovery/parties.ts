@@ -2,7 +2,7 @@
 import { stateOf, type SeenNode } from '../../kernel/index';
 import { BALANCER } from '../balancing/kinds';
 import { SERVICE } from '../serving/kinds';
-import type { Lookup } from '../serving/looking-up';
+import type { Lookup } from '../serving/traits/looking-up';
 
 /** The copy of the list in a balancer or service that runs; null when it has none. */
 export function lookupOf(node: SeenNode): Readonly<Lookup> | null {

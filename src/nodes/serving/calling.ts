@@ -1,7 +1,7 @@
 /**
  * Policies for the calls of any source or service. They are parameters of the node, with the same names everywhere.
  */
-import type { AnyPolicyKind, ParamValue, PolicyUse, SwitchSpec } from '../../kernel/index';
+import type { AnyPolicyKind, ParamSpecs, ParamValue, PolicyUse, SwitchSpec } from '../../kernel/index';
 import { policy as deadlinePolicy } from './policies/deadline/index';
 import { deadlineParams } from './policies/deadline/params';
 import { policyParams, policyUse } from './policies/flatten';
@@ -36,6 +36,18 @@ export const callingParams = {
     off('Client throttling', 'Sends fewer requests while only few succeed.'),
   ),
   ...policyParams('limiter', rateLimitParams, off('Own rate limit', 'Limits the rate of its own requests.')),
+};
+
+/** The names of the parameters that begin with the name of a switch. */
+export function behind(name: string, params: ParamSpecs): string[] {
+  return Object.keys(params).filter((one) => one.startsWith(name));
+}
+
+export const callingGroups = {
+  Retry: behind('retry', callingParams),
+  Deadline: behind('deadline', callingParams),
+  Throttling: behind('throttle', callingParams),
+  'Rate limit': behind('limiter', callingParams),
 };
 
 /** A switch next to a node's own timeout. */

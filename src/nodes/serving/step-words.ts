@@ -12,9 +12,6 @@ export const SERVING = { serve: '{me} finishes its work on a request' };
 /** Of a store that names its work after the request. */
 export const STORING = { read: '{me} finishes a read', write: '{me} finishes a write' };
 
-/** Of a caller that gets its servers from a registry. */
-export const LOOKING_UP = { lookup: 'it is time for {me} to ask the registry for its servers' };
-
 /** The messages that nodes of all systems may send, where their type is no noun. */
 export const MESSAGE_NAMES: Readonly<Record<string, string>> = {
   probe: 'health probe',

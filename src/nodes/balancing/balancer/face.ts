@@ -1,7 +1,7 @@
 /** The display of a balancer and its servers. */
 import type { Face, MachineView, Plain, SeenNode } from '../../../kernel/index';
 import { healthChart } from '../../../patterns/health/index';
-import { inspectLookup, lookupChip } from '../../serving/looking-up';
+import { inspectLookup, lookupChip } from '../../serving/traits/looking-up';
 import { usableCount, type BalancerContext, type Fleet } from './fleet';
 import { balancerParams } from './params';
 import { lineLength, type WaitingLine } from './waiting';

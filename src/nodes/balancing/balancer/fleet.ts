@@ -14,7 +14,7 @@ import {
 } from '../../../patterns/health/index';
 import type { Change } from '../../../patterns/machine/index';
 import { meanUtilisation, type Watched } from '../../serving/load-answer';
-import type { Lookup } from '../../serving/looking-up';
+import type { Lookup } from '../../serving/traits/looking-up';
 import type { LoadAnswer } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
 import type { BalancerMessages } from '../messages';

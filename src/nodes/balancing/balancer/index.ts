@@ -1,25 +1,18 @@
 /**
  * A load balancer: sends each request to one of its servers, by a strategy, and avoids servers that are not healthy.
  */
-import { defineNodeKind, isGood, US_PER_MS } from '../../../kernel/index';
+import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, Probe, Received, Timer } from '../../../kernel/index';
 import { createBalancer, observe, pick, type BalancerState } from '../../../patterns/balancing/index';
 import { getsRequests, requestEnded } from '../../../patterns/health/index';
-import { LOOKING_UP } from '../../serving/step-words';
 import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/index';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { clientFields } from '../../serving/client-fields';
-import {
-  followRegistry,
-  LOOKUP,
-  LOOKUP_ANSWERS,
-  onLookupOutcome,
-  onLookupTimer,
-  staleCopy,
-} from '../../serving/looking-up';
+import { fetchingLists, followRegistry, LOOKUP_ANSWERS, staleCopy } from '../../serving/traits/looking-up';
 import { forward } from '../../serving/routing';
+import { within } from '../../serving/traits/timeout';
 import { BALANCER } from '../kinds';
 import type { BalancingMessages } from '../messages';
 import { takeEndpoints } from './endpoints';
@@ -77,9 +70,9 @@ export type BalancerNodeState = {
   servedAtUs: Map<number, number>;
 };
 
-function boot(ctx: BalancerContext): BalancerNodeState {
-  const state: BalancerNodeState = {
-    made: '',
+function createState(ctx: BalancerContext): BalancerNodeState {
+  return {
+    made: madeOf(ctx),
     group: ctx.params.servers,
     balancer: newBalancer(ctx),
     fleet: createFleet(),
@@ -88,13 +81,14 @@ function boot(ctx: BalancerContext): BalancerNodeState {
     servedBy: new Map(),
     servedAtUs: new Map(),
   };
-  state.made = madeOf(ctx);
+}
+
+function onStart(ctx: BalancerContext, state: BalancerNodeState): void {
   state.fleet.lookup = followRegistry(ctx, null, ctx.params.servers);
   enrolMembers(ctx, state.fleet, true);
-  usePolicies(ctx, state);
+  guardServers(ctx, state);
   ctx.setTimer('probe', ctx.params.probeIntervalMs * US_PER_MS);
   giveTurns(ctx, state.fleet);
-  return state;
 }
 
 function newBalancer(ctx: BalancerContext): BalancerState {
@@ -107,13 +101,13 @@ function madeOf(ctx: BalancerContext): string {
   return [strategy, withReplacement, loadFactor, decayMs].join(' ');
 }
 
-function usePolicies(ctx: BalancerContext, state: BalancerNodeState): void {
+/** Each server has policies of its own. */
+function guardServers(ctx: BalancerContext, state: BalancerNodeState): void {
   const { params } = ctx;
-  const timeout =
-    params.serverTimeoutMs > 0 ? [{ id: 'timeout', params: { timeoutMs: params.serverTimeoutMs } }] : [];
+  const limit = within(params.serverTimeoutMs);
   const breaker = policyUse('circuit-breaker', 'breaker', breakerParams, params);
-  for (const { id } of state.fleet.candidates) ctx.usePolicies(id, [...timeout, ...breaker]);
-  ctx.usePolicies('probe', [{ id: 'timeout', params: { timeoutMs: params.probeTimeoutMs } }]);
+  for (const { id } of state.fleet.candidates) ctx.usePolicies(id, [...limit, ...breaker]);
+  ctx.usePolicies('probe', within(params.probeTimeoutMs));
 }
 
 function onMessage(
@@ -207,10 +201,6 @@ function forgetClients({ servedBy, servedAtUs }: BalancerNodeState): void {
 
 function onOutcome(ctx: BalancerContext, state: BalancerNodeState, end: CallEnd): void {
   const { fleet } = state;
-  if (end.data === LOOKUP) {
-    if (onLookupOutcome(ctx, fleet.lookup, end)) onMembers(ctx, state);
-    return;
-  }
   const index = fleet.candidates.findIndex((candidate) => candidate.id === end.to);
   if (end.data === PROBE || end.data === LOAD_ONLY) {
     if (index < 0) return;
@@ -247,24 +237,12 @@ function onOutcome(ctx: BalancerContext, state: BalancerNodeState, end: CallEnd)
   callNext(ctx, state);
 }
 
-function onTimer(ctx: BalancerContext, state: BalancerNodeState, timer: Timer): void {
-  if (timer.name === LOOKUP) {
-    onLookupTimer(ctx, state.fleet.lookup, timer);
-    return;
-  }
-  if (timer.name === 'health') {
-    checkFleet(ctx, state.fleet, rulesOf(ctx.params));
-    callNext(ctx, state);
-    return;
-  }
-  if (timer.name === LOST) {
-    ctx.cancelCall(Number(timer.data));
-    return;
-  }
-  if (timer.name === 'turn') {
-    takeTurn(ctx, state.fleet, timer.data as string);
-    return;
-  }
+function checkHealth(ctx: BalancerContext, state: BalancerNodeState): void {
+  checkFleet(ctx, state.fleet, rulesOf(ctx.params));
+  callNext(ctx, state);
+}
+
+function probeRound(ctx: BalancerContext, state: BalancerNodeState, timer: Timer): void {
   if (state.retiring.size > 0) endRetirements(ctx, state.fleet, state.retiring);
   ctx.repeatTimer(timer, ctx.params.probeIntervalMs * US_PER_MS);
   probeAll(ctx, state.fleet);
@@ -283,7 +261,7 @@ function onParams(ctx: BalancerContext, state: BalancerNodeState): void {
     state.made = madeOf(ctx);
     forgetClients(state);
   }
-  usePolicies(ctx, state);
+  guardServers(ctx, state);
   checkFleet(ctx, state.fleet, rulesOf(ctx.params));
   showHealthy(ctx, state.fleet);
   giveTurns(ctx, state.fleet);
@@ -293,7 +271,7 @@ function onParams(ctx: BalancerContext, state: BalancerNodeState): void {
 function onMembers(ctx: BalancerContext, state: BalancerNodeState): void {
   enrolMembers(ctx, state.fleet, false);
   if (state.fleet.ready) takeEndpoints(ctx, state.fleet, state.fleet.ready);
-  usePolicies(ctx, state);
+  guardServers(ctx, state);
   giveTurns(ctx, state.fleet);
   endRetirements(ctx, state.fleet, state.retiring);
   callNext(ctx, state);
@@ -303,7 +281,7 @@ function isHealthy({ candidates, health }: Fleet, server: string): boolean {
   return candidates.some(({ id }, i) => id === server && health[i].mode === 'healthy');
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: BALANCER,
   title: 'Load balancer',
   glyph: 'balancer',
@@ -311,10 +289,21 @@ export const kind = defineNodeKind({
   params: balancerParams,
   metrics: balancerMetrics,
   expects: { answers: { lookup: 'instances' } },
-  boot,
+  traits: [fetchingLists(({ fleet }: BalancerNodeState) => fleet.lookup, onMembers)],
+  state: createState,
+  onStart,
+  timers: {
+    probe: probeRound,
+    health: checkHealth,
+    [LOST]: (ctx, _state, { data }) => {
+      ctx.cancelCall(Number(data));
+    },
+    turn: (ctx, { fleet }, { data }) => {
+      takeTurn(ctx, fleet, data as string);
+    },
+  },
   onMessage,
   onProbe,
-  onTimer,
   onOutcome,
   onParams,
   onMembers,
@@ -340,7 +329,6 @@ export const kind = defineNodeKind({
   unaffectedBy: { slow: 'forwards requests and does no processing of its own', skew: 'compares no clocks' },
   steps: {
     events: {
-      ...LOOKING_UP,
       probe: 'it is time for {me} to probe its servers',
       turn: 'it is time for {me} to probe one of its servers',
       health: '{me} checks which of its servers may get requests',

@@ -1,5 +1,5 @@
 import { counter, gauge, histogram } from '../../../kernel/index';
-import { lookupMetrics } from '../../serving/looking-up';
+import { lookupMetrics } from '../../serving/traits/looking-up';
 
 export const balancerMetrics = {
   ...lookupMetrics,

@@ -1,5 +1,5 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
-import { lookupParams } from '../../serving/looking-up';
+import { lookupParams } from '../../serving/traits/looking-up';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyParams } from '../../serving/policies/flatten';
 

@@ -2,8 +2,8 @@
  * A service registry, after Eureka. Instances register and renew a lease. Callers fetch the list, which is answered from
  * a cache.
  */
-import { counter, defineNodeKind, gauge, namesIn, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Face, Received, SeenNode, Timer } from '../../../kernel/index';
+import { counter, defineNode, gauge, namesIn, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Face, Received, SeenNode } from '../../../kernel/index';
 import {
   createListing,
   createPlans,
@@ -12,7 +12,6 @@ import {
   leaseEndUs,
   listedIn,
   register,
-  type Plan,
 } from '../../../patterns/registry/index';
 import { noteListing } from '../../serving/listed';
 import type { RegistryMessages } from '../../serving/messages';
@@ -23,14 +22,14 @@ import { afterChange, delayUpdate, onLateUpdate, onRound, setRounds, updateAnswe
 import { answerOf, type RegistryContext, type RegistryParams, type RegistryState } from './state';
 import { tells } from './tells';
 
-function boot(ctx: RegistryContext): RegistryState {
+function createState(ctx: RegistryContext): RegistryState {
   const { knows, leaseMs, warmUpMs } = ctx.params;
   const isFirst = ctx.nowUs === 0;
   const listing = createListing();
   const leaseUs = leaseMs * US_PER_MS;
   for (const id of isFirst ? namesIn({ many: true }, knows).flatMap((name) => ctx.members(name)) : [])
     register(listing, id, leaseUs, leaseUs, ctx.clockUs());
-  const state: RegistryState = {
+  return {
     durable: { id: ctx.id },
     listing,
     plans: createPlans(listedIn(listing)),
@@ -38,9 +37,11 @@ function boot(ctx: RegistryContext): RegistryState {
     isWarmingUp: !isFirst && warmUpMs > 0,
     isPreserving: false,
   };
-  if (state.isWarmingUp) ctx.setTimer('warm', warmUpMs * US_PER_MS);
+}
+
+function onStart(ctx: RegistryContext, state: RegistryState): void {
+  if (state.isWarmingUp) ctx.setTimer('warm', ctx.params.warmUpMs * US_PER_MS);
   setRounds(ctx, state);
-  return state;
 }
 
 function onMessage(ctx: RegistryContext, state: RegistryState, message: Received<RegistryMessages>): void {
@@ -72,13 +73,10 @@ function onMessage(ctx: RegistryContext, state: RegistryState, message: Received
   afterChange(ctx, state);
 }
 
-function onTimer(ctx: RegistryContext, state: RegistryState, timer: Timer): void {
-  if (timer.name === 'late update') onLateUpdate(ctx, state, timer.data as Plan);
-  else if (timer.name === 'warm') {
-    state.isWarmingUp = false;
-    updateAnswer(ctx, state);
-    afterChange(ctx, state);
-  } else onRound(ctx, state, timer);
+function endWarmUp(ctx: RegistryContext, state: RegistryState): void {
+  state.isWarmingUp = false;
+  updateAnswer(ctx, state);
+  afterChange(ctx, state);
 }
 
 function chipOf(state: RegistryState, nodes: readonly SeenNode[]): Face['chip'] {
@@ -102,7 +100,7 @@ function face(
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: REGISTRY,
   title: 'Registry',
   glyph: 'database',
@@ -114,9 +112,10 @@ export const kind = defineNodeKind({
     evictions: counter('instances', 'instances removed because their lease ran out', 'less'),
   },
   expects: { received: { lookup: 'name', register: 'everyMs' } },
-  boot,
+  state: createState,
+  onStart,
+  timers: { sweep: onRound, cache: onRound, warm: endWarmUp, 'late update': onLateUpdate },
   onMessage,
-  onTimer,
   onParams: setRounds,
   actions: {
     delayUpdate: {

@@ -88,7 +88,8 @@ export function delayUpdate(ctx: RegistryContext, { plans, listing }: RegistrySt
   ctx.setTimer('late update', 1.5 * intervalUs(ctx.params.cacheMs), makePlan(plans, listedIn(listing)));
 }
 
-export function onLateUpdate(ctx: RegistryContext, state: RegistryState, plan: Plan): void {
+export function onLateUpdate(ctx: RegistryContext, state: RegistryState, { data }: Timer): void {
+  const plan = data as Plan;
   const isApplied = applyPlan(state.plans, plan, ctx.params.takesOlderPlans);
   ctx.log(`${isApplied ? 'applies' : 'refuses'} the late update ${plan.number}`);
   afterChange(ctx, state);

@@ -7,33 +7,20 @@ import {
   appendToLog,
   counter,
   createLog,
-  defineNodeKind,
+  defineNode,
   gauge,
   histogram,
   logItem,
   US_PER_MS,
 } from '../../../kernel/index';
-import type { AppendLog, Asked, Context, Face, Plain, Received, Work } from '../../../kernel/index';
+import type { AppendLog, Asked, Context, Face, Plain, Received } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
-import { timeUs } from '../distribution-params';
-import { SERVING } from '../step-words';
 import type { Row as Answer, StoreMessages, Write } from '../messages';
 import { counted } from '../phrases';
-import {
-  QUEUED,
-  admit,
-  busyMeter,
-  createStation,
-  queueSlots,
-  release,
-  resizeStation,
-  takeWaiting,
-  waitingCount,
-  type Job,
-  type Station,
-  probeStation,
-} from '../station';
+import { busyMeter, createStation, QUEUED, queueSlots, waitingCount } from '../station';
+import type { Job, Station } from '../station';
 import { DATABASE } from '../kinds';
+import { serviceUs, waitingAndServing, workerPool } from '../traits/worker-pool';
 import { databaseParams } from './params';
 
 type DatabaseContext = Context<typeof databaseParams, StoreMessages>;
@@ -58,34 +45,12 @@ export type DatabaseState = {
   durable: { table: Map<number, Row>; log: AppendLog<Row> };
 };
 
-function boot(ctx: DatabaseContext): DatabaseState {
-  return {
-    station: createStation(ctx.params.workers),
-    durable: { table: new Map(), log: createLog<Row>() },
-  };
-}
-
-function restart(ctx: DatabaseContext, durable: Plain): DatabaseState {
-  const kept = durable as DatabaseState['durable'];
-  return { station: createStation(ctx.params.workers), durable: kept };
-}
-
 function onMessage(ctx: DatabaseContext, state: DatabaseState, message: Received<StoreMessages>): void {
   if (message.type === 'version') {
     // Versions are small and all in memory, so this needs no disk access.
     const { key } = message.body;
     ctx.reply(message, 'completed', { version: state.durable.table.get(key)?.version ?? 0 });
-    return;
-  }
-  if (message.type !== 'read' && message.type !== 'write') {
-    ctx.reply(message, 'failed');
-    return;
-  }
-  const { station } = state;
-  const fits = admit(ctx, station, message, ctx.params.queueCapacity, (job, worker) => {
-    serve(ctx, job, worker);
-  });
-  if (!fits) ctx.reply(message, 'rejected');
+  } else ctx.reply(message, 'failed');
 }
 
 /** The writes of a message: one, or a batch. */
@@ -93,31 +58,16 @@ function writesOf({ body }: WriteRequest): readonly Write[] {
   return 'batch' in body ? body.batch : [body];
 }
 
-function serve(ctx: DatabaseContext, job: Job<Request>, worker: number): void {
-  const { serviceTimeMs, writeTimeMs, rowTimeMs, serviceShape, serviceCv } = ctx.params;
-  const readMs = serviceTimeMs + (rowTimeMs > 0 ? rowTimeMs * (clientFields(job.message).count ?? 0) : 0);
-  const meanMs = job.message.type === 'read' ? readMs : writeTimeMs * writesOf(job.message).length;
-  ctx.work('serve', ctx.sample('service', timeUs(meanMs, serviceShape, serviceCv)), worker);
+function durationUs(ctx: DatabaseContext, message: Request): number {
+  const { serviceTimeMs, writeTimeMs, rowTimeMs } = ctx.params;
+  const readMs = serviceTimeMs + (rowTimeMs > 0 ? rowTimeMs * (clientFields(message).count ?? 0) : 0);
+  return serviceUs(ctx, message.type === 'read' ? readMs : writeTimeMs * writesOf(message).length);
 }
 
-function onWork(ctx: DatabaseContext, state: DatabaseState, work: Work): void {
-  const worker = Number(work.data);
-  const { station } = state;
-  const job = release(station, worker, ctx.params.workers);
-  if (job === null) return;
-  ctx.span('waiting', job.arrivedAtUs, job.message);
-  ctx.span('serving', job.startedAtUs, job.message);
+function answer(ctx: DatabaseContext, state: DatabaseState, message: Request, job: Job): void {
   ctx.observe('responseTimeMs', (ctx.nowUs - job.arrivedAtUs) / US_PER_MS);
-  if (job.message.type === 'read') read(ctx, state, job.message);
-  else write(ctx, state, job.message);
-  goOn(ctx, state);
-}
-
-/** Gives waiting requests to idle workers. */
-function goOn(ctx: DatabaseContext, state: DatabaseState): void {
-  takeWaiting(ctx, state.station, (job, worker) => {
-    serve(ctx, job, worker);
-  });
+  if (message.type === 'read') read(ctx, state, message);
+  else write(ctx, state, message);
 }
 
 function read(ctx: DatabaseContext, state: DatabaseState, message: Asked<StoreMessages, 'read'>): void {
@@ -179,11 +129,6 @@ function takeEffect(
   return row;
 }
 
-function onParams(ctx: DatabaseContext, state: DatabaseState): void {
-  resizeStation(state.station, ctx.params.workers);
-  goOn(ctx, state);
-}
-
 function face(state: DatabaseState, params: DatabaseContext['params']): Face {
   const { station } = state;
   const rows = state.durable.table.size;
@@ -206,7 +151,7 @@ function face(state: DatabaseState, params: DatabaseContext['params']): Face {
 /** Newest writes shown by the inspector. */
 const LOG_SHOWN = 8;
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: DATABASE,
   data: { store: 'alone' },
   title: 'Database',
@@ -224,12 +169,10 @@ export const kind = defineNodeKind({
       'less',
     ),
   },
-  boot,
-  restart,
+  traits: [workerPool(['read', 'write'], answer, { durationUs, spans: waitingAndServing })],
+  disk: () => ({ table: new Map<number, Row>(), log: createLog<Row>() }),
+  state: (_ctx, durable): DatabaseState => ({ station: createStation(), durable }),
   onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams,
   face,
   inspect: (state: DatabaseState) => {
     const { log, table } = state.durable;
@@ -242,5 +185,4 @@ export const kind = defineNodeKind({
   },
   tells: { harm: [QUEUED] },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
-  steps: { events: SERVING },
 });

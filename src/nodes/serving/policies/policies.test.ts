@@ -1,6 +1,6 @@
 /** Tests circuit breaker and timeout on the kernel: one node calls another, according to a plan. */
 import { describe, expect, it } from 'vitest';
-import { defineNodeKind } from '../../../kernel/contract';
+import { defineNode } from '../../../kernel/define-node';
 import type { AnyNodeKind, Context, ModeChange, PolicyUse } from '../../../kernel/contract';
 import type { Message, Status } from '../../../kernel/message';
 import { createModel, type ModelLink, type ModelNode } from '../../../kernel/model';
@@ -37,8 +37,6 @@ type Notes = {
   says: (string | null)[];
 };
 
-const FACE = { headline: { value: 0, unit: '', help: '' }, meters: [] };
-
 /** A node that follows a plan, with these policies for its calls. */
 function callerOf(plan: readonly Step[], uses: readonly PolicyUse[], notes: Notes): AnyNodeKind {
   const calls: number[] = [];
@@ -54,48 +52,45 @@ function callerOf(plan: readonly Step[], uses: readonly PolicyUse[], notes: Note
       calls[index] = ctx.call('callee', 'request', body, { policies: 'callee', data: index });
     }
   };
-  return defineNodeKind({
+  return defineNode({
     kind: 'caller',
     title: 'Caller',
     glyph: 'server',
-    params: {},
-    boot: (ctx) => {
+    state: (ctx) => {
       ctx.usePolicies('callee', uses);
       plan.forEach((step, index) => ctx.setTimer('step', step.atMs * MS, index));
       return {};
     },
-    onMessage: () => undefined,
-    onTimer: (ctx, _state, timer) => {
-      take(ctx, Number(timer.data));
+    timers: {
+      step: (ctx, _state, timer) => {
+        take(ctx, Number(timer.data));
+      },
     },
     onOutcome: (ctx, _state, { data, status, by }) => {
       notes.outcomes.push({ step: Number(data), status, by, atMs: ctx.nowUs / MS });
     },
-    face: () => FACE,
-    inspect: () => null,
   });
 }
 
 /** A node that ends every call as its body says. */
 function calleeOf(notes: Notes): AnyNodeKind {
-  return defineNodeKind({
+  return defineNode({
     kind: 'callee',
     title: 'Callee',
     glyph: 'server',
-    params: {},
-    boot: () => ({}),
+    state: () => ({}),
     onMessage: (ctx, _state, message) => {
       const { step, tookMs } = message.body as { step: number; tookMs: number };
       notes.received.push(step);
       ctx.work('serve', tookMs * MS, message);
     },
-    onWork: (ctx, _state, work) => {
-      const message = work.data as Message;
-      const { ends } = message.body as { ends: Status | 'never' };
-      if (ends !== 'never') ctx.reply(message, ends);
+    works: {
+      serve: (ctx, _state, work) => {
+        const message = work.data as Message;
+        const { ends } = message.body as { ends: Status | 'never' };
+        if (ends !== 'never') ctx.reply(message, ends);
+      },
     },
-    face: () => FACE,
-    inspect: () => null,
   });
 }
 

@@ -1,6 +1,6 @@
 /** The actions of a user on a service, besides those on every node. */
 import { US_PER_MS, type NodeAction } from '../../../kernel/index';
-import { keepRegistered } from '../registering';
+import { keepRegistered } from '../traits/registering';
 import { canDoWithout, policyKey } from './dependencies';
 import type { serviceParams } from './params';
 import type { ServiceContext, ServiceMessages, ServiceState } from './state';
@@ -12,7 +12,7 @@ export const STOP = 'stop';
 
 function setDraining(ctx: ServiceContext, state: ServiceState, draining: boolean): void {
   state.draining = draining;
-  state.registration = keepRegistered(ctx, state.registration, !draining);
+  keepRegistered(ctx, state);
   ctx.cancelTimer(state.stop);
 }
 

@@ -3,16 +3,21 @@
  * failure.
  */
 import { isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { CallEnd, Message, Plain, PolicyUse, Status } from '../../../kernel/index';
+import type { CallEnd, Message, Plain, PolicyUse, Status, Timer } from '../../../kernel/index';
 import { freePermits, giveBack, joinLine, leaveLine, take } from '../../../patterns/bulkhead/index';
+import { policy as breakerPolicy } from '../policies/circuit-breaker/index';
+import { policy as bulkheadPolicy } from '../policies/bulkhead/index';
 import { noteAcknowledged, storeBehind } from '../acknowledged';
-import { callingUses } from '../calling';
+import { behind, callingGroups, callingPolicies, callingUses } from '../calling';
 import { clientFields } from '../client-fields';
 import type { Row } from '../messages';
 import { bulkheadParams } from '../policies/bulkhead/params';
 import { breakerParams } from '../policies/circuit-breaker/params';
 import { policyUse } from '../policies/flatten';
 import { forward, inTurn, routeAmong } from '../routing';
+import { within } from '../traits/timeout';
+import { dependencyParams } from './dependency-params';
+import { connectionsOf, type ServiceContext, type ServiceState, type ServiceTrait } from './state';
 import {
   beginErrand,
   fallBack,
@@ -28,7 +33,6 @@ import { decline, isLeftOut } from './orders';
 import { plansOf } from './plan';
 import { finish } from './serving';
 import { throughSidecar } from './sidecar-calls';
-import { connectionsOf, type ServiceContext, type ServiceState } from './state';
 import { recordCall, withContext } from './telemetry';
 
 /**
@@ -36,6 +40,23 @@ import { recordCall, withContext } from './telemetry';
  * its name.
  */
 const DOWNSTREAM = 'downstream';
+
+export const callingOthers: ServiceTrait = {
+  groups: {
+    Connections: behind('connection', dependencyParams),
+    Bulkheads: behind('bulkhead', dependencyParams),
+    'Circuit breaker': behind('breaker', dependencyParams),
+    ...callingGroups,
+  },
+  policies: [breakerPolicy, bulkheadPolicy, ...callingPolicies],
+  events: { connection: 'a worker of {me} has waited too long for a connection' },
+  onStart: useDependencies,
+  onParams: (ctx, state) => {
+    useDependencies(ctx, state);
+    resizeConnections(ctx, state);
+  },
+  timers: { connection: onNoConnection },
+};
 
 /** Key of the policies for calls to a node. */
 export function policyKey(dependencies: readonly string[], to: string): string {
@@ -65,16 +86,8 @@ function setDependencies(ctx: ServiceContext, state: ServiceState, now: readonly
 }
 
 function policiesOf(params: ServiceContext['params']): PolicyUse[] {
-  const timeout = params.downstreamTimeout
-    ? [
-        {
-          id: 'timeout',
-          params: { timeoutMs: params.downstreamTimeoutMs, tellsCallee: params.downstreamCancels },
-        },
-      ]
-    : [];
   return [
-    ...timeout,
+    ...within(params.downstreamTimeout ? params.downstreamTimeoutMs : 0, params.downstreamCancels),
     ...policyUse('circuit-breaker', 'breaker', breakerParams, params),
     ...policyUse('bulkhead', 'bulkhead', bulkheadParams, params),
     ...callingUses(params),
@@ -179,7 +192,7 @@ function showConnections(ctx: ServiceContext, { connections }: ServiceState): vo
 }
 
 /** The number of connections has changed, or has become unlimited. */
-export function resizeConnections(ctx: ServiceContext, state: ServiceState): void {
+function resizeConnections(ctx: ServiceContext, state: ServiceState): void {
   state.connections.size = connectionsOf(ctx);
   connectWaiting(ctx, state);
   ctx.gauge('connectionsTaken', ctx.params.connections > 0 ? state.connections.taken : 0);
@@ -191,7 +204,8 @@ function waitForConnection(ctx: ServiceContext, state: ServiceState, worker: num
 }
 
 /** A worker has waited too long for a connection. */
-export function onNoConnection(ctx: ServiceContext, state: ServiceState, worker: number): void {
+function onNoConnection(ctx: ServiceContext, state: ServiceState, { data }: Timer): void {
+  const worker = Number(data);
   leaveLine(state.connections, worker);
   ctx.count('withoutConnection');
   endBadly(ctx, state, worker, 'rejected', 'connection');

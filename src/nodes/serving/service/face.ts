@@ -1,7 +1,7 @@
 /** The display of a service: its workers and queue, and its limited pools as single places. */
 import type { Face, PolicyState, SeenNode, Tone } from '../../../kernel/index';
 import type { Pool } from '../../../patterns/bulkhead/index';
-import { lookupChip } from '../looking-up';
+import { lookupChip } from '../traits/looking-up';
 import type { BulkheadState } from '../policies/bulkhead/index';
 import { breakerFace } from '../policies/circuit-breaker/face';
 import { busyMeter, queueSlots, waitingCount } from '../station';

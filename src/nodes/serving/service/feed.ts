@@ -2,7 +2,8 @@
 import { isGood, namesIn, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, EventHandle, Message } from '../../../kernel/index';
 import { keepSubscribed, SUBSCRIBER_EVERY_MS, TOPIC } from '../subscribing';
-import { insideCount, type ServiceContext, type ServiceState } from './state';
+import { within } from '../traits/timeout';
+import { insideCount, type ServiceContext, type ServiceState, type ServiceTrait } from './state';
 
 export type Feed = {
   queues: string[];
@@ -12,10 +13,18 @@ export type Feed = {
 };
 
 /** The name of the timer, the key of the policies, and the data of the calls. */
-export const FEED = 'feed';
+const FEED = 'feed';
+
+export const takingMessages: ServiceTrait = {
+  events: { [FEED]: '{me} checks its subscription at the broker' },
+  onStart: followFeeds,
+  onParams: followFeeds,
+  timers: { [FEED]: renew },
+  outcomes: { [FEED]: noteSubscription },
+};
 
 /** Begins to take messages from the nodes of the parameter, and from no others. */
-export function followFeeds(ctx: ServiceContext, state: ServiceState): void {
+function followFeeds(ctx: ServiceContext, state: ServiceState): void {
   const { feed } = state;
   const ids = namesIn({ many: true }, ctx.params.takesFrom).flatMap((name) => ctx.places(name));
   const topics = ids.filter((id) => ctx.kindOf(id) === TOPIC);
@@ -23,11 +32,11 @@ export function followFeeds(ctx: ServiceContext, state: ServiceState): void {
   feed.topics = new Map(topics.map((id) => [id, feed.topics.get(id) ?? false]));
   ctx.cancelTimer(feed.timer);
   if (ids.length === 0) return;
-  ctx.usePolicies(FEED, [{ id: 'timeout', params: { timeoutMs: 4 * SUBSCRIBER_EVERY_MS } }]);
-  onFeedTimer(ctx, state);
+  ctx.usePolicies(FEED, within(4 * SUBSCRIBER_EVERY_MS));
+  renew(ctx, state);
 }
 
-export function onFeedTimer(ctx: ServiceContext, state: ServiceState): void {
+function renew(ctx: ServiceContext, state: ServiceState): void {
   state.feed.timer = ctx.setTimer(FEED, SUBSCRIBER_EVERY_MS * US_PER_MS);
   demand(ctx, state);
   for (const [topic, isKnown] of state.feed.topics)
@@ -42,7 +51,7 @@ export function demand(ctx: ServiceContext, state: ServiceState): void {
   }
 }
 
-export function onFeedOutcome({ feed }: ServiceState, { to, status }: CallEnd): void {
+function noteSubscription(_ctx: ServiceContext, { feed }: ServiceState, { to, status }: CallEnd): void {
   if (feed.topics.has(to)) feed.topics.set(to, isGood(status));
 }
 

@@ -1,10 +1,6 @@
 import { counter, gauge, histogram } from '../../../kernel/index';
-import { lookupMetrics } from '../looking-up';
-import { stationMetrics } from '../station';
 
 export const serviceMetrics = {
-  ...stationMetrics,
-  ...lookupMetrics,
   responseTimeMs: histogram('ms', 'time that a request spends in this node', 'less'),
   downstreamTimeMs: histogram('ms', 'time of calls to dependencies, successful or failed', 'less'),
   servedLate: counter('requests', 'requests processed although their caller had given up', 'less'),

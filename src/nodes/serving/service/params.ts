@@ -1,6 +1,6 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
-import { lookupParams } from '../looking-up';
-import { registeringParams } from '../registering';
+import { lookupParams } from '../traits/looking-up';
+import { registeringParams } from '../traits/registering';
 import { stationParams } from '../station-params';
 import { dependencyParams } from './dependency-params';
 import { doorParams } from './door-params';

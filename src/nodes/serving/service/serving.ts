@@ -4,8 +4,8 @@ import { learn } from '../../../patterns/concurrency-limit/index';
 import { nextServed } from '../../../patterns/load-shedding/index';
 import { isTooLate } from '../../../patterns/retrying/index';
 import { countServed } from '../../../patterns/rollout/tally';
-import { timeUs } from '../distribution-params';
 import { assign, dequeue, release, showBusy, takeOut, waitingCount, type Job } from '../station';
+import { serviceUs } from '../traits/worker-pool';
 import { demand } from './feed';
 import { ranksOf } from './priority';
 import { freeMemory, insideCount, limitSettings, type ServiceContext, type ServiceState } from './state';
@@ -26,11 +26,11 @@ export function dropLate(ctx: ServiceContext, { message, arrivedAtUs }: Job): vo
 /** A worker begins a job. Its service time and its failure are drawn now. */
 export function serve(ctx: ServiceContext, state: ServiceState, job: Job, worker: number): void {
   if (job.arrivedAtUs < ctx.nowUs) ctx.span('waiting', job.arrivedAtUs, job.message);
-  state.works[worker] = ctx.work('serve', serviceUs(ctx, job), worker);
+  state.works[worker] = ctx.work('serve', drawWork(ctx, job), worker);
   state.calls[worker] = 0;
 }
 
-function serviceUs(ctx: ServiceContext, job: Job): number {
+function drawWork(ctx: ServiceContext, job: Job): number {
   const { params } = ctx;
   if (params.hangRatio > 0 && ctx.uniform('hangs') < params.hangRatio) {
     job.status = 'failed';
@@ -40,8 +40,7 @@ function serviceUs(ctx: ServiceContext, job: Job): number {
     job.status = 'failed';
     if (params.failsFast) return 0;
   }
-  const { serviceTimeMs, serviceShape, serviceCv } = params;
-  return ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv));
+  return serviceUs(ctx);
 }
 
 /** A worker has finished its job. The answer is sent and the next job begins. */

@@ -3,6 +3,7 @@ import { US_PER_MS, US_PER_S, type Message, type Plain, type Timer } from '../..
 import { renewalInUs, timeLeftUs, type Certificate } from '../../../patterns/certificates/index';
 import { createTally, type Tally } from '../../../patterns/rollout/tally';
 import type { MeshConfig, Routes, RuleFile } from '../messages';
+import { within } from '../traits/timeout';
 import type { ServiceContext, ServiceState } from './state';
 
 export type Sidecar = {
@@ -33,12 +34,12 @@ export const MOST_RULES = 200;
 const CONTROL_PLANE = 'control-plane';
 const HOLDS_US = 200 * US_PER_MS;
 
-/** @param file the rule file from the disk, after a restart */
-export function startSidecar(ctx: ServiceContext, state: ServiceState, file: RuleFile | undefined): void {
+/** After a restart the rule file comes from the disk. */
+export function startSidecar(ctx: ServiceContext, state: ServiceState): void {
   if (ctx.params.controlPlane === '') return;
   state.sidecar = {
     routes: null,
-    file: file ?? null,
+    file: state.durable ?? null,
     certificate: null,
     refused: 0,
     configAtUs: 0,
@@ -48,8 +49,7 @@ export function startSidecar(ctx: ServiceContext, state: ServiceState, file: Rul
     holdsUntilUs: ctx.nowUs + HOLDS_US,
     turns: new Map(),
   };
-  if (file) state.durable = file;
-  ctx.usePolicies(REPORT, [{ id: 'timeout', params: { timeoutMs: 1000 } }]);
+  ctx.usePolicies(REPORT, within(1000));
   // At the start of a run the control plane sends everything unasked.
   ctx.setTimer(REPORT, ctx.nowUs === 0 ? REPORT_US * (0.5 + ctx.uniform('report')) : 0);
 }

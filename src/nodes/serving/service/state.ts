@@ -1,11 +1,11 @@
 /** The state of a service, and the resources that a request uses while it is inside. */
 import { NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Between, Context, EventHandle, Messages } from '../../../kernel/index';
+import type { Between, Context, EventHandle, Messages, Trait } from '../../../kernel/index';
 import { createPool, type Pool } from '../../../patterns/bulkhead/index';
 import { createLimit, type Limit, type LimitSettings } from '../../../patterns/concurrency-limit/index';
-import type { Lookup } from '../looking-up';
+import type { Lookup } from '../traits/looking-up';
 import type { FeedMessages, MeshMessages, RegistryMessages, RuleFile, TelemetryMessages } from '../messages';
-import type { Registration } from '../registering';
+import type { Registration } from '../traits/registering';
 import { createStation, waitingCount, type Station } from '../station';
 import type { Errand } from './errand';
 import type { Feed } from './feed';
@@ -21,6 +21,8 @@ export type ServiceMessages = Between<
 >;
 
 export type ServiceContext = Context<typeof serviceParams, ServiceMessages>;
+
+export type ServiceTrait = Trait<ServiceContext, ServiceState>;
 
 export type ServiceState = {
   station: Station;
@@ -52,10 +54,10 @@ export type ServiceState = {
   durable?: RuleFile;
 };
 
-export function createState(ctx: ServiceContext): ServiceState {
+export function createState(ctx: ServiceContext, durable?: RuleFile): ServiceState {
   const { params } = ctx;
   return {
-    station: createStation(params.workers),
+    station: createStation(),
     works: [],
     calls: [],
     draining: false,
@@ -71,6 +73,7 @@ export function createState(ctx: ServiceContext): ServiceState {
     lookup: null,
     stop: NO_EVENT,
     sidecar: null,
+    durable,
   };
 }
 

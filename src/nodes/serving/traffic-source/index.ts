@@ -4,7 +4,7 @@
  */
 import {
   counter,
-  defineNodeKind,
+  defineNode,
   gauge,
   histogram,
   isAnswered,
@@ -17,8 +17,7 @@ import {
 import type { Context, Ended, EventHandle, Face, Operation, Shape, Timer } from '../../../kernel/index';
 import { tokensIn } from '../../../patterns/retrying/index';
 import { noteAcknowledged, storeBehind, versionsOf } from '../acknowledged';
-import { callingPolicies, callingUses } from '../calling';
-import { timeUs } from '../distribution-params';
+import { callingGroups, callingPolicies, callingUses } from '../calling';
 import { READS_AND_WRITES } from '../reads-and-writes';
 import { ASKING } from '../step-words';
 import type { ClientMessages, RequestBody } from '../messages';
@@ -26,6 +25,8 @@ import { counted } from '../phrases';
 import type { RetryPolicyState } from '../policies/retry/index';
 import { askable } from '../routing';
 import { TRAFFIC_SOURCE } from '../kinds';
+import { callUsers, goOn, think } from '../traits/users';
+import { within } from '../traits/timeout';
 import { createKeys, knowsAhead, takeKey, type Keys } from './keys';
 import { sourceParams } from './params';
 
@@ -52,9 +53,8 @@ function shapeOf(params: SourceContext['params']): Shape {
   return { name: params.shape, peak: params.peak, periodUs: params.periodSec * US_PER_S };
 }
 
-function boot(ctx: SourceContext): SourceState {
-  usePolicies(ctx);
-  const state: SourceState = {
+function createState(ctx: SourceContext): SourceState {
+  return {
     targets: [...askable(ctx, ctx.params.to)],
     nextUs: ctx.nowUs,
     arrival: NO_EVENT,
@@ -65,21 +65,17 @@ function boot(ctx: SourceContext): SourceState {
     keys: createKeys(),
     stores: storesOf(ctx),
   };
+}
+
+function onStart(ctx: SourceContext, state: SourceState): void {
   if (ctx.params.mode === 'open') {
     drawArrival(ctx, state);
     if (state.nextUs < Infinity) state.arrival = ctx.setTimer('arrival', dueInUs(ctx, state));
-  } else startUsers(ctx, state);
-  return state;
+  } else callUsers(ctx, state);
 }
 
 function storesOf({ observer, params: { to, route } }: SourceContext): SourceState['stores'] {
   return { read: storeBehind(observer, to, 'read', route), write: storeBehind(observer, to, 'write', route) };
-}
-
-function usePolicies(ctx: SourceContext): void {
-  const { timeoutMs, timeoutCancels: tellsCallee } = ctx.params;
-  const timeout = timeoutMs > 0 ? [{ id: 'timeout', params: { timeoutMs, tellsCallee } }] : [];
-  ctx.usePolicies('request', [...timeout, ...callingUses(ctx.params)]);
 }
 
 function hasPolicies({ timeoutMs, retry, deadline, throttle, limiter }: SourceContext['params']): boolean {
@@ -111,29 +107,11 @@ function dueInUs(ctx: SourceContext, state: SourceState): number {
   return Math.max(0, Math.round(state.nextUs) - ctx.nowUs);
 }
 
-function startUsers(ctx: SourceContext, state: SourceState): void {
-  while (state.users < ctx.params.users) think(ctx, state, state.users++);
+function endThinking(ctx: SourceContext, state: SourceState, { data }: Timer): void {
+  (ctx.trafficFactor === 0 ? think : ask)(ctx, state, Number(data));
 }
 
-/**
- * A user thinks before the next request. All users begin with thinking, so that they do not send their requests at
- * the same time.
- */
-function think(ctx: SourceContext, state: SourceState, user: number): void {
-  if (ctx.trafficFactor === 0) {
-    state.heldBack.push(user);
-    return;
-  }
-  const { thinkTimeMs, thinkShape } = ctx.params;
-  ctx.setTimer('think', ctx.sample('think', timeUs(thinkTimeMs / ctx.trafficFactor, thinkShape, 1)), user);
-}
-
-function onTimer(ctx: SourceContext, state: SourceState, timer: Timer): void {
-  if (timer.name === 'think') {
-    if (ctx.trafficFactor === 0) think(ctx, state, Number(timer.data));
-    else ask(ctx, state, Number(timer.data));
-    return;
-  }
+function arrive(ctx: SourceContext, state: SourceState, timer: Timer): void {
   drawArrival(ctx, state);
   state.arrival = state.nextUs < Infinity ? ctx.repeatTimer(timer, dueInUs(ctx, state)) : NO_EVENT;
   ask(ctx, state, -1);
@@ -175,9 +153,7 @@ function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMess
   showBudget(ctx);
   const { user, key, atLeast } = end.data as { user: number; key: number; atLeast: number };
   if (isAnswered(end)) judgeAnswer(ctx, state, end, key, atLeast, end.answer.version);
-  if (user < 0) return;
-  if (state.users > ctx.params.users) state.users--;
-  else think(ctx, state, user);
+  if (user >= 0) goOn(ctx, state, user);
 }
 
 /**
@@ -207,11 +183,9 @@ function judgeAnswer(
 
 /** The rate has changed. The rest of the current gap is scaled, so that Poisson arrivals stay Poisson. */
 function onParams(ctx: SourceContext, state: SourceState): void {
-  usePolicies(ctx);
   onMembers(ctx, state);
   if (ctx.params.mode === 'closed') {
-    startUsers(ctx, state);
-    if (ctx.trafficFactor > 0) for (const user of state.heldBack.splice(0)) think(ctx, state, user);
+    callUsers(ctx, state);
     return;
   }
   const rate = currentRate(ctx);
@@ -260,7 +234,7 @@ function face(state: SourceState, params: SourceContext['params']): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: TRAFFIC_SOURCE,
   title: 'Clients',
   glyph: 'clients',
@@ -283,9 +257,13 @@ export const kind = defineNodeKind({
     staleForMs: histogram('ms', 'how long the data of a stale read had been out of date', 'less'),
     writesAcknowledged: counter('writes', 'writes acknowledged to a client', 'more'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  groups: callingGroups,
+  calls: {
+    request: (params) => [...within(params.timeoutMs, params.timeoutCancels), ...callingUses(params)],
+  },
+  state: createState,
+  onStart,
+  timers: { arrival: arrive, think: endThinking },
   onOutcome,
   onParams,
   onMembers,

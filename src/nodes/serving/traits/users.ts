@@ -47,6 +47,8 @@ export type Users = {
   waiting: number;
 };
 
+type Thinking = Omit<Users, 'waiting'>;
+
 export const noUsers = (): Users => ({ users: 0, heldBack: [], waiting: 0 });
 
 /** The node is a source of traffic. `ask` sends the request of a user who has finished thinking. */
@@ -71,13 +73,13 @@ export function users<C extends UsersContext, S extends Users>(
 }
 
 /** Adjusts the number of users: at the start, after a change of parameters, and when the traffic continues. */
-export function callUsers(ctx: UsersContext, state: Users): void {
+export function callUsers(ctx: UsersContext, state: Thinking): void {
   while (state.users < paramsOf(ctx).users) think(ctx, state, state.users++);
   if (ctx.trafficFactor > 0) for (const user of state.heldBack.splice(0)) think(ctx, state, user);
 }
 
 /** A user thinks until the timer `think` fires, or waits while there is no traffic. */
-export function think(ctx: UsersContext, { heldBack }: Users, user: number): void {
+export function think(ctx: UsersContext, { heldBack }: Thinking, user: number): void {
   if (ctx.trafficFactor === 0) {
     heldBack.push(user);
     return;
@@ -103,7 +105,7 @@ export function endAsking(
 }
 
 /** A user has finished its requests. It thinks again, or leaves when there are too many users. */
-export function goOn(ctx: UsersContext, state: Users, user: number): void {
+export function goOn(ctx: UsersContext, state: Thinking, user: number): void {
   if (state.users > paramsOf(ctx).users) state.users--;
   else think(ctx, state, user);
 }

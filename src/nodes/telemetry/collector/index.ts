@@ -1,5 +1,5 @@
 /** A collector: puts the spans of services together to traces, and keeps all of them, or those that are worth it. */
-import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
 import type { Context, Picture, Received, Shared, Timer } from '../../../kernel/index';
 import { isWorthKeeping, rowsOf, type Span } from '../../../patterns/telemetry/index';
 import type { TelemetryMessages } from '../../serving/messages';
@@ -115,7 +115,7 @@ const trace: Picture<Trace, CollectorState> = {
   },
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: COLLECTOR,
   title: 'Trace collector',
   glyph: 'database',
@@ -132,7 +132,7 @@ export const kind = defineNodeKind({
     slowKept: counter('traces', 'kept traces of slow requests with a good answer', 'less'),
     undecided: gauge('traces', 'traces held until their decision', 'less', 'memory'),
   },
-  boot: (): CollectorState => ({
+  state: (): CollectorState => ({
     undecided: new Map(),
     kept: new Map(),
     dropped: new Set(),
@@ -142,7 +142,7 @@ export const kind = defineNodeKind({
   }),
   expects: { received: { span: 'traceId' } },
   onMessage,
-  onTimer: decide,
+  timers: { decision: decide },
   face: ({ undecided }, { samplesTail }) => ({
     headline: { value: { metric: 'kept', stat: 'rate' }, unit: 'traces/s', help: 'traces kept per second' },
     chip: { text: samplesTail ? 'tail sampling' : 'keeps all it gets', tone: 'muted' },

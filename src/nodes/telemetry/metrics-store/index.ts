@@ -2,20 +2,12 @@
  * A metrics store: fetches the counts of services regularly, and fires alerts on them. One alert is on the burn rate
  * of an SLO, one on missing data. The store may find its targets through a registry.
  */
-import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, Timer } from '../../../kernel/index';
+import { counter, defineNode, gauge, isAnswered, US_PER_S, type Ended } from '../../../kernel/index';
 import { addSample, bucketQuantile, burnOf, isBurning } from '../../../patterns/telemetry/index';
-import { LOOKING_UP } from '../../serving/step-words';
-import {
-  followRegistry,
-  inspectLookup,
-  LOOKUP,
-  lookupMetrics,
-  onLookupOutcome,
-  onLookupTimer,
-} from '../../serving/looking-up';
+import { inspectLookup, lookingUp, LOOKUP } from '../../serving/traits/looking-up';
 import type { RegistryMessages, TelemetryMessages } from '../../serving/messages';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { METRICS_STORE } from '../kinds';
 import { alertWords, face, monitoring, table } from './face';
 import { storeParams } from './params';
@@ -31,12 +23,11 @@ import {
 } from './state';
 
 const SCRAPE = 'scrape';
-const TIMEOUT = [{ id: 'timeout', params: { timeoutMs: 1000 } }];
 /** One lost answer is no reason for an alert. */
 const SILENT_FOR_US = 3 * US_PER_S;
 
-function boot(ctx: StoreContext): StoreState {
-  const state: StoreState = {
+function createState(ctx: StoreContext): StoreState {
+  return {
     lookup: null,
     targets: new Map(),
     slo: [],
@@ -45,26 +36,16 @@ function boot(ctx: StoreContext): StoreState {
     isBurning: false,
     silent: [],
   };
-  ctx.usePolicies(SCRAPE, TIMEOUT);
-  onParams(ctx, state);
-  ctx.setTimer(SCRAPE, 0);
-  return state;
 }
 
 function onParams(ctx: StoreContext, state: StoreState): void {
   const { targets } = ctx.params;
-  state.lookup = followRegistry(ctx, state.lookup, targets);
   state.slo = [...ctx.places(ctx.params.sloOf)];
   const fresh = () => ({ series: [], isListed: true, silentSinceUs: Infinity });
   state.targets = new Map(ctx.places(targets).map((id) => [id, state.targets.get(id) ?? fresh()]));
 }
 
-function onTimer(ctx: StoreContext, state: StoreState, timer: Timer): void {
-  if (timer.name === LOOKUP) {
-    onLookupTimer(ctx, state.lookup, timer);
-    return;
-  }
-  ctx.repeatTimer(timer, ctx.params.scrapeMs * US_PER_MS);
+function scrape(ctx: StoreContext, state: StoreState): void {
   const ids = listOf(ctx, state);
   for (const [id, target] of state.targets) {
     target.isListed = ids.includes(id);
@@ -84,10 +65,7 @@ function onOutcome(
   state: StoreState,
   end: Ended<TelemetryMessages & RegistryMessages>,
 ): void {
-  if (end.type !== 'scrape') {
-    onLookupOutcome(ctx, state.lookup, end);
-    return;
-  }
+  if (end.type !== 'scrape') return;
   const target = state.targets.get(end.to);
   // A timeout may come after the answer to a later fetch.
   if (!target || end.startedAtUs < (target.series.at(-1)?.atUs ?? 0)) return;
@@ -136,14 +114,12 @@ function showNumbers(ctx: StoreContext, state: StoreState): void {
   ctx.gauge('p99Ms', bucketQuantile(recent, 0.99));
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: METRICS_STORE,
   title: 'Metrics store',
   glyph: 'database',
-  policies: [timeoutPolicy],
   params: storeParams,
   metrics: {
-    ...lookupMetrics,
     burnRate: gauge('×', 'burn rate in the long window', 'less'),
     shortBurnRate: gauge('×', 'burn rate in the short window', 'less'),
     burnLimit: gauge('×', 'burn rate above which the alert fires', 'neither', 'knowledge'),
@@ -155,12 +131,14 @@ export const kind = defineNodeKind({
     burnAlerts: counter('alerts', 'alerts on the burn rate that began'),
     burnAlertsEnded: counter('alerts', 'alerts on the burn rate that ended'),
   },
-  boot,
+  traits: [
+    timeout(SCRAPE, 1000),
+    lookingUp('targets'),
+    every(SCRAPE, 'scrapeMs', scrape, { firstUs: () => 0, setsFirst: true }),
+  ],
+  state: createState,
+  onStart: onParams,
   expects: { answers: { scrape: 'buckets', lookup: 'instances' } },
-  onMessage: (ctx, _state, message) => {
-    if (message.role !== 'note') ctx.reply(message, 'failed');
-  },
-  onTimer,
   onOutcome,
   onParams,
   face,
@@ -189,6 +167,6 @@ export const kind = defineNodeKind({
     missed: 'nobody reads the metrics, so no alert can fire',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: [SCRAPE, LOOKUP],
-  steps: { events: { ...LOOKING_UP, scrape: '{me} scrapes the metrics of its servers' } },
+  roots: [LOOKUP],
+  steps: { events: { scrape: '{me} scrapes the metrics of its servers' } },
 });

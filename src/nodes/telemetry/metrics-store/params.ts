@@ -1,5 +1,5 @@
 import { onOff, real, ref } from '../../../kernel/index';
-import { lookupParams } from '../../serving/looking-up';
+import { lookupParams } from '../../serving/traits/looking-up';
 
 export const storeParams = {
   targets: ref({ title: 'Targets', help: 'The group of services whose counts are fetched.' }),

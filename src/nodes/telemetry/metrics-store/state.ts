@@ -1,6 +1,6 @@
 import { US_PER_S, type Context, type ParamsOf } from '../../../kernel/index';
 import { increaseOfAll, type Burn, type BurnRule, type Series } from '../../../patterns/telemetry/index';
-import type { Lookup } from '../../serving/looking-up';
+import type { Lookup } from '../../serving/traits/looking-up';
 import type { RegistryMessages, TelemetryMessages } from '../../serving/messages';
 import type { storeParams } from './params';
 

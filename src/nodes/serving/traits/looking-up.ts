@@ -1,5 +1,5 @@
 /** The part of a node that finds the members of a group through a registry: its copy of the list, fetched regularly. */
-import { gauge, isAnswered, NO_EVENT, onOff, real, ref, US_PER_MS } from '../../kernel/index';
+import { gauge, isAnswered, NO_EVENT, onOff, real, ref, US_PER_MS } from '../../../kernel/index';
 import type {
   Answers,
   CallEnd,
@@ -9,9 +9,12 @@ import type {
   Face,
   SeenNode,
   Timer,
-} from '../../kernel/index';
-import { noteListing } from './listed';
-import type { RegistryMessages } from './messages';
+  Trait,
+} from '../../../kernel/index';
+import { noteListing } from '../listed';
+import type { RegistryMessages } from '../messages';
+import { policy as timeoutPolicy } from '../policies/timeout/index';
+import { within } from './timeout';
 
 export const lookupParams = {
   looksUpAt: ref({
@@ -71,13 +74,48 @@ export type Lookup = {
   turn: number;
 };
 
+type Looking = { lookup: Lookup | null };
+
 /** The name of the timer, the key of the policies, and the data of the calls. */
 export const LOOKUP = 'lookup';
 
 const CALL = { policies: LOOKUP, data: LOOKUP, control: true };
-const TIMEOUT = [{ id: 'timeout', params: { timeoutMs: 2000 } }];
+const TIMEOUT = within(2000);
 /** A node without a list can do nothing, so it asks again after this time. */
 const WITHOUT_LIST_MS = 1000;
+
+/** The node keeps a copy of the list of the group that a parameter names. */
+export function lookingUp<K extends string>(
+  group: K,
+): Trait<LookupContext & { params: Record<K, string> }, Looking> {
+  const follow = (ctx: LookupContext & { params: Record<K, string> }, state: Looking): void => {
+    state.lookup = followRegistry(ctx, state.lookup, ctx.params[group]);
+  };
+  return { ...fetchingLists(({ lookup }: Looking) => lookup), onStart: follow, onParams: follow };
+}
+
+/** The same for a kind that calls `followRegistry` itself. `onList` runs when it has a new copy. */
+export function fetchingLists<C extends LookupContext, S>(
+  lookupOf: (state: S) => Lookup | null,
+  onList?: (ctx: C, state: S) => void,
+): Trait<C, S> {
+  return {
+    groups: { Discovery: Object.keys(lookupParams) },
+    metrics: lookupMetrics,
+    policies: [timeoutPolicy],
+    events: { [LOOKUP]: 'it is time for {me} to ask the registry for its servers' },
+    timers: {
+      [LOOKUP]: (ctx, state, timer) => {
+        onLookupTimer(ctx, lookupOf(state), timer);
+      },
+    },
+    outcomes: {
+      [LOOKUP]: (ctx, state, end) => {
+        if (onLookupOutcome(ctx, lookupOf(state), end)) onList?.(ctx, state);
+      },
+    },
+  };
+}
 
 /**
  * Begins or ends the fetches, as the parameters say. Call it at the start, and when they change.
@@ -112,14 +150,14 @@ function createLookup(ctx: LookupContext, name: string): Lookup {
   };
 }
 
-export function onLookupTimer(ctx: LookupContext, lookup: Lookup | null, timer: Timer): void {
+function onLookupTimer(ctx: LookupContext, lookup: Lookup | null, timer: Timer): void {
   if (!lookup) return;
   lookup.timer = ctx.repeatTimer(timer, lookup.everyMs * US_PER_MS);
   ctx.call(lookup.at, 'lookup', { name: lookup.name }, CALL);
 }
 
 /** Takes the end of a fetch. @returns whether the node has a new copy of the list */
-export function onLookupOutcome(ctx: LookupContext, lookup: Lookup | null, outcome: CallEnd): boolean {
+function onLookupOutcome(ctx: LookupContext, lookup: Lookup | null, outcome: CallEnd): boolean {
   const end = outcome as Ended<RegistryMessages, 'lookup'>;
   if (!lookup || end.startedAtUs < lookup.askedAtUs) return false;
   lookup.lastFetch = 'failed';
