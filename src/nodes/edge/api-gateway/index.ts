@@ -2,8 +2,8 @@
  * An API gateway: the one door of some services. It checks each request in stages, and forwards it by its path, with
  * timeout, circuit breaker, retries and a cache. Every request gets one HTTP response.
  */
-import { defineNodeKind, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, Picture, PolicyUse, Timer } from '../../../kernel/index';
+import { defineNode, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Picture, Timer } from '../../../kernel/index';
 import { createCache } from '../../../patterns/cache/index';
 import { ORDERS } from '../../../patterns/edge/index';
 import { createLimiters, useSettings, type LimiterSettings } from '../../../patterns/rate-limiting/index';
@@ -14,6 +14,7 @@ import { policyUse } from '../../serving/policies/flatten';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { probeForwarder } from '../../serving/routing';
 import type { Beliefs, Matrix } from '../../serving/shown';
+import { within } from '../../serving/traits/timeout';
 import { API_GATEWAY } from '../kinds';
 import type { EdgeMessages } from '../messages';
 import { revocationsOf } from '../revocations';
@@ -37,9 +38,8 @@ function bucket(limit: number, burst: number): LimiterSettings {
   return { $shared: true, algorithm: 'tokenBucket', limit, periodUs: US_PER_S, burst, floorsRefill: false };
 }
 
-function start(ctx: GatewayContext, durable: GatewayState['durable']): GatewayState {
-  const { params } = ctx;
-  const state: GatewayState = {
+function stateAtStart({ params }: GatewayContext, durable: GatewayState['durable']): GatewayState {
+  return {
     durable,
     isAuditing: false,
     byAddress: createLimiters(bucket(params.addressPerSec, params.burst)),
@@ -54,21 +54,22 @@ function start(ctx: GatewayContext, durable: GatewayState['durable']): GatewaySt
     lately: [],
     statuses: new Map(),
   };
+}
+
+function onStart(ctx: GatewayContext, state: GatewayState): void {
   onParams(ctx, state);
-  if (params.tokens === 'verifies') ctx.setTimer('fetch', 0);
+  if (ctx.params.tokens === 'verifies') ctx.setTimer('fetch', 0);
   sendRecords(ctx, state);
-  return state;
 }
 
 function onParams(ctx: GatewayContext, state: GatewayState): void {
   const { params } = ctx;
-  const timeout = (timeoutMs: number): PolicyUse => ({ id: 'timeout', params: { timeoutMs } });
   const breaker = policyUse('circuit-breaker', 'breaker', breakerParams, params);
   for (const service of namesOf(`${params.routes} ${params.to}`))
-    ctx.usePolicies(service, [timeout(params.timeoutMs), ...breaker]);
-  ctx.usePolicies(HELPERS.auth, [timeout(params.authTimeoutMs)]);
-  ctx.usePolicies(HELPERS.policy, [timeout(params.policyTimeoutMs)]);
-  ctx.usePolicies(HELPERS.audit, [timeout(AUDIT_TIMEOUT_MS)]);
+    ctx.usePolicies(service, [...within(params.timeoutMs), ...breaker]);
+  ctx.usePolicies(HELPERS.auth, within(params.authTimeoutMs));
+  ctx.usePolicies(HELPERS.policy, within(params.policyTimeoutMs));
+  ctx.usePolicies(HELPERS.audit, within(AUDIT_TIMEOUT_MS));
   useSettings(state.byAddress, bucket(params.addressPerSec, params.burst));
   useSettings(state.byUser, bucket(params.userPerSec, params.burst));
   fitBudget(state.budget, retriesOf(params));
@@ -76,13 +77,9 @@ function onParams(ctx: GatewayContext, state: GatewayState): void {
   state.answers.ttlUs = params.cacheMs * US_PER_MS;
 }
 
-function onTimer(ctx: GatewayContext, state: GatewayState, timer: Timer): void {
-  if (timer.name === 'retry') callService(ctx, state, timer.data as Passage);
-  else if (timer.name === 'audit') resumeAuditing(ctx, state);
-  else {
-    ctx.repeatTimer(timer, ctx.params.fetchMs * US_PER_MS);
-    ctx.call(ctx.params.auth, 'keys', null, { policies: HELPERS.auth, control: true });
-  }
+function fetchKeys(ctx: GatewayContext, _state: GatewayState, timer: Timer): void {
+  ctx.repeatTimer(timer, ctx.params.fetchMs * US_PER_MS);
+  ctx.call(ctx.params.auth, 'keys', null, { policies: HELPERS.auth, control: true });
 }
 
 function onOutcome(ctx: GatewayContext, state: GatewayState, end: Ended<EdgeMessages>): void {
@@ -112,22 +109,29 @@ const beliefs: Picture<Beliefs, GatewayState, GatewayParams> = {
   },
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: API_GATEWAY,
   title: 'API gateway',
   glyph: 'gateway',
   policies: [breakerPolicy, timeoutPolicy],
   params: gatewayParams,
   metrics: gatewayMetrics,
-  boot: (ctx: GatewayContext) => start(ctx, { stream: `${ctx.id} ${ctx.nowUs}`, made: 0, records: [] }),
-  restart: (ctx, durable) => start(ctx, durable as GatewayState['durable']),
+  disk: (ctx: GatewayContext) => ({ stream: `${ctx.id} ${ctx.nowUs}`, made: 0, records: [] }),
+  state: stateAtStart,
+  onStart,
   expects: { answers: { introspect: 'found', keys: 'revoked', authorise: 'verdict', audit: 'confirmed' } },
   onMessage: (ctx, state, message) => {
     if (message.role !== 'note') arrive(ctx, state, message);
   },
   onProbe: probeForwarder,
   onOutcome,
-  onTimer,
+  timers: {
+    fetch: fetchKeys,
+    audit: resumeAuditing,
+    retry: (ctx, state, { data }) => {
+      callService(ctx, state, data as Passage);
+    },
+  },
   onParams,
   face,
   inspect: ({ byAddress, byUser, keys, checkedAtUs, flights, durable }: GatewayState, { order }) => ({

@@ -1,11 +1,10 @@
 /** An audit log: it writes what gateways have decided. Of its records it keeps the newest, and the sums of all. */
-import { counter, defineNodeKind, onOff } from '../../../kernel/index';
-import type { Asked, Context, Face, Picture, Received, Work } from '../../../kernel/index';
-import { SERVING } from '../../serving/step-words';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
+import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
+import type { Asked, Context, Face, Picture } from '../../../kernel/index';
 import type { Matrix } from '../../serving/shown';
-import { busyMeter, createStation, probeStation, stationMetrics, type Station } from '../../serving/station';
+import { busyMeter, createStation, type Station } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { AUDIT_LOG } from '../kinds';
 import type { AuditMessages, AuditRecord } from '../messages';
 import { addToSums, drawSums, type Sums } from './sums';
@@ -34,18 +33,7 @@ export type AuditState = {
   station: Station<Asked<AuditMessages>>;
 };
 
-function start(ctx: AuditContext, durable: AuditState['durable']): AuditState {
-  return { durable, station: createStation(ctx.params.workers) };
-}
-
-function onMessage(ctx: AuditContext, { station }: AuditState, message: Received<AuditMessages>): void {
-  if (message.type === 'audit') takeIn(ctx, station, message);
-  else ctx.reply(message, 'failed');
-}
-
-function onWork(ctx: AuditContext, { durable, station }: AuditState, work: Work): void {
-  const message = endService(ctx, station, work);
-  if (message === null) return;
+function write(ctx: AuditContext, { durable }: AuditState, message: Asked<AuditMessages>): void {
   const { records } = message.body;
   const highest = (stream: string): number => durable.highest.get(stream) ?? 0;
   const added = records.filter(({ stream, number }) => !ctx.params.skipsRepeats || number > highest(stream));
@@ -57,7 +45,6 @@ function onWork(ctx: AuditContext, { durable, station }: AuditState, work: Work)
   if (added.length > 0) durable.newest = added;
   ctx.count('written', added.length);
   ctx.reply(message, 'completed', { confirmed: records.at(-1)?.number ?? 0 });
-  serveNext(ctx, station);
 }
 
 function face({ durable, station }: AuditState, { workers }: AuditContext['params']): Face {
@@ -70,22 +57,19 @@ function face({ durable, station }: AuditState, { workers }: AuditContext['param
 
 const matrix: Picture<Matrix, AuditState> = { name: 'matrix', draw: ({ durable }) => drawSums(durable.sums) };
 
-export const kind = defineNodeKind({
+export const kind = defineNode<typeof params, AuditState, AuditMessages>({
   kind: AUDIT_LOG,
   title: 'Audit log',
   glyph: 'database',
   params,
   metrics: {
-    ...stationMetrics,
     written: counter('records', 'records written'),
   },
-  boot: (ctx: AuditContext) => start(ctx, { count: 0, highest: new Map(), newest: [], sums: new Map() }),
-  restart: (ctx, durable) => start(ctx, durable as AuditState['durable']),
+  traits: [workerPool(['audit'], write)],
+  disk: () => ({ count: 0, highest: new Map(), newest: [], sums: new Map() }),
+  state: (_ctx, durable) => ({ durable, station: createStation() }),
   expects: { received: { audit: 'records' } },
-  onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams: onStationParams,
+  onMessage: failEverything,
   face,
   inspect: ({ durable }: AuditState) => ({
     records: durable.count,
@@ -102,5 +86,4 @@ export const kind = defineNodeKind({
     goesOn: { says: 'requests go on', counters: ['requests.completed'] },
   },
   unaffectedBy: { skew: 'keeps no clock' },
-  steps: { events: SERVING },
 });

@@ -2,30 +2,16 @@
  * An auth service: it gives a signed token for a password, checks tokens for gateways, and revokes them. Logins and
  * checks share its workers. Its key and its revocations are on disk.
  */
-import { counter, defineNodeKind, int, real, US_PER_S } from '../../../kernel/index';
-import type { Asked, Context, Face, Picture, Received, Work } from '../../../kernel/index';
+import { counter, defineNode, failEverything, int, real, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, Face, Picture } from '../../../kernel/index';
 import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '../../../patterns/edge/index';
 import { ALL_CHECKS, encodeBytes, signToken, verifyToken } from '../../../patterns/tokens/index';
-import { timeUs } from '../../serving/distribution-params';
-import { SERVING } from '../../serving/step-words';
 import { endOf } from '../../serving/http';
 import { listed } from '../../serving/phrases';
-import { endService } from '../../serving/serving';
 import type { Beliefs } from '../../serving/shown';
-import {
-  admit,
-  createStation,
-  probeStation,
-  QUEUED,
-  queueSlots,
-  resizeStation,
-  stationMetrics,
-  takeWaiting,
-  waitingCount,
-  type Job,
-  type Station,
-} from '../../serving/station';
+import { createStation, QUEUED, queueSlots, waitingCount, type Station } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { serviceUs, workerPool } from '../../serving/traits/worker-pool';
 import { AUTH_SERVICE } from '../kinds';
 import type { AuthMessages } from '../messages';
 import { REVOCATIONS, revocationsOf } from '../revocations';
@@ -73,33 +59,15 @@ export type AuthState = {
 const KEY_BYTES = 32;
 const NAME = /^[a-z0-9]{1,12}$/;
 
-function start(ctx: AuthContext, durable: AuthState['durable']): AuthState {
-  return { durable, station: createStation(ctx.params.workers), usedAtUs: 0 };
+function drawKey(ctx: AuthContext): string {
+  return encodeBytes(Array.from({ length: KEY_BYTES }, () => ctx.below('key', 256)));
 }
 
-function boot(ctx: AuthContext): AuthState {
-  const key = encodeBytes(Array.from({ length: KEY_BYTES }, () => ctx.below('key', 256)));
-  return start(ctx, { key, issued: 0, revoked: new Map() });
+function durationUs(ctx: AuthContext, { type }: Task): number {
+  return serviceUs(ctx, type === 'http' ? ctx.params.loginMs : ctx.params.serviceTimeMs);
 }
 
-function server(ctx: AuthContext): (job: Job<Task>, worker: number) => void {
-  return ({ message }, worker) => {
-    const { serviceTimeMs, loginMs, serviceShape, serviceCv } = ctx.params;
-    const meanMs = message.type === 'http' ? loginMs : serviceTimeMs;
-    ctx.work('serve', ctx.sample('service', timeUs(meanMs, serviceShape, serviceCv)), worker);
-  };
-}
-
-function onMessage(ctx: AuthContext, { station }: AuthState, message: Received<AuthMessages>): void {
-  if (message.type !== 'http' && message.type !== 'introspect' && message.type !== 'keys')
-    ctx.reply(message, 'failed');
-  else if (!admit(ctx, station, message, ctx.params.queueCapacity, server(ctx)))
-    ctx.reply(message, 'rejected');
-}
-
-function onWork(ctx: AuthContext, state: AuthState, work: Work): void {
-  const message = endService(ctx, state.station, work);
-  if (message === null) return;
+function answer(ctx: AuthContext, state: AuthState, message: Task): void {
   const { key, revoked } = state.durable;
   state.usedAtUs = ctx.clockUs();
   if (message.type === 'http') {
@@ -111,7 +79,6 @@ function onWork(ctx: AuthContext, state: AuthState, work: Work): void {
     ctx.count('checks');
     ctx.reply(message, 'completed', { found: verifyToken(message.body.token, verifier, ctx.clockUs()) });
   }
-  takeWaiting(ctx, state.station, server(ctx));
 }
 
 /** The same key also signs for a mail service and for a test system. Only the claims tell these tokens apart. */
@@ -163,26 +130,20 @@ const beliefs: Picture<Beliefs, AuthState> = {
   draw: ({ durable }) => ({ topic: REVOCATIONS, truths: revocationsOf(durable.revoked) }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: AUTH_SERVICE,
   title: 'Auth service',
   glyph: 'server',
   params,
   metrics: {
-    ...stationMetrics,
     logins: counter('logins', 'passwords checked'),
     checks: counter('tokens', 'tokens checked for gateways'),
   },
-  boot,
-  restart: (ctx, durable) => start(ctx, durable as AuthState['durable']),
+  traits: [workerPool(['http', 'introspect', 'keys'], answer, { durationUs })],
+  disk: (ctx: AuthContext) => ({ key: drawKey(ctx), issued: 0, revoked: new Map() }),
+  state: (_ctx: AuthContext, durable): AuthState => ({ durable, station: createStation(), usedAtUs: 0 }),
   expects: { received: { http: 'target', introspect: 'token' } },
-  onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams: (ctx, { station }) => {
-    resizeStation(station, ctx.params.workers);
-    takeWaiting(ctx, station, server(ctx));
-  },
+  onMessage: failEverything,
   actions: {
     revoke: {
       title: 'Revoke the tokens of ann',
@@ -207,5 +168,4 @@ export const kind = defineNodeKind({
         ? 'nobody can log in, so users are served only until their tokens expire'
         : null,
   },
-  steps: { events: SERVING },
 });

@@ -2,14 +2,14 @@
  * Users of an API: each logs in, sends HTTP requests with a token, and logs in again after a 401. At a button the node
  * also plays their enemies: wrong requests, a flood of forged tokens, and a thief with a stolen one.
  */
-import { counter, defineNodeKind, NO_EVENT, US_PER_S } from '../../../kernel/index';
+import { counter, defineNode, US_PER_S } from '../../../kernel/index';
 import type { Face, NodeAction, Picture, Timer } from '../../../kernel/index';
 import { signToken } from '../../../patterns/tokens/index';
-import { ASKING } from '../../serving/step-words';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { Exchanges } from '../../serving/shown';
+import { timeout } from '../../serving/traits/timeout';
+import { arrivals, noArrivals } from '../../serving/traits/arrivals';
 import { TOKEN_CLIENT } from '../kinds';
 import { AUDIENCE, ISSUER, userName } from '../site';
 import { examplesOf, OFFICE, requestWith, TOKEN, usualRequests, wrongRequests } from './requests';
@@ -21,21 +21,6 @@ const PAGES_TOLD = 60;
 /** No run reaches the end of a longer gap. */
 const LONGEST_GAP_US = 1e12;
 
-function boot(ctx: ClientContext): ClientState {
-  const state: ClientState = {
-    sessions: new Map(),
-    spares: { mail: '', test: '', previous: '', expired: '' },
-    arrival: NO_EVENT,
-    rate: 0,
-    flood: null,
-    theft: null,
-    sinceForeignPage: PAGES_TOLD,
-    exchanges: new Map(),
-  };
-  onParams(ctx, state);
-  return state;
-}
-
 function gapUs(ctx: ClientContext, purpose: string, perSec: number): number {
   return Math.min(
     LONGEST_GAP_US,
@@ -43,30 +28,21 @@ function gapUs(ctx: ClientContext, purpose: string, perSec: number): number {
   );
 }
 
-/** Poisson arrivals have no memory, so a new rate may simply draw again. */
-function onParams(ctx: ClientContext, state: ClientState): void {
-  ctx.usePolicies('request', [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-  const rate = ctx.params.ratePerSec * ctx.trafficFactor;
-  if (rate === state.rate) return;
-  state.rate = rate;
-  ctx.cancelTimer(state.arrival);
-  state.arrival = rate > 0 ? ctx.setTimer('arrival', gapUs(ctx, 'arrivals', rate)) : NO_EVENT;
-}
-
-function onTimer(ctx: ClientContext, state: ClientState, timer: Timer): void {
+function goOnFlooding(ctx: ClientContext, state: ClientState, timer: Timer): void {
   const { params } = ctx;
-  const { flood, theft } = state;
-  if (timer.name === 'flood') {
-    if (flood === null || ctx.nowUs >= flood.untilUs) {
-      state.flood = null;
-      return;
-    }
-    ctx.repeatTimer(timer, gapUs(ctx, 'flood', params.floodPerSec));
-    const request = requestWith(flood.token, 'GET', '/orders');
-    ask(ctx, state, { user: params.firstUser, request, by: 'flood', label: '' });
+  const { flood } = state;
+  if (flood === null || ctx.nowUs >= flood.untilUs) {
+    state.flood = null;
     return;
   }
-  state.arrival = ctx.repeatTimer(timer, gapUs(ctx, 'arrivals', state.rate));
+  ctx.repeatTimer(timer, gapUs(ctx, 'flood', params.floodPerSec));
+  const request = requestWith(flood.token, 'GET', '/orders');
+  ask(ctx, state, { user: params.firstUser, request, by: 'flood', label: '' });
+}
+
+function askAsUser(ctx: ClientContext, state: ClientState): void {
+  const { params } = ctx;
+  const { theft } = state;
   const user = params.firstUser + ctx.below('user', params.users);
   const choices = usualRequests(params, user);
   const request = choices[ctx.below('request', choices.length)];
@@ -179,12 +155,10 @@ const exchanges: Picture<Exchanges, ClientState, ClientParams> = {
     ),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: TOKEN_CLIENT,
   title: 'Users with tokens',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   params: clientParams,
   metrics: {
     logins: counter('logins', 'logins tried', 'less'),
@@ -192,11 +166,18 @@ export const kind = defineNodeKind({
     foreignPages: counter('answers', 'answers that were made for another user', 'less'),
     stolenAnswers: counter('answers', 'good answers to the thief', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [timeout('request'), arrivals(askAsUser, (ctx, rate) => gapUs(ctx, 'arrivals', rate))],
+  state: (): ClientState => ({
+    sessions: new Map(),
+    spares: { mail: '', test: '', previous: '', expired: '' },
+    ...noArrivals(),
+    flood: null,
+    theft: null,
+    sinceForeignPage: PAGES_TOLD,
+    exchanges: new Map(),
+  }),
+  timers: { flood: goOnFlooding },
   onOutcome,
-  onParams,
   actions,
   face,
   inspect: ({ sessions, theft }: ClientState, { firstUser }) => ({
@@ -222,6 +203,6 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['arrival', 'flood'],
-  steps: { events: { ...ASKING, flood: 'it is time for the next request of the flood from {me}' } },
+  roots: ['flood'],
+  steps: { events: { flood: 'it is time for the next request of the flood from {me}' } },
 });

@@ -1,8 +1,9 @@
-import { choice, int, real, ref, type Context, type EventHandle, type Shared } from '../../../kernel/index';
+import { choice, int, real, ref, type Context, type Shared } from '../../../kernel/index';
 import type { HttpRequest } from '../../../patterns/edge/index';
 import type { ExchangeLog } from '../../serving/exchanges';
 import type { HttpMessages } from '../../serving/http';
 import { sourceParams } from '../../serving/traffic-source/params';
+import type { Arrivals } from '../../serving/traits/arrivals';
 
 const shop = { param: 'site', is: ['shop'] };
 
@@ -100,12 +101,9 @@ export type Session = {
 /** Further tokens of the first user, for wrong requests. Each is empty until there is one. */
 export type Spares = { mail: string; test: string; previous: string; expired: string };
 
-export type ClientState = {
+export type ClientState = Arrivals & {
   sessions: Map<number, Session>;
   spares: Spares;
-  arrival: EventHandle;
-  /** The rate at which the next arrival was drawn. */
-  rate: number;
   flood: { token: string; untilUs: number } | null;
   /** A thief sends the requests, with this token. `isRefused` is about his last one. */
   theft: { token: string; isRefused: boolean } | null;
