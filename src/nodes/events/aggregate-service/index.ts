@@ -3,7 +3,7 @@
  * with the version of that account. Only then does it change the account. If another service was faster, it reads the
  * missing events and decides again. A crash clears the memory; then accounts are replayed from the store.
  */
-import { defineNodeKind, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import { defineNode, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Ended, Face, Message, Picture, Question, Received, Status, Work } from '../../../kernel/index';
 import {
   ANY_VERSION,
@@ -18,7 +18,7 @@ import {
   type DomainEvent,
   type StreamPart,
 } from '../../../patterns/event-sourcing/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CommandAnswer, CommandBody, EventMessages, PastAnswer, SnapshotNote } from '../messages';
 import type { EventStream } from '../shown';
@@ -47,15 +47,6 @@ type Deciding = { readonly stream: string; readonly part: StreamPart | null };
 type LookingBack = { readonly question: number; readonly part: StreamPart };
 
 const STORE = 'store';
-
-function boot(ctx: ServiceContext): AggregateServiceState {
-  usePolicies(ctx);
-  return createState();
-}
-
-function usePolicies(ctx: ServiceContext): void {
-  ctx.usePolicies(STORE, [{ id: 'timeout', params: { timeoutMs: ctx.params.storeTimeoutMs } }]);
-}
 
 function askStore<T extends 'read' | 'append'>(
   ctx: ServiceContext,
@@ -124,11 +115,7 @@ function think(ctx: ServiceContext, stream: string, part: StreamPart | null): vo
   ctx.work('deciding', takesMs * US_PER_MS, data);
 }
 
-function onWork(ctx: ServiceContext, state: AggregateServiceState, work: Work): void {
-  if (work.name === 'looking back') {
-    answerPast(ctx, state, work.data as LookingBack);
-    return;
-  }
+function replayAndDecide(ctx: ServiceContext, state: AggregateServiceState, work: Work): void {
   const { stream, part } = work.data as Deciding;
   const live = part === null ? state.live.get(stream) : takeIn(ctx, state, stream, part);
   if (live !== undefined) decideNow(ctx, state, stream, live);
@@ -304,11 +291,8 @@ function lookBack(
   ctx.work('looking back', data.part.events.length * ctx.params.replayTimeMs * US_PER_MS, data);
 }
 
-function answerPast(
-  ctx: ServiceContext,
-  state: AggregateServiceState,
-  { question, part }: LookingBack,
-): void {
+function answerPast(ctx: ServiceContext, state: AggregateServiceState, work: Work): void {
+  const { question, part } = work.data as LookingBack;
   const message = state.questions.get(question);
   if (message === undefined) return;
   state.questions.delete(question);
@@ -348,23 +332,22 @@ const picture: Picture<EventStream, AggregateServiceState> = {
   }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: AGGREGATE_SERVICE,
   title: 'Aggregate service',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: aggregateServiceParams,
   metrics: aggregateServiceMetrics,
-  boot,
+  traits: [timeout(STORE, 'storeTimeoutMs')],
+  state: createState,
   expects: {
     received: { command: 'stream' },
     answers: { read: 'events', append: 'ok' },
     refusals: { append: 'ok' },
   },
   onMessage,
-  onWork,
+  works: { 'looking back': answerPast, deciding: replayAndDecide },
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: ({ live, lanes, waiting, questions }: AggregateServiceState) => ({
     inMemory: live.size,

@@ -6,12 +6,12 @@ import {
   appendToLog,
   counter,
   createLog,
-  defineNodeKind,
+  defineNode,
   gauge,
   isAnswered,
   US_PER_MS,
 } from '../../../kernel/index';
-import type { AppendLog, Context, Ended, Plain, Received, Timer } from '../../../kernel/index';
+import type { AppendLog, Context, Ended, Received, Timer } from '../../../kernel/index';
 import {
   acknowledge,
   giveUp,
@@ -23,7 +23,7 @@ import {
   type Subscription,
 } from '../../../patterns/cqrs/index';
 import type { StoredEvent } from '../../../patterns/event-sourcing/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { MESSAGE_NAMES } from '../message-names';
 import type { Ack, Delivery, EventMessages, ReadAll, Subscribe } from '../messages';
 import { EVENT_BUS } from '../kinds';
@@ -52,28 +52,12 @@ const STORE = 'store';
 const FETCHED = 10_000;
 const PAUSE_MS = 200;
 
-function boot(ctx: BusContext): EventBusState {
-  return start(ctx, { log: createLog<StoredEvent>(), subscriptions: new Map() });
-}
-
 /** After a restart it is unknown whether the events in flight have arrived, so they are sent again. */
-function restart(ctx: BusContext, durable: Plain): EventBusState {
-  const state = start(ctx, durable as EventBusState['durable']);
-  for (const [to, subscription] of state.durable.subscriptions)
-    for (const batch of subscription.open.values()) resend(ctx, state, to, batch);
-  return state;
-}
-
-function start(ctx: BusContext, durable: EventBusState['durable']): EventBusState {
-  const state: EventBusState = { durable, asking: 0, poll: 0 };
-  usePolicies(ctx);
+function onStart(ctx: BusContext, state: EventBusState): void {
   goOn(ctx, state);
   showBooks(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: BusContext): void {
-  ctx.usePolicies(STORE, [{ id: 'timeout', params: { timeoutMs: ctx.params.storeTimeoutMs } }]);
+  for (const [to, subscription] of state.durable.subscriptions)
+    for (const batch of subscription.open.values()) resend(ctx, state, to, batch);
 }
 
 /** Asks the store now, or at the next poll. */
@@ -92,11 +76,7 @@ function ask(ctx: BusContext, state: EventBusState): void {
   });
 }
 
-function onTimer(ctx: BusContext, state: EventBusState, timer: Timer): void {
-  if (timer.name === 'resend') {
-    overdue(ctx, state, timer.data as Resend);
-    return;
-  }
+function poll(ctx: BusContext, state: EventBusState, timer: Timer): void {
   if (ctx.params.pollMs > 0) state.poll = ctx.repeatTimer(timer, ctx.params.pollMs * US_PER_MS);
   if (state.asking === 0) ask(ctx, state);
 }
@@ -157,7 +137,8 @@ function resend(ctx: BusContext, state: EventBusState, to: string, batch: Batch)
 }
 
 /** A batch was not acknowledged in time. */
-function overdue(ctx: BusContext, state: EventBusState, { to, round, first }: Resend): void {
+function overdue(ctx: BusContext, state: EventBusState, timer: Timer): void {
+  const { to, round, first } = timer.data as Resend;
   const subscription = state.durable.subscriptions.get(to);
   const batch = subscription?.open.get(first);
   if (subscription?.round !== round || batch === undefined) return;
@@ -214,18 +195,16 @@ function showBooks(ctx: BusContext, { durable: { log, subscriptions } }: EventBu
 }
 
 function onParams(ctx: BusContext, state: EventBusState): void {
-  usePolicies(ctx);
   ctx.cancelTimer(state.poll);
   if (state.asking !== 0) ctx.cancelCall(state.asking);
   goOn(ctx, state);
   for (const [to, subscription] of state.durable.subscriptions) handOut(ctx, state, to, subscription);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: EVENT_BUS,
   title: 'Event bus',
   glyph: 'queue',
-  policies: [timeoutPolicy],
   params: eventBusParams,
   metrics: {
     published: counter('events', 'events received from the store'),
@@ -235,11 +214,13 @@ export const kind = defineNodeKind({
     waiting: gauge('events', 'events stored for subscribers that have not received them yet', 'less', 'disk'),
     inFlight: gauge('events', 'events sent to subscribers but not acknowledged yet', 'less', 'disk'),
   },
-  boot,
-  restart,
+  traits: [timeout(STORE, 'storeTimeoutMs')],
+  disk: () => ({ log: createLog<StoredEvent>(), subscriptions: new Map() }),
+  state: (_ctx: BusContext, durable): EventBusState => ({ durable, asking: 0, poll: 0 }),
+  onStart,
   expects: { received: { subscribe: 'round' }, answers: { readAll: 'events' } },
   onMessage,
-  onTimer,
+  timers: { poll, resend: overdue },
   onOutcome,
   onParams,
   face,

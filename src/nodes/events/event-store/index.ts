@@ -3,26 +3,17 @@
  * streams and the order of all events. An append takes effect at one moment, the end of its work. All data are on its
  * disk.
  */
-import { counter, defineNodeKind, gauge } from '../../../kernel/index';
-import type { Asked, Context, Plain, Received, Work } from '../../../kernel/index';
+import { counter, defineNode, failRequests, gauge } from '../../../kernel/index';
+import type { Asked, Context, Received } from '../../../kernel/index';
 import {
   addSnapshot,
   append,
   readAll,
   readStream,
   storeWithPast,
-  type EventStore,
 } from '../../../patterns/event-sourcing/index';
-import { timeUs } from '../../serving/distribution-params';
-import {
-  admit,
-  createStation,
-  release,
-  resizeStation,
-  stationMetrics,
-  takeWaiting,
-  type Job,
-} from '../../serving/station';
+import { createStation } from '../../serving/station';
+import { serviceUs, waitingAndServing, workerPool } from '../../serving/traits/worker-pool';
 import { EVENT_STORE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { AllPart, StoreMessages } from '../messages';
@@ -33,21 +24,8 @@ export type { EventStoreState } from './show';
 
 type StoreContext = Context<typeof eventStoreParams, StoreMessages>;
 
-function boot(ctx: StoreContext): EventStoreState {
-  const { pastStreams, pastEvents } = ctx.params;
-  return start(
-    ctx,
-    storeWithPast(pastStreams, pastEvents, () => ctx.uniform('past')),
-  );
-}
-
-function restart(ctx: StoreContext, durable: Plain): EventStoreState {
-  return start(ctx, durable as EventStore);
-}
-
-function start(ctx: StoreContext, durable: EventStore): EventStoreState {
-  ctx.gauge('events', durable.all.length);
-  return { station: createStation(ctx.params.workers), durable };
+function onStart(ctx: StoreContext, state: EventStoreState): void {
+  ctx.gauge('events', state.durable.all.length);
 }
 
 function onMessage(ctx: StoreContext, state: EventStoreState, message: Received<StoreMessages>): void {
@@ -55,34 +33,25 @@ function onMessage(ctx: StoreContext, state: EventStoreState, message: Received<
     const { stream, snapshot } = message.body;
     addSnapshot(state.durable, stream, snapshot);
     ctx.count('snapshots');
-    return;
-  }
-  if (message.type !== 'append' && message.type !== 'read' && message.type !== 'readAll') {
-    if (message.role !== 'note') ctx.reply(message, 'failed');
-    return;
-  }
-  const { station } = state;
-  const fits = admit(ctx, station, message, ctx.params.queueCapacity, (job, worker) => {
-    serve(ctx, job, worker);
-  });
-  if (!fits) ctx.reply(message, 'rejected');
+  } else failRequests(ctx, state, message);
 }
 
-function serve(ctx: StoreContext, { message }: Job, worker: number): void {
-  const { serviceTimeMs, appendTimeMs, serviceShape, serviceCv } = ctx.params;
-  const meanMs = message.type === 'append' ? appendTimeMs : serviceTimeMs;
-  ctx.work(message.type, ctx.sample('service', timeUs(meanMs, serviceShape, serviceCv)), worker);
-}
+const REQUESTS = ['append', 'read', 'readAll'] as const;
 
-function onWork(ctx: StoreContext, state: EventStoreState, work: Work): void {
-  const { station } = state;
-  const job = release(station, Number(work.data), ctx.params.workers);
-  if (job === null) return;
-  ctx.span('waiting', job.arrivedAtUs, job.message);
-  ctx.span('serving', job.startedAtUs, job.message);
-  if (job.message.type === 'append') appendEvents(ctx, state, job.message);
-  else read(ctx, state, job.message);
-  goOn(ctx, state);
+const pool = workerPool(REQUESTS, answer, {
+  work: REQUESTS,
+  durationUs: (ctx, { type }) =>
+    serviceUs(ctx, type === 'append' ? ctx.params.appendTimeMs : ctx.params.serviceTimeMs),
+  spans: waitingAndServing,
+});
+
+function answer(
+  ctx: StoreContext,
+  state: EventStoreState,
+  message: Asked<StoreMessages, (typeof REQUESTS)[number]>,
+): void {
+  if (message.type === 'append') appendEvents(ctx, state, message);
+  else read(ctx, state, message);
 }
 
 /** Appends all requested events, or none when the stream has another version than expected. */
@@ -141,25 +110,12 @@ function answerAll(
   ctx.reply(message, 'completed', part);
 }
 
-/** Gives waiting requests to idle workers. */
-function goOn(ctx: StoreContext, state: EventStoreState): void {
-  takeWaiting(ctx, state.station, (job, worker) => {
-    serve(ctx, job, worker);
-  });
-}
-
-function onParams(ctx: StoreContext, state: EventStoreState): void {
-  resizeStation(state.station, ctx.params.workers);
-  goOn(ctx, state);
-}
-
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: EVENT_STORE,
   title: 'Event store',
   glyph: 'database',
   params: eventStoreParams,
   metrics: {
-    ...stationMetrics,
     events: gauge('events', 'events in the store', 'neither', 'disk'),
     appended: counter('events', 'events appended', 'more'),
     conflicts: counter(
@@ -170,11 +126,13 @@ export const kind = defineNodeKind({
     reads: counter('reads', 'reads served', 'less'),
     snapshots: counter('snapshots', 'snapshots stored'),
   },
-  boot,
-  restart,
+  // It answers probes without telling its load.
+  traits: [{ ...pool, onProbe: undefined }],
+  disk: (ctx: StoreContext) =>
+    storeWithPast(ctx.params.pastStreams, ctx.params.pastEvents, () => ctx.uniform('past')),
+  state: (_ctx: StoreContext, durable): EventStoreState => ({ station: createStation(), durable }),
+  onStart,
   onMessage,
-  onWork,
-  onParams,
   face,
   inspect,
   pictures: [picture],

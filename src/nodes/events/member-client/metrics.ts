@@ -1,7 +1,6 @@
-import { counter, gauge, histogram } from '../../../kernel/index';
+import { counter, histogram } from '../../../kernel/index';
 
 export const memberClientMetrics = {
-  inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
   accepted: counter('commands', 'commands accepted', 'more'),
   refused: counter('commands', 'commands that the account refused'),
   ownReads: counter('reads', 'reads of an account right after a change by the same user'),

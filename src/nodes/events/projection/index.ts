@@ -3,7 +3,7 @@
  * readers. Balances and position are saved in one step, so a crash only costs time. The projection can be built again
  * from the store at any time.
  */
-import { counter, defineNodeKind, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type {
   Context,
   Ended,
@@ -22,7 +22,7 @@ import {
   type StoredEvent,
 } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import type { BalanceAnswer, EventMessages } from '../messages';
 import type { EventStream } from '../shown';
 import { PROJECTION } from '../kinds';
@@ -54,31 +54,19 @@ type Batch = { readonly round: number; readonly events: readonly StoredEvent[] }
 
 const STORE = 'store';
 
-function boot(ctx: ProjectionContext): ProjectionState {
-  return start(ctx, { balances: createBalances(), position: 0 }, false);
-}
-
-/** Continues from the position on its disk. */
-function restart(ctx: ProjectionContext, durable: Plain): ProjectionState {
-  const kept = durable as ProjectionState['durable'];
-  kept.balances.position = kept.position;
-  return start(ctx, kept, true);
-}
-
-function start(
-  ctx: ProjectionContext,
+function stateAtStart(
+  _ctx: ProjectionContext,
   durable: ProjectionState['durable'],
   afterCrash: boolean,
 ): ProjectionState {
-  usePolicies(ctx);
   const saved: Saved = { $shared: true, position: durable.position, afterCrash };
-  const state = { durable, head: durable.position, round: 0, rebuilding: false, saved };
-  poll(ctx, state);
-  return state;
+  return { durable, head: durable.position, round: 0, rebuilding: false, saved };
 }
 
-function usePolicies(ctx: ProjectionContext): void {
-  ctx.usePolicies(STORE, [{ id: 'timeout', params: { timeoutMs: ctx.params.storeTimeoutMs } }]);
+/** Continues from the position on its disk. */
+function onStart(ctx: ProjectionContext, state: ProjectionState, isRestart: boolean): void {
+  if (isRestart) state.durable.balances.position = state.durable.position;
+  poll(ctx, state);
 }
 
 function poll(ctx: ProjectionContext, { durable, round }: ProjectionState): void {
@@ -91,7 +79,7 @@ function pollLater(ctx: ProjectionContext, { round }: ProjectionState): void {
   ctx.setTimer('poll', ctx.params.pollMs * US_PER_MS, round);
 }
 
-function onTimer(ctx: ProjectionContext, state: ProjectionState, { data }: { data: Plain }): void {
+function pollAgain(ctx: ProjectionContext, state: ProjectionState, { data }: { data: Plain }): void {
   if (data === state.round) poll(ctx, state);
 }
 
@@ -114,7 +102,7 @@ function onOutcome(ctx: ProjectionContext, state: ProjectionState, end: Ended<Ev
 }
 
 /** Applies a batch and saves it together with the position. */
-function onWork(ctx: ProjectionContext, state: ProjectionState, work: Work): void {
+function applyBatch(ctx: ProjectionContext, state: ProjectionState, work: Work): void {
   const { round, events } = work.data as Batch;
   if (round !== state.round) return;
   const { durable } = state;
@@ -198,11 +186,10 @@ const picture: Picture<EventStream, Pick<ProjectionState, 'durable'>> = {
   }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: PROJECTION,
   title: 'Projection',
   glyph: 'cache',
-  policies: [timeoutPolicy],
   params: projectionParams,
   metrics: {
     lag: gauge('events', 'events in the store that this node has not applied', 'less'),
@@ -215,17 +202,18 @@ export const kind = defineNodeKind({
       'less',
     ),
   },
-  boot,
+  traits: [timeout(STORE, 'storeTimeoutMs')],
+  disk: () => ({ balances: createBalances(), position: 0 }),
+  state: stateAtStart,
+  onStart,
   sample: (sampling, { head, durable }) => {
     sampleLag(sampling, head, durable.balances.position);
   },
-  restart,
   expects: { answers: { readAll: 'events' } },
   onMessage,
-  onTimer,
-  onWork,
+  timers: { poll: pollAgain },
+  works: { applying: applyBatch },
   onOutcome,
-  onParams: usePolicies,
   actions: {
     rebuild: {
       title: 'Rebuild',

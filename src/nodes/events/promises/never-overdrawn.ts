@@ -1,4 +1,4 @@
-import { changedNodes, defineInvariant } from '../../../kernel/index';
+import { changedNodes, definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { addUp, eventStoreIn, inEuros, nothingAdded, type AddedUp } from './support/event-log';
@@ -11,13 +11,13 @@ interface Memo {
 }
 
 /** The rule of the domain that is protected by decisions on the current version. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'never-overdrawn',
   title: 'No account is overdrawn',
   explain:
     'At every version the balance is 0 or more. A withdrawal of more than the balance is refused and writes no event.',
   on: ['work'],
-  init: () => ({ added: new Map<number, AddedUp>(), broken: '', trail: createTrail() }),
+  init: () => ({ added: new Map<number, AddedUp>(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const store = eventStoreIn(node);
@@ -30,11 +30,10 @@ export const invariant = defineInvariant<Memo>({
         if (before) blameTimes(memo.trail, before.atUs);
       });
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ added, broken }) => {
+  holds: ({ added }) => {
     const accounts = [...added.values()].reduce((sum, { balances }) => sum + balances.size, 0);
-    return broken === '' ? `${counted(accounts, 'account')}, none below 0 € at any version.` : broken;
+    return `${counted(accounts, 'account')}, none below 0 € at any version.`;
   },
 });

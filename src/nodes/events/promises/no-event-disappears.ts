@@ -1,4 +1,4 @@
-import { defineInvariant, type SeenNode, type SeenWorld, type Sent } from '../../../kernel/index';
+import { definePromise, type SeenNode, type SeenWorld, type Sent } from '../../../kernel/index';
 import { inFlight, waiting, type Subscription } from '../../../patterns/cqrs/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
@@ -16,7 +16,7 @@ interface Memo {
 }
 
 /** This holds because a subscriber only acknowledges saved events, and the bus sends the others again. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-event-disappears',
   title: 'No event disappears',
   explain:
@@ -27,7 +27,6 @@ export const invariant = defineInvariant<Memo>({
     delivered: 0,
     left: 0,
     lost: 0,
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -41,10 +40,10 @@ export const invariant = defineInvariant<Memo>({
     mark(memo.trail, world, `${world.nodes[from].id} ${first}`);
   },
   check: (memo, world, only) => {
-    if (memo.broken.length > 0) return false;
+    if (memo.broken.length > 0) return;
     // Only the bus changes the accounting. Deliveries that were acknowledged too early are checked until they are
     // saved.
-    if (only >= 0 && memo.promised.size === 0 && eventBusIn(world.nodes[only]) === null) return true;
+    if (only >= 0 && memo.promised.size === 0 && eventBusIn(world.nodes[only]) === null) return;
     for (const node of world.nodes) {
       const bus = eventBusIn(node);
       if (bus === null) continue;
@@ -52,13 +51,10 @@ export const invariant = defineInvariant<Memo>({
       for (const [id, subscription] of bus.subscriptions) audit(memo, id, subscription, bus.log.length);
     }
     for (const [index, firsts] of memo.promised) judge(memo, world, world.nodes[index], firsts);
-    return memo.broken === '';
   },
   blames,
-  says: ({ delivered, left, lost, broken }) =>
-    broken === ''
-      ? `${counted(delivered, 'event is', 'events are')} delivered, ${left} wait or are in flight${lost > 0 ? `, ${lost} lost` : ''}.`
-      : broken,
+  holds: ({ delivered, left, lost }) =>
+    `${counted(delivered, 'event is', 'events are')} delivered, ${left} wait or are in flight${lost > 0 ? `, ${lost} lost` : ''}.`,
 });
 
 /** Checks the accounting of a subscription. */

@@ -1,4 +1,4 @@
-import { changedNodes, defineInvariant, logItem } from '../../../kernel/index';
+import { changedNodes, definePromise, logItem } from '../../../kernel/index';
 import type { EventStore, StoredEvent } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
@@ -12,13 +12,13 @@ interface Memo {
 }
 
 /** The purpose of the expected version: optimistic concurrency control without lost updates. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'nothing-overlooked',
   title: 'Every decision saw the newest version',
   explain:
     'Every event was decided on the version directly before it: nobody changed the account between the decision and the append. Otherwise an update is lost.',
   on: ['work'],
-  init: () => ({ looked: new Map<number, number>(), broken: '', trail: createTrail() }),
+  init: () => ({ looked: new Map<number, number>(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const store = eventStoreIn(node);
@@ -34,12 +34,11 @@ export const invariant = defineInvariant<Memo>({
       }
       memo.looked.set(node.index, all.length);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ looked, broken }) => {
+  holds: ({ looked }) => {
     const events = [...looked.values()].reduce((sum, one) => sum + one, 0);
-    return broken === '' ? `${counted(events, 'event')}, each decided on the version before it.` : broken;
+    return `${counted(events, 'event')}, each decided on the version before it.`;
   },
 });
 

@@ -1,4 +1,4 @@
-import { appendToLog, changedNodes, createLog, defineInvariant } from '../../../kernel/index';
+import { appendToLog, changedNodes, createLog, definePromise } from '../../../kernel/index';
 import type { AppendLog, SeenNode, SeenWorld, Shared } from '../../../kernel/index';
 import { fold, nothingYet, type Shows, type Value } from '../../../patterns/cqrs/index';
 import type { EventStore } from '../../../patterns/event-sourcing/index';
@@ -23,7 +23,7 @@ interface Memo {
 }
 
 /** This holds because each event is applied once and in order, however it arrives. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'read-models-match-log',
   title: 'Read models match the log',
   explain:
@@ -33,22 +33,18 @@ export const invariant = defineInvariant<Memo>({
     folded: new Map<number, Folded>(),
     seen: new Map<number, Shared>(),
     compared: 0,
-    broken: '',
   }),
   check: (memo, world, only) => {
-    if (memo.broken.length > 0) return false;
+    if (memo.broken.length > 0) return;
     for (const node of changedNodes(world, only)) {
       const state = readModelIn(node);
       if (state === null || state.saved === null || state.saved === memo.seen.get(node.index)) continue;
       memo.seen.set(node.index, state.saved);
       look(memo, world, node, state);
     }
-    return memo.broken === '';
   },
-  says: ({ compared, broken }) =>
-    broken === ''
-      ? `${counted(compared, 'entry', 'entries')} compared. All are right for their version.`
-      : broken,
+  holds: ({ compared }) =>
+    `${counted(compared, 'entry', 'entries')} compared. All are right for their version.`,
 });
 
 /** Compares the values that the last step has changed. */

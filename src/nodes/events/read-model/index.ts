@@ -3,13 +3,13 @@
  * in one step and acknowledges it only then, so a crash only costs time. A question may name a version, and waits
  * until the read model has it.
  */
-import { defineNodeKind, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, CallEnd, Context, Picture, Plain, Received, Shared } from '../../../kernel/index';
+import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, CallEnd, Context, Picture, Received, Shared } from '../../../kernel/index';
 import { createReadModel, read, take, type Entry, type ReadModel } from '../../../patterns/cqrs/index';
 import type { StoredEvent } from '../../../patterns/event-sourcing/index';
 import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { sampleLag } from '../behind';
 import type { Ack, Delivery, EventMessages, QueryAnswer, Subscribe } from '../messages';
 import type { EventStream } from '../shown';
@@ -50,21 +50,6 @@ const BUS = 'bus';
 const RETRY_MS = 200;
 const BUS_TIMEOUT_MS = 1000;
 
-function boot(ctx: ModelContext): ReadModelState {
-  const model = createReadModel();
-  return start(ctx, { model, old: null, round: 1, subscribed: false, rebuilding: false });
-}
-
-function restart(ctx: ModelContext, durable: Plain): ReadModelState {
-  return start(ctx, durable as ReadModelState['durable']);
-}
-
-function start(ctx: ModelContext, durable: ReadModelState['durable']): ReadModelState {
-  ctx.usePolicies(BUS, [{ id: 'timeout', params: { timeoutMs: BUS_TIMEOUT_MS } }]);
-  if (!durable.subscribed) subscribe(ctx, durable);
-  return { durable, queue: [], newest: durable.model.taken, waiting: [], saved: null };
-}
-
 function subscribe(ctx: ModelContext, { round }: ReadModelState['durable']): void {
   const body: Subscribe = { after: 0, round };
   ctx.call(ctx.params.bus, 'subscribe', body, {
@@ -80,7 +65,7 @@ function onOutcome(ctx: ModelContext, { durable }: ReadModelState, { status, dat
   else ctx.setTimer('subscribe', RETRY_MS * US_PER_MS);
 }
 
-function onTimer(ctx: ModelContext, { durable }: ReadModelState): void {
+function ensureSubscribed(ctx: ModelContext, { durable }: ReadModelState): void {
   if (!durable.subscribed) subscribe(ctx, durable);
 }
 
@@ -117,7 +102,7 @@ function work(ctx: ModelContext, { events }: Delivery): void {
 }
 
 /** Applies a delivery, and saves it together with the result. */
-function onWork(ctx: ModelContext, state: ReadModelState): void {
+function save(ctx: ModelContext, state: ReadModelState): void {
   const delivery = state.queue.shift();
   if (delivery === undefined) return;
   const { durable } = state;
@@ -207,21 +192,28 @@ const picture: Picture<EventStream, Pick<ReadModelState, 'durable'>> = {
   draw: ({ durable }) => ({ role: 'reader', versions: versionsOf(durable) }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: READ_MODEL,
   title: 'Read model',
   glyph: 'cache',
-  policies: [timeoutPolicy],
   params: readModelParams,
   metrics: readModelMetrics,
-  boot,
+  traits: [timeout(BUS, BUS_TIMEOUT_MS)],
+  disk: () => ({ model: createReadModel(), old: null, round: 1, subscribed: false, rebuilding: false }),
+  state: (_ctx: ModelContext, durable): ReadModelState => ({
+    durable,
+    queue: [],
+    newest: durable.model.taken,
+    waiting: [],
+    saved: null,
+  }),
+  onStart: ensureSubscribed,
   sample: (sampling, { newest, durable }) => {
     sampleLag(sampling, newest, durable.model.taken);
   },
-  restart,
   onMessage,
-  onTimer,
-  onWork,
+  timers: { subscribe: ensureSubscribed },
+  works: { saving: save },
   onOutcome,
   actions: {
     rebuild: {
