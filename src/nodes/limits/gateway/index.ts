@@ -5,7 +5,7 @@
 import {
   copyPlain,
   counter,
-  defineNodeKind,
+  defineNode,
   gauge,
   histogram,
   isAnswered,
@@ -35,8 +35,8 @@ import {
   type RateLimitHeaders,
 } from '../../../patterns/rate-limiting/index';
 import { limiterParams, limiterSettings } from '../../serving/limiter-params';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { probeForwarder } from '../../serving/routing';
+import { timeout } from '../../serving/traits/timeout';
 import {
   createDeciding,
   EVERYONE,
@@ -82,17 +82,6 @@ function settingsOf({ params }: GatewayContext): LimiterSettings {
 /** Without a store there is nothing to share. */
 function countsAlone({ scope, store }: GatewayContext['params']): boolean {
   return scope === 'alone' || store === '';
-}
-
-function boot(ctx: GatewayContext): GatewayState {
-  usePolicies(ctx);
-  return { limiters: createLimiters(settingsOf(ctx)), deciding: createDeciding(), held: 0 };
-}
-
-function usePolicies(ctx: GatewayContext): void {
-  const { toTimeoutMs, storeTimeoutMs } = ctx.params;
-  ctx.usePolicies('to', [{ id: 'timeout', params: { timeoutMs: toTimeoutMs } }]);
-  ctx.usePolicies('store', [{ id: 'timeout', params: { timeoutMs: storeTimeoutMs } }]);
 }
 
 function onMessage(ctx: GatewayContext, state: GatewayState, message: Received<GatewayMessages>): void {
@@ -205,7 +194,7 @@ function doWithoutStore(ctx: GatewayContext, state: GatewayState, message: Clien
 }
 
 /** A request leaves the leaky bucket. */
-function onTimer(ctx: GatewayContext, state: GatewayState, timer: Timer): void {
+function release(ctx: GatewayContext, state: GatewayState, timer: Timer): void {
   const { sinceUs, ...passing } = timer.data as Passing & { sinceUs: number };
   ctx.gauge('held', --state.held);
   ctx.span('held', sinceUs, passing.message);
@@ -224,7 +213,6 @@ function passOn(ctx: GatewayContext, passing: Passing): void {
 }
 
 function onParams(ctx: GatewayContext, state: GatewayState): void {
-  usePolicies(ctx);
   useSettings(state.limiters, settingsOf(ctx));
 }
 
@@ -256,11 +244,10 @@ function face(
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: GATEWAY,
   title: 'Gateway',
   glyph: 'gateway',
-  policies: [timeoutPolicy],
   params: gatewayParams,
   metrics: {
     letIn: counter('requests', 'requests forwarded'),
@@ -269,11 +256,16 @@ export const kind = defineNodeKind({
     held: gauge('requests', 'requests that wait in the leaky bucket', 'less', 'memory'),
     storeTimeMs: histogram('ms', 'time until the store answers', 'less'),
   },
-  boot,
+  traits: [timeout('to', 'toTimeoutMs'), timeout('store', 'storeTimeoutMs')],
+  state: (ctx: GatewayContext): GatewayState => ({
+    limiters: createLimiters(settingsOf(ctx)),
+    deciding: createDeciding(),
+    held: 0,
+  }),
   onMessage,
   onProbe: probeForwarder,
   onOutcome,
-  onTimer,
+  timers: { release },
   onParams,
   face,
   inspect: ({ limiters, deciding, held }: GatewayState) => ({

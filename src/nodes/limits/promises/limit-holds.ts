@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames } from '../../serving/promises/support/trail';
 import {
@@ -13,7 +13,7 @@ import {
 } from './support/limiting';
 
 /** The limit protects the nodes behind the gateways. */
-export const invariant = defineInvariant<LimitMemo>({
+export const invariant = definePromise<LimitMemo>({
   id: 'limit-holds',
   title: 'The limit holds',
   explain: 'A request is admitted only if a single limiter that sees every request would admit it.',
@@ -30,11 +30,8 @@ export const invariant = defineInvariant<LimitMemo>({
       }
       chargeIdeal(memo, verdict, settings);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ verdicts, broken }) =>
-    broken === ''
-      ? `${counted(verdicts, 'request was', 'requests were')} judged, none let in beyond its limit.`
-      : broken,
+  holds: ({ verdicts }) =>
+    `${counted(verdicts, 'request was', 'requests were')} judged, none let in beyond its limit.`,
 });

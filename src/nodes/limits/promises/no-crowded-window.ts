@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import type { LimiterSettings } from '../../../patterns/rate-limiting/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames } from '../../serving/promises/support/trail';
@@ -19,7 +19,7 @@ function mostOf({ algorithm, limit, burst }: LimiterSettings): number {
 }
 
 /** Most users expect this of a limit. A fixed window breaks the promise. */
-export const invariant = defineInvariant<LimitMemo>({
+export const invariant = definePromise<LimitMemo>({
   id: 'no-crowded-window',
   title: 'No window exceeds the limit',
   explain:
@@ -37,11 +37,8 @@ export const invariant = defineInvariant<LimitMemo>({
       }
       chargeIdeal(memo, verdict, log);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ verdicts, broken }) =>
-    broken === ''
-      ? `${counted(verdicts, 'request was', 'requests were')} judged, no stretch held too many.`
-      : broken,
+  holds: ({ verdicts }) =>
+    `${counted(verdicts, 'request was', 'requests were')} judged, no stretch held too many.`,
 });

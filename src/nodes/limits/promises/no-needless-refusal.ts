@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import {
   chargeIdeal,
@@ -11,7 +11,7 @@ import {
 } from './support/limiting';
 
 /** Clients within their limit get service. */
-export const invariant = defineInvariant<LimitMemo>({
+export const invariant = definePromise<LimitMemo>({
   id: 'no-needless-refusal',
   title: 'No request is refused without need',
   explain: 'A request is refused only if a single limiter that sees every request would refuse it.',
@@ -26,10 +26,7 @@ export const invariant = defineInvariant<LimitMemo>({
         memo.broken ||= `Client ${verdict.key} was refused although it was within its limit.`;
       }
     }
-    return memo.broken === '';
   },
-  says: ({ verdicts, broken }) =>
-    broken === ''
-      ? `${counted(verdicts, 'request was', 'requests were')} judged, none refused without need.`
-      : broken,
+  holds: ({ verdicts }) =>
+    `${counted(verdicts, 'request was', 'requests were')} judged, none refused without need.`,
 });
