@@ -1,9 +1,7 @@
 /** The timeout of all calls in this room. */
-import type { Context } from '../../kernel/index';
+import { timeout } from '../serving/traits/timeout';
 
 /** Key of the policies. */
 export const PATIENT = 'patient';
 
-export function usePatience(ctx: Pick<Context, 'usePolicies'>): void {
-  ctx.usePolicies(PATIENT, [{ id: 'timeout', params: { timeoutMs: 1000 } }]);
-}
+export const patience = timeout(PATIENT, 1000);

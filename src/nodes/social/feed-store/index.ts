@@ -1,23 +1,14 @@
 /** One copy of all feeds. For a read it looks up the ids, and has the post store turn them into posts. */
-import { counter, defineNodeKind, int, isAnswered, ref, US_PER_S } from '../../../kernel/index';
-import type { Asked, Context, Ended, Received, Work } from '../../../kernel/index';
+import { counter, defineNode, int, isAnswered, ref, US_PER_S } from '../../../kernel/index';
+import type { Asked, Context, Ended, Received } from '../../../kernel/index';
 import { append, feedOf, type Feeds } from '../../../patterns/feed/feeds';
-import { SERVING } from '../../serving/step-words';
-import { policy as timeout } from '../../serving/policies/timeout/index';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
-import {
-  busyMeter,
-  createStation,
-  probeStation,
-  QUEUED,
-  stationMetrics,
-  type Station,
-} from '../../serving/station';
+import { busyMeter, createStation, QUEUED, type Station } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { FEED_STORE } from '../kinds';
 import { secondsBehind } from '../lateness';
 import type { SocialMessages } from '../messages';
-import { PATIENT, usePatience } from '../patience';
+import { PATIENT, patience } from '../patience';
 import { withoutCopy } from '../tells';
 
 const params = {
@@ -51,19 +42,11 @@ export type FeedStoreState = {
   durable: Feeds;
 };
 
-function start(ctx: Ctx, durable: Feeds): FeedStoreState {
-  usePatience(ctx);
-  return {
-    station: createStation(ctx.params.workers),
-    progress: new Map(),
-    startedAtUs: ctx.nowUs,
-    isOld: false,
-    durable,
-  };
-}
+/** `onMessage` feeds it, because every message also updates what is late. */
+const pool = workerPool([], answer);
 
 function onMessage(ctx: Ctx, state: FeedStoreState, message: Received<SocialMessages>): void {
-  if (message.type === 'read' || message.type === 'append') takeIn(ctx, state.station, message);
+  if (message.type === 'read' || message.type === 'append') pool.take(ctx, state, message);
   else if (message.type === 'progress') state.progress.set(message.from, message.body.upToUs);
   else if (message.role !== 'note') ctx.reply(message, 'failed');
   state.isOld = ctx
@@ -71,12 +54,11 @@ function onMessage(ctx: Ctx, state: FeedStoreState, message: Received<SocialMess
     .some((writer) => secondsBehind(ctx.nowUs, state.progress.get(writer) ?? state.startedAtUs) > 0);
 }
 
-function onWork(ctx: Ctx, { station, isOld, durable }: FeedStoreState, work: Work): void {
-  const message = endService(ctx, station, work);
-  if (message?.type === 'append') {
+function answer(ctx: Ctx, { isOld, durable }: FeedStoreState, message: Request): void {
+  if (message.type === 'append') {
     for (const range of message.body.ranges) append(durable, range, ctx.params.feedLength);
     ctx.reply(message, 'completed');
-  } else if (message) {
+  } else {
     const reader = message.body?.client ?? 0;
     const options = { policies: PATIENT, serving: message, data: message };
     ctx.count('looks');
@@ -88,7 +70,6 @@ function onWork(ctx: Ctx, { station, isOld, durable }: FeedStoreState, work: Wor
       options,
     );
   }
-  serveNext(ctx, station);
 }
 
 function onOutcome(ctx: Ctx, _state: FeedStoreState, end: Ended<SocialMessages>): void {
@@ -97,28 +78,30 @@ function onOutcome(ctx: Ctx, _state: FeedStoreState, end: Ended<SocialMessages>)
   else ctx.reply(read, 'failed');
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: FEED_STORE,
   data: { store: 'together' },
   title: 'Feed store',
   glyph: 'cache',
-  policies: [timeout],
   params,
   metrics: {
-    ...stationMetrics,
     looks: counter('reads', 'feeds looked up'),
   },
   runMetrics: {
     oldLooks: counter('reads', 'reads while a writer was a second or more behind', 'less'),
   },
-  boot: (ctx: Ctx) => start(ctx, new Map()),
-  restart: (ctx, durable) => start(ctx, durable as Feeds),
+  traits: [patience, pool],
+  disk: () => new Map(),
+  state: (ctx: Ctx, durable): FeedStoreState => ({
+    station: createStation(),
+    progress: new Map(),
+    startedAtUs: ctx.nowUs,
+    isOld: false,
+    durable,
+  }),
   expects: { received: { append: 'ranges', progress: 'upToUs' }, answers: { fetch: 'shown' } },
   onMessage,
-  onWork,
   onOutcome,
-  onProbe: probeStation,
-  onParams: onStationParams,
   face: ({ station, isOld }, { workers }) => ({
     headline: { value: { metric: 'looks', stat: 'rate' }, unit: 'reads/s', help: 'feeds read in a second' },
     chip: isOld ? { text: 'out of date', tone: 'warn' } : undefined,
@@ -129,5 +112,4 @@ export const kind = defineNodeKind({
   }),
   tells: { harm: [QUEUED], whileGone: withoutCopy, servesOld: ({ isOld }) => isOld },
   unaffectedBy: { skew: 'compares no clocks' },
-  steps: { events: SERVING },
 });

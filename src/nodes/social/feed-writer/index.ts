@@ -3,8 +3,8 @@
  * rate and in their order. It makes the next batch while the last one is on its way to the copies of the feeds. Each
  * copy must confirm each batch.
  */
-import { defineNodeKind, isAnswered, isGood, real, ref, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { CallEnd, Context, Ended, Face, Timer } from '../../../kernel/index';
+import { defineNode, isAnswered, isGood, real, ref, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { CallEnd, Context, Ended, Face } from '../../../kernel/index';
 import {
   confirm,
   heldUp,
@@ -17,14 +17,14 @@ import {
 } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import { HOT_FEED } from '../../../patterns/feed/hot-feed';
-import { policy as timeout } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
 import { grouped } from '../../serving/phrases';
+import { every } from '../../serving/traits/every';
 import { FEED_WRITER } from '../kinds';
 import { secondsBehind } from '../lateness';
 import { MESSAGE_NAMES } from '../message-names';
 import type { SocialMessages } from '../messages';
-import { PATIENT, usePatience } from '../patience';
+import { PATIENT, patience } from '../patience';
 import { withoutWriter } from '../tells';
 import { feedWriterMetrics, feedWriterRunMetrics } from './metrics';
 
@@ -59,25 +59,17 @@ export type FeedWriterState = {
 
 /** A full batch is the work of a fifth of a second. */
 const BATCHES_PER_SEC = 5;
-const POLL_US = 300 * US_PER_MS;
+const POLL_MS = 300;
 const AGAIN_US = 200 * US_PER_MS;
 
 const isBurst = ({ spread }: Waiting): boolean => spread.author === CELEBRITY;
 
-function start(ctx: Ctx, durable: FeedWriterState['durable']): FeedWriterState {
-  usePatience(ctx);
-  resume(durable.backlog);
-  // Writers that start together do not poll together.
-  ctx.setTimer('poll', ctx.below('phase', POLL_US));
-  return { durable, isPolling: false, next: [], isMade: false, sent: [], open: [], isLate: false };
+function onStart(ctx: Ctx, state: FeedWriterState, isRestart: boolean): void {
+  if (isRestart) resume(state.durable.backlog);
+  else ctx.gauge('behindSec', 0);
 }
 
-function onTimer(ctx: Ctx, state: FeedWriterState, timer: Timer): void {
-  if (timer.name === 'again') {
-    send(ctx, state, timer.data as string);
-    return;
-  }
-  ctx.repeatTimer(timer, POLL_US);
+function poll(ctx: Ctx, state: FeedWriterState): void {
   const { backlog, finished, polledAtUs } = state.durable;
   const upToUs = Math.min(polledAtUs, ...backlog.map(({ spread }) => spread.sinceUs));
   for (const copy of ctx.members(ctx.params.feeds)) ctx.send(copy, 'progress', { upToUs });
@@ -173,29 +165,45 @@ function face({ durable: { backlog }, isLate }: FeedWriterState): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: FEED_WRITER,
   title: 'Feed writer',
   glyph: 'queue',
-  policies: [timeout],
   params,
   metrics: feedWriterMetrics,
   runMetrics: feedWriterRunMetrics,
-  boot: (ctx: Ctx) => {
-    ctx.gauge('behindSec', 0);
-    return start(ctx, { backlog: [], finished: [], polledAtUs: ctx.nowUs });
-  },
-  restart: (ctx, durable) => start(ctx, durable as FeedWriterState['durable']),
+  traits: [
+    patience,
+    // Writers that start together do not poll together.
+    every('poll', POLL_MS, poll, {
+      firstUs: (ctx) => ctx.below('phase', POLL_MS * US_PER_MS),
+      setsFirst: true,
+    }),
+  ],
+  disk: (ctx: Ctx) => ({ backlog: [], finished: [], polledAtUs: ctx.nowUs }),
+  state: (_ctx: Ctx, durable): FeedWriterState => ({
+    durable,
+    isPolling: false,
+    next: [],
+    isMade: false,
+    sent: [],
+    open: [],
+    isLate: false,
+  }),
+  onStart,
   expects: { answers: { poll: 'spreads' } },
-  onMessage: (ctx, _state, message) => {
-    if (message.role !== 'note') ctx.reply(message, 'failed');
-  },
-  onWork: (ctx, state) => {
-    state.isMade = true;
-    goOn(ctx, state);
+  works: {
+    batch: (ctx, state) => {
+      state.isMade = true;
+      goOn(ctx, state);
+    },
   },
   onOutcome,
-  onTimer,
+  timers: {
+    again: (ctx, state, { data }) => {
+      send(ctx, state, data as string);
+    },
+  },
   face,
   inspect: ({ durable: { backlog }, open }) => ({
     waitsFor: [...open],
@@ -205,7 +213,6 @@ export const kind = defineNodeKind({
   }),
   tells: { whileGone: withoutWriter },
   unaffectedBy: { skew: 'compares no clocks' },
-  roots: ['poll'],
   steps: {
     messages: MESSAGE_NAMES,
     events: {

@@ -1,5 +1,6 @@
 /** An object store for photos. It refuses a size of a photo whose original has not arrived yet. */
-import { counter, defineNodeKind, real, US_PER_MS, type Context, type Received } from '../../../kernel/index';
+import { counter, defineNode, real, US_PER_MS } from '../../../kernel/index';
+import type { Context, Received, Work } from '../../../kernel/index';
 import { PHOTO_STORE } from '../kinds';
 import type { SocialMessages } from '../messages';
 import { withSize } from '../sizes';
@@ -36,7 +37,19 @@ function onMessage(ctx: Ctx, { durable }: PhotoStoreState, message: Received<Soc
   } else if (message.role !== 'note') ctx.reply(message, 'failed');
 }
 
-export const kind = defineNodeKind({
+function storeOriginal(ctx: Ctx, { durable }: PhotoStoreState, { data }: Work): void {
+  const message = data as Extract<Received<SocialMessages>, { type: 'upload' }>;
+  const { photo } = message.body;
+  if (!durable.has(photo)) {
+    durable.set(photo, 0);
+    ctx.count('stored');
+  }
+  const [oldest] = durable.keys();
+  if (durable.size > KEPT) durable.delete(oldest);
+  ctx.reply(message, 'completed');
+}
+
+export const kind = defineNode({
   kind: PHOTO_STORE,
   title: 'Photo store',
   glyph: 'database',
@@ -45,21 +58,11 @@ export const kind = defineNodeKind({
     stored: counter('photos', 'originals stored', 'more'),
     tooEarly: counter('jobs', 'resize jobs that failed because the original was not there', 'less'),
   },
-  boot: (): PhotoStoreState => ({ durable: new Map() }),
-  restart: (_ctx: Ctx, durable) => ({ durable: durable as PhotoStoreState['durable'] }),
+  disk: () => new Map(),
+  state: (_ctx: Ctx, durable): PhotoStoreState => ({ durable }),
   expects: { received: { upload: 'photo' } },
   onMessage,
-  onWork: (ctx, { durable }, { data }) => {
-    const message = data as Extract<Received<SocialMessages>, { type: 'upload' }>;
-    const { photo } = message.body;
-    if (!durable.has(photo)) {
-      durable.set(photo, 0);
-      ctx.count('stored');
-    }
-    const [oldest] = durable.keys();
-    if (durable.size > KEPT) durable.delete(oldest);
-    ctx.reply(message, 'completed');
-  },
+  works: { upload: storeOriginal },
   face: () => ({
     headline: {
       value: { metric: 'stored', stat: 'rate' },

@@ -1,13 +1,11 @@
 /** The posts of a photo feed. The store takes them from authors, publishes them, and decides what a reader sees. */
-import { defineNodeKind, type Received, type Work } from '../../../kernel/index';
-import { SERVING } from '../../serving/step-words';
-import { policy as timeout } from '../../serving/policies/timeout/index';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
-import { busyMeter, createStation, probeStation, QUEUED } from '../../serving/station';
+import { defineNode, type Asked, type Received } from '../../../kernel/index';
+import { busyMeter, createStation, QUEUED } from '../../serving/station';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { POST_STORE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { SocialMessages } from '../messages';
-import { usePatience } from '../patience';
+import { patience } from '../patience';
 import { afterAction } from '../tells';
 import { actions } from './actions';
 import { postStoreMetrics, postStoreRunMetrics } from './metrics';
@@ -16,63 +14,57 @@ import { postStoreParams } from './params';
 import { costs, followPlane, WAY_WORDS } from './pictures';
 import { onOutcome, onSize, takePost } from './posting';
 import { answerFetch } from './reading';
-import { createBooks, rulesOf, type Books, type PostContext, type PostStoreState } from './state';
+import { createBooks, rulesOf, type PostContext, type PostStoreState } from './state';
 
-function start(ctx: PostContext, durable: Books): PostStoreState {
-  usePatience(ctx);
-  return {
-    station: createStation(ctx.params.workers),
-    rules: rulesOf(ctx.params),
-    posting: new Map(),
-    durable,
-  };
-}
+/** `onMessage` feeds it, because every message also updates what is late. */
+const pool = workerPool([], answer);
 
-function onMessage(
-  ctx: PostContext,
-  { station, durable }: PostStoreState,
-  message: Received<SocialMessages>,
-): void {
-  if (message.type === 'write' || message.type === 'fetch') takeIn(ctx, station, message);
+function onMessage(ctx: PostContext, state: PostStoreState, message: Received<SocialMessages>): void {
+  const { durable } = state;
+  if (message.type === 'write' || message.type === 'fetch') pool.take(ctx, state, message);
   else if (message.type === 'poll') answerPoll(ctx, durable, message);
   else if (message.role !== 'note') ctx.reply(message, 'failed');
   durable.late = lateIn(durable, ctx.nowUs);
   showDelay(ctx, durable);
 }
 
-function onWork(ctx: PostContext, state: PostStoreState, work: Work): void {
-  const message = endService(ctx, state.station, work);
-  if (message?.type === 'fetch') answerFetch(ctx, state, message);
-  else if (message) {
+function answer(
+  ctx: PostContext,
+  state: PostStoreState,
+  message: Asked<SocialMessages, 'write' | 'fetch'>,
+): void {
+  if (message.type === 'fetch') answerFetch(ctx, state, message);
+  else {
     const size = message.body?.size;
     if (size === undefined) takePost(ctx, state, message);
     else onSize(ctx, state, message, size);
   }
-  serveNext(ctx, state.station);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: POST_STORE,
   data: { store: 'alone' },
   title: 'Post store',
   glyph: 'service',
-  policies: [timeout],
   params: postStoreParams,
   metrics: postStoreMetrics,
   runMetrics: postStoreRunMetrics,
-  boot: (ctx: PostContext) => start(ctx, createBooks()),
-  restart: (ctx, durable) => start(ctx, durable as Books),
+  traits: [patience, pool],
+  disk: createBooks,
+  state: (ctx: PostContext, durable): PostStoreState => ({
+    station: createStation(),
+    rules: rulesOf(ctx.params),
+    posting: new Map(),
+    durable,
+  }),
   sample: (sampling, { durable }) => {
     showDelay(sampling, durable);
   },
   expects: { received: { fetch: 'reader', poll: 'finished' } },
   onMessage,
-  onWork,
   onOutcome,
-  onProbe: probeStation,
   onParams: (ctx, state) => {
     state.rules = rulesOf(ctx.params);
-    onStationParams(ctx, state);
   },
   actions,
   face: ({ station }, { way, workers }) => ({
@@ -102,5 +94,5 @@ export const kind = defineNodeKind({
     afterAction,
   },
   unaffectedBy: { skew: 'compares no clocks' },
-  steps: { messages: MESSAGE_NAMES, events: SERVING },
+  steps: { messages: MESSAGE_NAMES },
 });

@@ -1,11 +1,9 @@
 import { counter, gauge, type MetricSpec } from '../../../kernel/index';
-import { stationMetrics } from '../../serving/station';
 
 const cost = (way: string): MetricSpec =>
   counter('writes', `feed writes and authors asked ${way}, without posts of the celebrity`, 'less');
 
 export const postStoreMetrics = {
-  ...stationMetrics,
   posted: counter('posts', 'posts taken'),
   ready: counter('posts', 'posts published', 'more'),
   authorsAsked: counter('authors', 'authors asked for their newest posts', 'less'),
