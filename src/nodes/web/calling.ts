@@ -1,5 +1,5 @@
 /** The timeout that all nodes of this room give their calls. */
-import { real, type Context, type NumberSpec } from '../../kernel/index';
+import { real, type NumberSpec } from '../../kernel/index';
 
 /** The key of the policies. */
 export const CALL = 'call';
@@ -7,10 +7,4 @@ export const CALL = 'call';
 export function timeoutParam(ms: number): NumberSpec {
   const help = 'How long the node waits for an answer.';
   return real({ title: 'Timeout', help, unit: 'ms', min: 1, max: 600_000, default: ms, logScale: true });
-}
-
-export function useTimeout(
-  ctx: Pick<Context, 'usePolicies'> & { readonly params: { timeoutMs: number } },
-): void {
-  ctx.usePolicies(CALL, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
 }

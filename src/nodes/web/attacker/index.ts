@@ -2,7 +2,7 @@
  * An attacker with an account at the shop, and a site of its own that users visit. It looks at the front page until an
  * action starts an attack: twenty tries with textbook payloads.
  */
-import { defineNodeKind, ref, US_PER_MS } from '../../../kernel/index';
+import { defineNode, ref, US_PER_MS } from '../../../kernel/index';
 import type { Context, NodeAction, Received, Timer } from '../../../kernel/index';
 import type { HttpRequest } from '../../../patterns/edge/index';
 import {
@@ -13,10 +13,11 @@ import {
   ORDERS,
   SCRIPTS,
 } from '../../../patterns/web-defences/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { ACCOUNTS } from '../accounts';
 import { ATTACKS, type Attack } from '../attacks';
-import { CALL, timeoutParam, useTimeout } from '../calling';
+import { CALL, timeoutParam } from '../calling';
 import { formRequest, type WebMessages } from '../messages';
 import { afterAttack, WORDS } from './words';
 
@@ -32,7 +33,7 @@ type AttackerState = { left: Map<Attack, number>; tries: number };
 
 const TRIES = 20;
 const TRY_EVERY_US = 150 * US_PER_MS;
-const LOOK_EVERY_US = 250 * US_PER_MS;
+const LOOK_EVERY_MS = 250;
 const OTHERS = ORDERS.filter(({ customer }) => customer !== ATTACKER);
 
 function requestOf(attack: Exclude<Attack, 'forgery'>, nth: number): HttpRequest {
@@ -59,12 +60,11 @@ function takeTry(state: AttackerState, attack: Attack): number | null {
   return TRIES - left;
 }
 
-function onTimer(ctx: AttackerContext, state: AttackerState, timer: Timer): void {
-  if (timer.name === 'look') {
-    ctx.call(ctx.params.to, 'http', { ...formRequest('GET', '/', null), client: 0 }, { policies: CALL });
-    ctx.repeatTimer(timer, LOOK_EVERY_US);
-    return;
-  }
+function look(ctx: AttackerContext): void {
+  ctx.call(ctx.params.to, 'http', { ...formRequest('GET', '/', null), client: 0 }, { policies: CALL });
+}
+
+function tryAttack(ctx: AttackerContext, state: AttackerState, timer: Timer): void {
   const attack = timer.data as Exclude<Attack, 'forgery'>;
   const request = requestOf(attack, takeTry(state, attack) ?? 0);
   ctx.call(ctx.params.to, 'http', { ...request, client: 0, attack }, { policies: CALL });
@@ -94,21 +94,15 @@ function actionOf(attack: Attack): NodeAction<AttackerState, typeof params, WebM
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'attacker',
   title: 'Attacker',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   params,
-  boot: (ctx): AttackerState => {
-    useTimeout(ctx);
-    ctx.setTimer('look', LOOK_EVERY_US);
-    return { left: new Map(), tries: 0 };
-  },
+  traits: [timeout(CALL), every('look', LOOK_EVERY_MS, look)],
+  state: (): AttackerState => ({ left: new Map(), tries: 0 }),
   onMessage,
-  onTimer,
-  onOutcome: () => undefined,
-  onParams: useTimeout,
+  timers: { try: tryAttack },
   actions: Object.fromEntries(ATTACKS.map((attack) => [attack, actionOf(attack)])),
   face: ({ left, tries }) => ({
     headline: { value: tries, unit: 'tries', help: 'tries of all attacks so far' },
@@ -118,6 +112,5 @@ export const kind = defineNodeKind({
   inspect: ({ left, tries }) => ({ tries, triesLeft: Object.fromEntries(left) }),
   tells: { afterAction: afterAttack, neededOnly: 'for attacks' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['look'],
   steps: { events: { look: '{me} looks at the shop', try: '{me} tries an attack' } },
 });

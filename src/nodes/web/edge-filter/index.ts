@@ -1,12 +1,12 @@
 /** A proxy with a web application firewall. It refuses forms that look like known attacks, and forwards the rest. */
-import { counter, defineNodeKind, onOff, ref, type Context, type Message } from '../../../kernel/index';
+import { counter, defineNode, onOff, ref, type Context, type Message } from '../../../kernel/index';
 import { problemResponse, sentFor } from '../../../patterns/edge/index';
 import { looksLikeAttack } from '../../../patterns/web-defences/index';
 import { httpRequestIn } from '../../serving/http';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { forward, probeForwarder } from '../../serving/routing';
+import { timeout } from '../../serving/traits/timeout';
 import { attackMetrics, countStopped } from '../attacks';
-import { CALL, timeoutParam, useTimeout } from '../calling';
+import { CALL, timeoutParam } from '../calling';
 import { formOf, type WebQuestion } from '../messages';
 
 const params = {
@@ -35,26 +35,22 @@ function onMessage(ctx: Context<typeof params>, _state: object, message: Message
   ctx.reply(message, 'rejected', sentFor(request, problemResponse(403, 'The request looks like an attack.')));
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'edge-filter',
   title: 'Edge filter',
   glyph: 'gateway',
-  policies: [timeoutPolicy],
   params,
   metrics: {
     honestRefused: counter('requests', 'honest requests that matched', 'less'),
   },
   runMetrics: attackMetrics,
-  boot: (ctx) => {
-    useTimeout(ctx);
-    return {};
-  },
+  traits: [timeout(CALL)],
+  state: () => ({}),
   onMessage,
   onProbe: probeForwarder,
   onOutcome: (ctx, _state, { data, status, answer, by }) => {
     ctx.reply(data as Message, by === '' ? status : 'failed', answer);
   },
-  onParams: useTimeout,
   face: (_state, { filters }) => ({
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },

@@ -1,13 +1,13 @@
 /** A small shop with a search, comments, orders, payments and a login. Each of its defences can be switched off. */
-import { counter, defineNodeKind, isGood, US_PER_S } from '../../../kernel/index';
+import { counter, defineNode, isGood, US_PER_S } from '../../../kernel/index';
 import type { CallEnd, Face, Message } from '../../../kernel/index';
 import { isSafe, problemResponse, sentFor, type HttpResponse } from '../../../patterns/edge/index';
 import { createLimiters, useSettings, type LimiterSettings } from '../../../patterns/rate-limiting/index';
 import { POLICIES } from '../../../patterns/web-defences/index';
 import { endOf, httpRequestIn } from '../../serving/http';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { attackMetrics } from '../attacks';
-import { CALL, useTimeout } from '../calling';
+import { CALL } from '../calling';
 import { WEB_APP } from '../kinds';
 import { userOf, type WebQuestion } from '../messages';
 import { refusalOf, responseOf } from './pages';
@@ -24,11 +24,6 @@ function loginLimit({ params }: WebAppContext): LimiterSettings {
     burst: 1,
     floorsRefill: false,
   };
-}
-
-function start(ctx: WebAppContext, durable: WebAppState['durable']): WebAppState {
-  useTimeout(ctx);
-  return { logins: createLimiters(loginLimit(ctx)), durable };
 }
 
 /** Two defences are the browser's work. The shop asks for them in its headers. */
@@ -86,23 +81,22 @@ function face({ durable }: WebAppState, { csp }: WebAppContext['params']): Face 
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: WEB_APP,
   title: 'Web application',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: webAppParams,
   metrics: {
     'honest.validation': counter('requests', 'honest texts refused', 'less'),
     'honest.loginLimit': counter('requests', 'honest logins refused', 'less'),
   },
   runMetrics: attackMetrics,
-  boot: (ctx) => start(ctx, { newComments: [], harm: {} }),
-  restart: (ctx, durable) => start(ctx, durable as WebAppState['durable']),
+  traits: [timeout(CALL)],
+  disk: () => ({ newComments: [], harm: {} }),
+  state: (ctx: WebAppContext, durable): WebAppState => ({ logins: createLimiters(loginLimit(ctx)), durable }),
   onMessage,
   onOutcome,
   onParams: (ctx, { logins }) => {
-    useTimeout(ctx);
     useSettings(logins, loginLimit(ctx));
   },
   face,

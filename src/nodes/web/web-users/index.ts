@@ -2,24 +2,16 @@
  * Honest users of a shop, with their browsers. They also visit another site. A browser runs the scripts and sends the
  * cookies that the headers of the shop allow.
  */
-import { defineNodeKind, gauge, ref, type Context, type Ended, type Timer } from '../../../kernel/index';
+import { defineNode, ref, type Context, type Ended } from '../../../kernel/index';
 import { headerOf, jsonObjectOf, type HttpResponse } from '../../../patterns/edge/index';
 import { fateOf, FORGED_TARGET, FORGERIES } from '../../../patterns/web-defences/index';
-import { ASKING } from '../../serving/step-words';
 import { httpResponseIn } from '../../serving/http';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import {
-  beginAsking,
-  callUsers,
-  endAsking,
-  goOn,
-  think,
-  userParams,
-  type Users,
-} from '../../serving/traits/users';
+import { beginAsking, endAsking, goOn, noUsers, userParams, users } from '../../serving/traits/users';
+import type { Users } from '../../serving/traits/users';
+import { timeout } from '../../serving/traits/timeout';
 import { ACCOUNTS } from '../accounts';
 import { attackMetrics, countStopped, noteHarm, type Harm } from '../attacks';
-import { CALL, timeoutParam, useTimeout } from '../calling';
+import { CALL, timeoutParam } from '../calling';
 import { WEB_USERS } from '../kinds';
 import { formRequest, type ShownComment, type WebMessages } from '../messages';
 import { honestRequest } from './habits';
@@ -53,23 +45,7 @@ export type WebUsersState = Users & {
 /** With every so many requests a user also opens the other site. */
 const VISIT_EVERY = 3;
 
-function start(ctx: UsersContext, durable: WebUsersState['durable']): WebUsersState {
-  const state = { users: 0, heldBack: [], waiting: 0, sent: 0, sameSite: 'Lax', durable };
-  onParams(ctx, state);
-  return state;
-}
-
-function onParams(ctx: UsersContext, state: WebUsersState): void {
-  useTimeout(ctx);
-  callUsers(ctx, state);
-}
-
-function onTimer(ctx: UsersContext, state: WebUsersState, timer: Timer): void {
-  const user = Number(timer.data);
-  if (ctx.trafficFactor === 0) {
-    think(ctx, state, user);
-    return;
-  }
+function ask(ctx: UsersContext, state: WebUsersState, user: number): void {
   const { to, visits } = ctx.params;
   const question = { ...honestRequest(state.sent++), client: user + 1 };
   ctx.call(to, 'http', question, { policies: CALL, request: beginAsking(ctx, state), data: user });
@@ -126,23 +102,21 @@ function openOtherSite(ctx: UsersContext, state: WebUsersState, { body }: HttpRe
   );
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: WEB_USERS,
   title: 'Users with browsers',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   params,
-  metrics: {
-    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
-  },
   runMetrics: attackMetrics,
-  boot: (ctx) => start(ctx, { harm: {}, scriptPostedAtUs: 0, refused: 0, reason: '' }),
-  restart: (ctx, durable) => start(ctx, durable as WebUsersState['durable']),
-  onMessage: () => undefined,
-  onTimer,
+  traits: [timeout(CALL), users(ask)],
+  disk: () => ({ harm: {}, scriptPostedAtUs: 0, refused: 0, reason: '' }),
+  state: (_ctx: UsersContext, durable): WebUsersState => ({
+    ...noUsers(),
+    sent: 0,
+    sameSite: 'Lax',
+    durable,
+  }),
   onOutcome,
-  onParams,
   face: ({ waiting, durable }) => ({
     headline: {
       value: { metric: 'requests.arrived', stat: 'rate' },
@@ -159,6 +133,4 @@ export const kind = defineNodeKind({
     lastRefusal: durable.reason,
   }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['think'],
-  steps: { events: ASKING },
 });
