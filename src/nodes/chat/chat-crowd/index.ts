@@ -2,40 +2,31 @@
  * Many clients that only hold a connection. Each draws its own wait before it connects again. Those whose waits end
  * in the same 100 ms travel as one message.
  */
-import {
-  counter,
-  defineNodeKind,
-  gauge,
-  isAnswered,
-  isClosed,
-  US_PER_MS,
-  US_PER_S,
-} from '../../../kernel/index';
+import { counter, defineNode, gauge, isAnswered, isClosed, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Context, Ended, Face, Received, Timer } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { CHAT_CROWD } from '../kinds';
 import type { ChatMessages } from '../messages';
-import { declareTimeouts } from '../timeouts';
+import { TIMEOUTS_MS } from '../timeouts';
 import { crowdParams, offlineOf, type CrowdState, type Due } from './state';
 
 type CrowdContext = Context<typeof crowdParams, ChatMessages>;
 type Sent = { place: number; round: number; clients: number; isFirst: boolean };
 
 const TICK_US = 100 * US_PER_MS;
-const CHECK_US = 500 * US_PER_MS;
+const CHECK_MS = 500;
 /** After so many questions in a row without an answer, the connections to a gateway are dead. */
 const MOST_UNANSWERED = 5;
 const RETRY_US = US_PER_S;
 
-function boot(ctx: CrowdContext): CrowdState {
-  declareTimeouts(ctx, 'gateway');
-  ctx.setTimer('check', Math.ceil(CHECK_US * ctx.uniform('check')));
+function stateAtStart(ctx: CrowdContext): CrowdState {
   const { gateways, clients } = ctx.params;
   const shares = ctx
     .places(gateways)
     .map((gateway) => ({ gateway, round: ctx.nowUs, taken: 0, open: 0, unanswered: 0 }));
-  const state: CrowdState = {
+  return {
     clients,
     shares,
     target: 0,
@@ -44,7 +35,12 @@ function boot(ctx: CrowdContext): CrowdState {
     isRefused: false,
     due: new Map(),
   };
-  // Only the run begins with open connections.
+}
+
+/** Only the run begins with open connections. */
+function connectAll(ctx: CrowdContext, state: CrowdState): void {
+  const { gateways, clients } = ctx.params;
+  const { shares } = state;
   const present =
     ctx.nowUs > 0 ? [] : shares.filter(({ gateway }) => ctx.members(gateways).includes(gateway));
   present.forEach((share, i) => {
@@ -53,7 +49,6 @@ function boot(ctx: CrowdContext): CrowdState {
   });
   if (present.length === 0 && shares.length > 0) schedule(ctx, state, clients, 'first');
   ctx.gauge('offline', offlineOf(state));
-  return state;
 }
 
 /** Gives each client its time to connect. @param noticeUs each notices the loss at a random time up to this */
@@ -93,15 +88,14 @@ function lose(ctx: CrowdContext, state: CrowdState, place: number, isSilent: boo
   schedule(ctx, state, taken, 'first', isSilent ? ctx.params.heartbeatSec * US_PER_S : 0);
 }
 
-function onTimer(ctx: CrowdContext, state: CrowdState, timer: Timer): void {
-  if (timer.name === 'due') {
-    const due = state.due.get(Number(timer.data));
-    state.due.delete(Number(timer.data));
-    connect(ctx, state, due?.first ?? 0, true);
-    connect(ctx, state, due?.again ?? 0, false);
-    return;
-  }
-  ctx.repeatTimer(timer, CHECK_US);
+function connectDue(ctx: CrowdContext, state: CrowdState, timer: Timer): void {
+  const due = state.due.get(Number(timer.data));
+  state.due.delete(Number(timer.data));
+  connect(ctx, state, due?.first ?? 0, true);
+  connect(ctx, state, due?.again ?? 0, false);
+}
+
+function check(ctx: CrowdContext, state: CrowdState): void {
   state.shares.forEach((share, place) => {
     if (share.taken === 0) return;
     if (share.unanswered++ >= MOST_UNANSWERED) lose(ctx, state, place, true);
@@ -174,11 +168,10 @@ function face(state: CrowdState): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CHAT_CROWD,
   title: 'Crowd',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   params: crowdParams,
   metrics: {
     offline: gauge('clients', 'clients without a connection', 'less', 'knowledge'),
@@ -188,11 +181,20 @@ export const kind = defineNodeKind({
     firstAttempts: counter('attempts', 'first attempts to connect again that got an answer'),
     firstAttemptsRefused: counter('attempts', 'first attempts to connect again that were refused', 'less'),
   },
-  boot,
+  traits: [
+    timeout('gateway', TIMEOUTS_MS.gateway),
+    every('check', CHECK_MS, check, {
+      firstUs: (ctx) => Math.ceil(CHECK_MS * US_PER_MS * ctx.uniform('check')),
+      setsFirst: true,
+      isRoot: false,
+    }),
+  ],
+  state: stateAtStart,
+  onStart: connectAll,
   expects: { received: { opened: 'open', unknown: 'round' }, answers: { connectMany: 'taken' } },
   onMessage,
   onOutcome,
-  onTimer,
+  timers: { due: connectDue },
   onKill: (ctx, { shares }) => {
     for (const { gateway, taken } of shares) if (taken > 0) ctx.send(gateway, 'closed');
   },

@@ -1,28 +1,26 @@
 /** The devices of people who write and read in rooms. Each has a connection of its own. */
-import { counter, defineNodeKind, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import { counter, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Received, Timer } from '../../../kernel/index';
 import { createTimeline } from '../../../patterns/chat/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { CHAT_DEVICES } from '../kinds';
 import type { ChatMessages } from '../messages';
-import { declareTimeouts } from '../timeouts';
+import { TIMEOUTS_MS } from '../timeouts';
 import { cursors } from './cursors';
 import { catchUp, connect, hangUp, onOutcome, onPush, send } from './session';
 import { devicesParams, PEOPLE, type Device, type DevicesContext, type DevicesState } from './state';
 
 const HEARTBEAT_US = US_PER_S;
 
-function boot(ctx: DevicesContext): DevicesState {
+function createDevices(ctx: DevicesContext): Device[] {
   const rooms = Array.from({ length: ctx.params.rooms }, (_, i) => i + 1);
-  return start(
-    ctx,
-    rooms.flatMap((room) => PEOPLE.map((name) => ({ name, room, serial: 0, timeline: createTimeline() }))),
+  return rooms.flatMap((room) =>
+    PEOPLE.map((name) => ({ name, room, serial: 0, timeline: createTimeline() })),
   );
 }
 
-function start(ctx: DevicesContext, durable: Device[]): DevicesState {
-  declareTimeouts(ctx, 'gateway', 'handshake');
+function stateAtStart(_ctx: DevicesContext, durable: Device[]): DevicesState {
   const sessions = durable.map((_, turn) => ({
     gateway: '',
     turn,
@@ -33,13 +31,15 @@ function start(ctx: DevicesContext, durable: Device[]): DevicesState {
     asking: 0,
     outbox: [],
   }));
-  const state: DevicesState = { durable, sessions, written: 0, nextMessage: NO_EVENT, rate: 0, lateness: 0 };
-  durable.forEach((_, device) => {
+  return { durable, sessions, written: 0, nextMessage: NO_EVENT, rate: 0, lateness: 0 };
+}
+
+function onStart(ctx: DevicesContext, state: DevicesState): void {
+  for (const device of state.durable.keys()) {
     connect(ctx, state, device);
     ctx.setTimer('heartbeat', Math.round(HEARTBEAT_US * ctx.uniform('heartbeat')), device);
-  });
+  }
   onParams(ctx, state);
-  return state;
 }
 
 /** Each message is late by a random part of its own slot, so a short run has the rate that is set. */
@@ -58,7 +58,8 @@ function onParams(ctx: DevicesContext, state: DevicesState): void {
 }
 
 /** The rooms take turns, and one of their people writes. */
-function write(ctx: DevicesContext, state: DevicesState): void {
+function write(ctx: DevicesContext, state: DevicesState, timer: Timer): void {
+  state.nextMessage = ctx.repeatTimer(timer, gapUs(ctx, state));
   const person = ctx.below('person', PEOPLE.length);
   const device = ((state.written++ * PEOPLE.length) % state.durable.length) + person;
   const { namesMessages, clockSpreadMs } = ctx.params;
@@ -78,17 +79,11 @@ function offlineOf({ sessions }: DevicesState): number {
   return sessions.filter(({ isOnline }) => !isOnline).length;
 }
 
-function onTimer(ctx: DevicesContext, state: DevicesState, timer: Timer): void {
+function heartbeat(ctx: DevicesContext, state: DevicesState, timer: Timer): void {
   const device = Number(timer.data);
-  if (timer.name === 'connect') connect(ctx, state, device);
-  else if (timer.name === 'message') {
-    state.nextMessage = ctx.repeatTimer(timer, gapUs(ctx, state));
-    write(ctx, state);
-  } else {
-    ctx.repeatTimer(timer, HEARTBEAT_US);
-    catchUp(ctx, state, device);
-    send(ctx, state, device);
-  }
+  ctx.repeatTimer(timer, HEARTBEAT_US);
+  catchUp(ctx, state, device);
+  send(ctx, state, device);
 }
 
 function onMessage(ctx: DevicesContext, state: DevicesState, message: Received<ChatMessages>): void {
@@ -102,22 +97,29 @@ function onMessage(ctx: DevicesContext, state: DevicesState, message: Received<C
     for (const device of state.sessions.keys()) if (isConnected(device)) hangUp(ctx, state, device);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CHAT_DEVICES,
   title: 'Chat devices',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   isSource: true,
   params: devicesParams,
   metrics: {
     pushed: counter('messages', 'messages that devices got by a push'),
     fetched: counter('messages', 'missed messages that devices fetched'),
   },
-  boot,
-  restart: (ctx, durable) => start(ctx, durable as Device[]),
+  traits: [timeout('gateway', TIMEOUTS_MS.gateway), timeout('handshake', TIMEOUTS_MS.handshake)],
+  disk: createDevices,
+  state: stateAtStart,
+  onStart,
   expects: { received: { push: 'line' }, answers: { catchUp: 'lines' } },
   onMessage,
-  onTimer,
+  timers: {
+    message: write,
+    heartbeat,
+    connect: (ctx, state, { data }) => {
+      connect(ctx, state, Number(data));
+    },
+  },
   onOutcome,
   onParams,
   onKill: (ctx, { sessions }) => {

@@ -1,13 +1,14 @@
 /** A gateway holds connections. It sends each message to the server of its room, and pushes numbered ones to devices. */
-import { counter, defineNodeKind, gauge, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Ended, Face, Received, Timer, Told } from '../../../kernel/index';
+import { counter, defineNode, gauge, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Ended, Face, Received, Told, Work } from '../../../kernel/index';
 import { createRing, hashOf, walkRing } from '../../../patterns/consistent-hashing/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { grouped } from '../../serving/phrases';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { CHAT_GATEWAY } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { ChatMessages } from '../messages';
-import { declareTimeouts } from '../timeouts';
+import { TIMEOUTS_MS } from '../timeouts';
 import {
   adoptCrowd,
   answerCrowd,
@@ -25,28 +26,11 @@ import { sendGathered } from './presence';
 import { gatewayParams, type GatewayContext, type GatewayState, type Handshakes } from './state';
 import { tells } from './tells';
 
-const PROBE_EVERY_US = 500 * US_PER_MS;
+const PROBE_EVERY_MS = 500;
 /** Gathered notices go out at every second probe. */
 const GATHER_TICKS = 2;
 /** The work on a message before it is sent on. */
 const CHECK_US = US_PER_MS;
-
-function boot(ctx: GatewayContext): GatewayState {
-  declareTimeouts(ctx, 'server');
-  ctx.setTimer('probe', PROBE_EVERY_US);
-  return {
-    devices: new Map(),
-    crowds: new Map(),
-    handshakes: [],
-    waiting: 0,
-    ticks: 0,
-    refusedAtUs: 0,
-    isRefusing: false,
-    silent: [],
-    routes: new Map(),
-    numbers: new Map(),
-  };
-}
 
 /** Finds the server of each room: the first one on the ring that answers its probes. */
 function route(ctx: GatewayContext, state: GatewayState, rooms = [...state.routes.keys()]): void {
@@ -76,7 +60,8 @@ function onMessage(ctx: GatewayContext, state: GatewayState, message: Received<C
   else if (message.role !== 'note') ctx.reply(message, 'failed');
 }
 
-function post(ctx: GatewayContext, state: GatewayState, asked: Asked<ChatMessages, 'post'>): void {
+function post(ctx: GatewayContext, state: GatewayState, work: Work): void {
+  const asked = work.data as Asked<ChatMessages, 'post'>;
   const { room, draft } = asked.body;
   if (!state.routes.has(room)) route(ctx, state, [room]);
   const given = ctx.params.numbersItself ? { number: (state.numbers.get(room) ?? 0) + 1, by: ctx.id } : null;
@@ -117,8 +102,7 @@ function noteProbe(ctx: GatewayContext, state: GatewayState, server: string, has
   route(ctx, state);
 }
 
-function onTimer(ctx: GatewayContext, state: GatewayState, timer: Timer): void {
-  ctx.repeatTimer(timer, PROBE_EVERY_US);
+function tick(ctx: GatewayContext, state: GatewayState): void {
   sweep(ctx, state);
   if (++state.ticks % GATHER_TICKS === 0) sendGathered(ctx, state);
   for (const server of ctx.members(ctx.params.servers))
@@ -147,11 +131,10 @@ function face(state: GatewayState, { backlog, handshakesPerSec }: GatewayContext
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CHAT_GATEWAY,
   title: 'Chat gateway',
   glyph: 'gateway',
-  policies: [timeoutPolicy],
   params: gatewayParams,
   metrics: {
     arrivals: counter('attempts', 'attempts to connect'),
@@ -168,7 +151,22 @@ export const kind = defineNodeKind({
     rowsRead: counter('rows', 'rows read for logins that went well', 'less'),
     presenceNotices: counter('notices', 'notices of who came online', 'less'),
   },
-  boot,
+  traits: [
+    timeout('server', TIMEOUTS_MS.server),
+    every('probe', PROBE_EVERY_MS, tick, { setsFirst: true, isRoot: false }),
+  ],
+  state: (): GatewayState => ({
+    devices: new Map(),
+    crowds: new Map(),
+    handshakes: [],
+    waiting: 0,
+    ticks: 0,
+    refusedAtUs: 0,
+    isRefusing: false,
+    silent: [],
+    routes: new Map(),
+    numbers: new Map(),
+  }),
   comesBackAfterUs: ({ startMs }) => startMs * US_PER_MS,
   expects: {
     received: {
@@ -184,11 +182,7 @@ export const kind = defineNodeKind({
   },
   onMessage,
   onOutcome,
-  onTimer,
-  onWork: (ctx, state, { name, data }) => {
-    if (name === 'check') post(ctx, state, data as Asked<ChatMessages, 'post'>);
-    else onHandshakes(ctx, state);
-  },
+  works: { check: post, handshake: onHandshakes },
   onParams: route,
   onMembers: route,
   onKill: closeAll,

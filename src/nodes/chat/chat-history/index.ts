@@ -1,5 +1,5 @@
 /** The store of all rooms. It also decides which server may write to a room. */
-import { counter, defineNodeKind, onOff, real, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, onOff, real, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Context, Received, Work } from '../../../kernel/index';
 import { append, createRoomLog, restAfter, takeRoom, type RoomLog } from '../../../patterns/chat/index';
 import { CHAT_HISTORY } from '../kinds';
@@ -41,7 +41,7 @@ function onMessage(ctx: HistoryContext, state: HistoryState, message: Received<C
   } else if (message.role !== 'note') ctx.reply(message, 'failed');
 }
 
-function onWork(ctx: HistoryContext, state: HistoryState, { data }: Work): void {
+function write(ctx: HistoryContext, state: HistoryState, { data }: Work): void {
   const message = data as Asked<ChatMessages, 'store'>;
   const { room, epoch, line } = message.body;
   const isStored = append(logOf(state, room), epoch, line, ctx.params.fences);
@@ -50,7 +50,7 @@ function onWork(ctx: HistoryContext, state: HistoryState, { data }: Work): void 
   ctx.reply(message, isStored ? 'completed' : 'rejected');
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CHAT_HISTORY,
   title: 'Chat history',
   glyph: 'database',
@@ -59,11 +59,11 @@ export const kind = defineNodeKind({
     stored: counter('messages', 'messages stored'),
     fenced: counter('writes', 'writes of an old room server refused'),
   },
-  boot: (): HistoryState => ({ durable: new Map() }),
-  restart: (_ctx, durable) => ({ durable: durable as HistoryState['durable'] }),
+  disk: () => new Map(),
+  state: (_ctx: HistoryContext, durable): HistoryState => ({ durable }),
   expects: { received: { store: 'line', takeRoom: 'room', rest: 'cursor' } },
   onMessage,
-  onWork,
+  works: { write },
   face: ({ durable }, { fences }) => ({
     headline: {
       value: [...durable.values()].reduce((sum, { lines }) => sum + lines.size, 0),

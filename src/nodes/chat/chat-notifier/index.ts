@@ -2,9 +2,10 @@
  * A consumer that notifies the members of a room who are not online. It calls no service: events of the conversation
  * tell it of messages, and events of the users service tell it who is online. It knows only version 1 of the former.
  */
-import { counter, defineNodeKind, int, onOff, ref, US_PER_MS } from '../../../kernel/index';
-import type { Context, Received, Timer } from '../../../kernel/index';
+import { counter, defineNode, int, onOff, ref, US_PER_MS } from '../../../kernel/index';
+import type { Context, Received } from '../../../kernel/index';
 import { canRead } from '../../../patterns/chat/index';
+import { every } from '../../serving/traits/every';
 import { CHAT_NOTIFIER } from '../kinds';
 import type { ChatMessages } from '../messages';
 
@@ -41,8 +42,7 @@ const ASK_EVERY_MS = 500;
 /** Without a new event, a device counts as offline after this time. */
 const ONLINE_FOR_US = 4000 * US_PER_MS;
 
-function onTimer(ctx: NotifierContext, { online }: NotifierState, timer: Timer): void {
-  ctx.repeatTimer(timer, ASK_EVERY_MS * US_PER_MS);
+function ask(ctx: NotifierContext, { online }: NotifierState): void {
   for (const [device, { atUs }] of online) if (ctx.nowUs - atUs > ONLINE_FOR_US) online.delete(device);
   for (const queue of ctx.members(ctx.params.events))
     ctx.send(queue, 'demand', { free: PREFETCH, forMs: 3 * ASK_EVERY_MS });
@@ -71,7 +71,7 @@ function notify(ctx: NotifierContext, state: NotifierState, event: Event): boole
   return true;
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CHAT_NOTIFIER,
   title: 'Notifier',
   glyph: 'service',
@@ -82,13 +82,10 @@ export const kind = defineNodeKind({
     unreadable: counter('deliveries', 'events that could not be read', 'less'),
     notifications: counter('notifications', 'notifications sent'),
   },
-  boot: (ctx: NotifierContext): NotifierState => {
-    ctx.setTimer('ask', 0);
-    return { online: new Map(), hasReadLast: true, isBlind: false };
-  },
+  traits: [every('ask', ASK_EVERY_MS, ask, { firstUs: () => 0, setsFirst: true, isRoot: false })],
+  state: (): NotifierState => ({ online: new Map(), hasReadLast: true, isBlind: false }),
   expects: { received: { delivery: 'message' } },
   onMessage,
-  onTimer,
   face: ({ hasReadLast }) => ({
     headline: {
       value: { metric: 'notifications', stat: 'rate' },

@@ -1,14 +1,14 @@
 /** A room server numbers the messages of its rooms. It stores each one, and only then tells the gateways. */
-import { choice, counter, defineNodeKind, isAnswered, isGood, ref } from '../../../kernel/index';
+import { choice, counter, defineNode, isAnswered, isGood, ref } from '../../../kernel/index';
 import type { Absence, Asked, Context, Ended, Received } from '../../../kernel/index';
 import { advance, eventOf, isRepeat, type Line, type Tenure } from '../../../patterns/chat/index';
 import { listed } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { ROOM_SERVER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { ChatMessages } from '../messages';
 import { roomsAt } from '../routes';
-import { declareTimeouts } from '../timeouts';
+import { TIMEOUTS_MS } from '../timeouts';
 
 const params = {
   history: ref({ title: 'History', help: 'The store of the rooms.' }),
@@ -113,21 +113,18 @@ function whileGone({ gone, nodes }: Absence): string | null {
   return owners.length > 0 ? `now ${listed(owners)}` : null;
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: ROOM_SERVER,
   title: 'Room server',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params,
   metrics: {
     numbered: counter('messages', 'messages numbered and stored'),
     eventsFailed: counter('events', 'events that the queue did not confirm', 'less'),
     repeats: counter('messages', 'repeats known by their name'),
   },
-  boot: (ctx: ServerContext): RoomServerState => {
-    declareTimeouts(ctx, 'store');
-    return { id: ctx.id, rooms: new Map() };
-  },
+  traits: [timeout('store', TIMEOUTS_MS.store)],
+  state: (ctx: ServerContext): RoomServerState => ({ id: ctx.id, rooms: new Map() }),
   expects: { received: { number: 'draft' }, answers: { takeRoom: 'serials' } },
   onMessage,
   onOutcome,

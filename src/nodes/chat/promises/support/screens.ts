@@ -1,5 +1,5 @@
 /** Promises about what devices show. Each message is judged once, when a device takes it. */
-import { changedNodes, defineInvariant, diskOf } from '../../../../kernel/index';
+import { changedNodes, definePromise, diskOf } from '../../../../kernel/index';
 import type { AnyInvariant, Blamed } from '../../../../kernel/index';
 import type { ShownLine } from '../../../../patterns/chat/index';
 import type { Device } from '../../chat-devices/state';
@@ -32,10 +32,10 @@ export function screenPromise(
   words: { id: string; title: string; explain: string },
   judge: Judge,
 ): AnyInvariant {
-  return defineInvariant<Memo>({
+  return definePromise<Memo>({
     ...words,
     on: ['state'],
-    init: () => ({ judged: new Map(), broken: '', blamed: [] }),
+    init: () => ({ judged: new Map(), blamed: [] }),
     check: (memo, world, only) => {
       for (const node of changedNodes(world, only)) {
         const devices = diskOf(node, CHAT_DEVICES);
@@ -44,11 +44,10 @@ export function screenPromise(
         memo.judged.set(node.id, judged);
         judgeAll(memo, judged, devices, judge);
       }
-      return memo.broken === '';
     },
-    says: ({ broken, judged }) => {
+    holds: ({ judged }) => {
       const count = [...judged.values()].flat().reduce((sum, one) => sum + one, 0);
-      return broken === '' ? `It holds for all messages that devices have shown: ${count}.` : broken;
+      return `It holds for all messages that devices have shown: ${count}.`;
     },
     blames: ({ blamed }) => blamed,
   });
