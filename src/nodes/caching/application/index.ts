@@ -2,42 +2,13 @@
  * An application that reads and writes through a cache and a database, by one of the caching strategies. Each step of
  * the strategy is a call.
  */
-import { counter, defineNodeKind, gauge, histogram, type Face, type Timer } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, type Face } from '../../../kernel/index';
 import { STRATEGIES } from '../../../patterns/caching-strategies/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { APPLICATION } from '../kinds';
 import { applicationParams, LOADING } from './params';
 import type { ApplicationContext, ApplicationState } from './state';
-import { askAgain, begin, onOutcome, warmUp, type Callee } from './tasks';
-
-function boot(ctx: ApplicationContext): ApplicationState {
-  usePolicies(ctx);
-  const state: ApplicationState = {
-    tasks: new Map(),
-    started: 0,
-    flights: new Map(),
-    sharing: 0,
-    renewing: new Set(),
-    loads: new Map(),
-    warming: { next: 0, left: 0 },
-  };
-  warmUp(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: ApplicationContext): void {
-  const { cacheTimeoutMs, databaseTimeoutMs } = ctx.params;
-  const use = (callee: Callee, timeoutMs: number): void => {
-    ctx.usePolicies(callee, [{ id: 'timeout', params: { timeoutMs } }]);
-  };
-  use('cache', cacheTimeoutMs);
-  use('database', databaseTimeoutMs);
-  use('through', cacheTimeoutMs + databaseTimeoutMs);
-}
-
-function onTimer(ctx: ApplicationContext, state: ApplicationState, timer: Timer): void {
-  askAgain(ctx, state, Number(timer.data));
-}
+import { askAgain, begin, onOutcome, warmUp } from './tasks';
 
 type Meter = Face['meters'][number];
 
@@ -76,11 +47,10 @@ function face(state: ApplicationState, params: ApplicationContext['params']): Fa
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: APPLICATION,
   title: 'Application',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: applicationParams,
   metrics: {
     readTimeMs: histogram('ms', 'time from the request of a read to its answer, good or bad', 'less'),
@@ -88,14 +58,34 @@ export const kind = defineNodeKind({
     needlessLoads: counter('loads', 'loads of a key that this or another server was already loading', 'less'),
     inProgress: gauge('requests', 'requests in progress', 'less', 'memory'),
   },
-  boot,
+  traits: [
+    timeout('cache', 'cacheTimeoutMs'),
+    timeout('database', 'databaseTimeoutMs'),
+    timeout(
+      'through',
+      (params: ApplicationContext['params']) => params.cacheTimeoutMs + params.databaseTimeoutMs,
+    ),
+  ],
+  state: (): ApplicationState => ({
+    tasks: new Map(),
+    started: 0,
+    flights: new Map(),
+    sharing: 0,
+    renewing: new Set(),
+    loads: new Map(),
+    warming: { next: 0, left: 0 },
+  }),
+  onStart: warmUp,
   onMessage: begin,
   onProbe: (ctx, state, probe) => {
     ctx.answerProbe(probe, { load: state.tasks.size });
   },
-  onTimer,
+  timers: {
+    askAgain: (ctx, state, { data }) => {
+      askAgain(ctx, state, Number(data));
+    },
+  },
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: (state: ApplicationState) => ({
     inProgress: state.tasks.size,

@@ -1,5 +1,5 @@
 /** A level whose topic is a broker: it publishes the keys that it writes, and subscribes to those of others. */
-import { isGood, US_PER_MS, type CallEnd, type Context, type Message } from '../../../kernel/index';
+import { isGood, US_PER_MS, type Context, type Message, type Trait } from '../../../kernel/index';
 import type { CacheKey } from '../../../patterns/cache/index';
 import type { FeedMessages } from '../../serving/messages';
 import { keepSubscribed, SUBSCRIBER_EVERY_MS, TOPIC } from '../../serving/subscribing';
@@ -9,7 +9,7 @@ import { NEXT, type CacheLevelState, type LevelContext } from './state';
 type BrokerMessages = FeedMessages & { write: { question: { readonly key: CacheKey }; answer: null } };
 
 /** The name of the timer, and the data of the calls. */
-export const BROKER = 'broker';
+const BROKER = 'broker';
 
 export function hasBroker(ctx: LevelContext): boolean {
   return ctx.kindOf(ctx.params.tells) === TOPIC;
@@ -24,15 +24,23 @@ export function publish(ctx: LevelContext, key: CacheKey): void {
   toBroker(ctx).call(ctx.params.tells, 'write', { key }, { policies: NEXT, data: BROKER });
 }
 
-/** Called at the start, and by its own timer. */
-export function stayInTouch(ctx: LevelContext, { isSubscribed }: CacheLevelState): void {
+function stayInTouch(ctx: LevelContext, { isSubscribed }: CacheLevelState): void {
   ctx.setTimer(BROKER, SUBSCRIBER_EVERY_MS * US_PER_MS);
   keepSubscribed(toBroker(ctx), ctx.params.tells, isSubscribed, { policies: NEXT, data: BROKER });
 }
 
-export function onBrokerOutcome(state: CacheLevelState, { type, status }: CallEnd): void {
-  if (type !== 'write') state.isSubscribed = isGood(status);
-}
+export const brokerSubscription: Trait<LevelContext, CacheLevelState> = {
+  events: { [BROKER]: '{me} checks its subscription at the broker' },
+  onStart: (ctx, state) => {
+    if (hasBroker(ctx)) stayInTouch(ctx, state);
+  },
+  timers: { [BROKER]: stayInTouch },
+  outcomes: {
+    [BROKER]: (_ctx, state, { type, status }) => {
+      if (type !== 'write') state.isSubscribed = isGood(status);
+    },
+  },
+};
 
 /** A broker wants an answer to its news. The kind `topic` does not. */
 export function isFromBroker({ role }: Message): boolean {

@@ -2,17 +2,17 @@
  * One of several caches between clients and a database. It answers reads from its copies, and asks the next level for
  * keys that it does not have. It forwards writes. A crash deletes all copies.
  */
-import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
-import type { Face, Received, Tone, Work } from '../../../kernel/index';
+import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
+import type { Face, Received, Tone } from '../../../kernel/index';
 import { createLevel, forgetAll, resizeLevel } from '../../../patterns/cache-levels/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { probeForwarder } from '../../serving/routing';
 import { isClosing } from '../../serving/subscribing';
+import { timeout } from '../../serving/traits/timeout';
 import { CACHE_LEVEL } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { LevelMessages, LevelRequest } from '../messages';
-import { BROKER, hasBroker, onBrokerOutcome, stayInTouch } from './broker';
+import { brokerSubscription } from './broker';
 import { hear } from './news';
 import { cacheLevelParams } from './params';
 import { endRequest, serve, takeCopy } from './requests';
@@ -20,17 +20,10 @@ import { chanceOf, NEXT, showFill, ttlUsOf, type CacheLevelState, type LevelCont
 
 export type { CacheLevelState } from './state';
 
-function boot(ctx: LevelContext): CacheLevelState {
+function stateAtStart(ctx: LevelContext): CacheLevelState {
   const { capacity, policy, ttlMode } = ctx.params;
-  usePolicies(ctx);
   const level = createLevel({ policy, capacity, ttlMode, ttlUs: ttlUsOf(ctx) });
-  const state = { level, turn: 0, isSubscribed: false };
-  if (hasBroker(ctx)) stayInTouch(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: LevelContext): void {
-  ctx.usePolicies(NEXT, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
+  return { level, turn: 0, isSubscribed: false };
 }
 
 function onMessage(ctx: LevelContext, state: CacheLevelState, message: Received<LevelMessages>): void {
@@ -42,13 +35,8 @@ function onMessage(ctx: LevelContext, state: CacheLevelState, message: Received<
   } else serve(ctx, state, message);
 }
 
-function onWork(ctx: LevelContext, state: CacheLevelState, work: Work): void {
-  serve(ctx, state, work.data as LevelRequest);
-}
-
 function onParams(ctx: LevelContext, state: CacheLevelState): void {
   const { capacity, ttlMode, on } = ctx.params;
-  usePolicies(ctx);
   const { level } = state;
   level.directory.ttlUs = ttlUsOf(ctx);
   level.directory.ttlMode = ttlMode;
@@ -89,11 +77,10 @@ function face({ level }: CacheLevelState, params: LevelContext['params']): Face 
 /** Copies shown by the inspector. */
 const SHOWN = 20;
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CACHE_LEVEL,
   title: 'Cache level',
   glyph: 'cache',
-  policies: [timeoutPolicy],
   params: cacheLevelParams,
   metrics: {
     lookups: counter('reads', 'reads that arrived at this level'),
@@ -103,15 +90,16 @@ export const kind = defineNodeKind({
     invalidated: counter('entries', 'copies deleted because another node wrote the key'),
     entries: gauge('entries', 'copies stored', 'neither', 'memory'),
   },
-  boot,
+  traits: [timeout(NEXT), brokerSubscription],
+  state: stateAtStart,
   onMessage,
   onProbe: probeForwarder,
-  onWork,
-  onTimer: stayInTouch,
-  onOutcome: (ctx, state, end) => {
-    if (end.data === BROKER) onBrokerOutcome(state, end);
-    else endRequest(ctx, state, end);
+  works: {
+    lookup: (ctx, state, { data }) => {
+      serve(ctx, state, data as LevelRequest);
+    },
   },
+  onOutcome: endRequest,
   onParams,
   actions: {
     empty: {
@@ -142,6 +130,6 @@ export const kind = defineNodeKind({
   unaffectedBy: { skew: 'compares no clocks' },
   steps: {
     messages: MESSAGE_NAMES,
-    events: { lookup: '{me} has looked a key up', broker: '{me} checks its subscription at the broker' },
+    events: { lookup: '{me} has looked a key up' },
   },
 });

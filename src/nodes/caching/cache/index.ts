@@ -2,12 +2,11 @@
  * A cache node: an in-memory cache that can read from a database and write to it. A crash deletes all entries, and the
  * acknowledged writes that are not flushed yet.
  */
-import { defineNodeKind, US_PER_MS, type Ended, type Work } from '../../../kernel/index';
+import { defineNode, US_PER_MS, type Ended, type Work } from '../../../kernel/index';
 import { clear, createCache, resize, sizeOf } from '../../../patterns/cache/index';
 import { createRefresh } from '../../../patterns/cache-refresh/index';
 import { createWriteBuffer, dirtyCount } from '../../../patterns/caching-strategies/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
   assign,
   createStation,
@@ -17,6 +16,7 @@ import {
   waitingCount,
   type Job,
 } from '../../serving/station';
+import { timeout } from '../../serving/traits/timeout';
 import { CACHE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { CacheMessages, CacheRequest } from '../messages';
@@ -44,9 +44,8 @@ export type { CacheNodeState } from './state';
 /** The key that clients ask for most often. */
 const HOT_KEY = 0;
 
-function boot(ctx: CacheContext): CacheNodeState {
+function stateAtStart(ctx: CacheContext): CacheNodeState {
   const { capacity, policy, ttlMode } = ctx.params;
-  usePolicies(ctx);
   return {
     cache: createCache<number>({ policy, capacity, ttlUs: ttlUsOf(ctx), ttlMode }),
     buffer: createWriteBuffer(),
@@ -60,10 +59,6 @@ function boot(ctx: CacheContext): CacheNodeState {
     flush: startFlushing(ctx),
     flushIntervalMs: ctx.params.flushIntervalMs,
   };
-}
-
-function usePolicies(ctx: CacheContext): void {
-  ctx.usePolicies(DATABASE, [{ id: 'timeout', params: { timeoutMs: ctx.params.databaseTimeoutMs } }]);
 }
 
 function onMessage(ctx: CacheContext, state: CacheNodeState, message: CacheRequest): void {
@@ -85,7 +80,7 @@ function lookUp(ctx: CacheContext, message: CacheRequest): void {
   ctx.work('lookup', ctx.params.lookupTimeMs * US_PER_MS, message);
 }
 
-function onWork(ctx: CacheContext, state: CacheNodeState, work: Work): void {
+function endLookup(ctx: CacheContext, state: CacheNodeState, work: Work): void {
   const message = work.data as CacheRequest;
   if (ctx.params.workers > 0) lookUpNext(ctx, state, message);
   tellShadows(ctx, message);
@@ -112,7 +107,6 @@ function onOutcome(ctx: CacheContext, state: CacheNodeState, end: Ended<CacheMes
 }
 
 function onParams(ctx: CacheContext, state: CacheNodeState): void {
-  usePolicies(ctx);
   changeInterval(ctx, state);
   state.cache.ttlUs = ttlUsOf(ctx);
   state.cache.ttlMode = ctx.params.ttlMode;
@@ -121,17 +115,17 @@ function onParams(ctx: CacheContext, state: CacheNodeState): void {
   showFill(ctx, state);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: CACHE,
   title: 'Cache',
   glyph: 'cache',
-  policies: [timeoutPolicy],
   params: cacheParams,
   metrics: cacheMetrics,
-  boot,
+  traits: [timeout(DATABASE, 'databaseTimeoutMs')],
+  state: stateAtStart,
   onMessage,
-  onWork,
-  onTimer: onFlushTimer,
+  works: { lookup: endLookup },
+  timers: { flush: onFlushTimer },
   onOutcome,
   onParams,
   onLoss: (ctx, { buffer }) => {

@@ -2,7 +2,7 @@
  * Shadow caches: a cache tells them which keys it looks up, and they run every eviction policy on the same reads. They
  * store keys without values, and answer no requests.
  */
-import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
 import type { Context, Face, MetricSpec, Picture, Received } from '../../../kernel/index';
 import {
   createRace,
@@ -42,10 +42,6 @@ const READS_SHOWN = 31;
 const READS_MEANT = 100;
 /** After this time without a read, no read is recent. */
 const RECENT_US = 3000 * US_PER_MS;
-
-function boot(): ShadowState {
-  return { race: null, capacity: 0, policy: '', latest: [], ratios: [], readAtUs: 0 };
-}
 
 function onMessage(ctx: ShadowContext, state: ShadowState, message: Received<CacheMessages>): void {
   if (message.type !== 'lookup') return;
@@ -127,7 +123,7 @@ export const picture: Picture<RaceShown, ShadowState> = {
     }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: SHADOW_CACHES,
   title: 'Shadow caches',
   glyph: 'cache',
@@ -136,7 +132,7 @@ export const kind = defineNodeKind({
     reads: counter('reads', 'reads reported to this node'),
     ...Object.fromEntries(hitMetrics),
   },
-  boot,
+  state: (): ShadowState => ({ race: null, capacity: 0, policy: '', latest: [], ratios: [], readAtUs: 0 }),
   expects: { received: { lookup: 'key' } },
   onMessage,
   sample: ({ nowUs, gauge }, { race, readAtUs }) => {
