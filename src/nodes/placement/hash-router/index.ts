@@ -2,8 +2,8 @@
  * A hash router: forwards each request to the node that owns the key of the request. When nodes join or leave, the
  * router places the keys again, and counts the keys that move.
  */
-import { counter, defineNodeKind, gauge, type Timer } from '../../../kernel/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { counter, defineNode, gauge, type Timer } from '../../../kernel/index';
+import { timeout } from '../../serving/traits/timeout';
 import { HASH_ROUTER } from '../kinds';
 import { enrol, rearrange, showShares } from './arrange';
 import { face, inspect, picture } from './face';
@@ -14,18 +14,7 @@ import type { HashRouterState, RouterContext } from './state';
 
 export type { HashRouterState } from './state';
 
-function boot(ctx: RouterContext): HashRouterState {
-  const nobody = layOut(ctx, []);
-  const state: HashRouterState = {
-    nodes: [],
-    inFlight: 0,
-    untimed: [],
-    departed: new Map(),
-    layout: nobody,
-    last: null,
-    cold: new Uint8Array(0),
-  };
-  usePolicies(ctx);
+function onStart(ctx: RouterContext, state: HashRouterState): void {
   enrol(ctx, state);
   state.layout = layOut(
     ctx,
@@ -33,27 +22,20 @@ function boot(ctx: RouterContext): HashRouterState {
   );
   state.cold = new Uint8Array(state.layout.owners.length).fill(1);
   showShares(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: RouterContext): void {
-  const timeoutMs = ctx.params.nodeTimeoutMs;
-  ctx.usePolicies(NODE, timeoutMs > 0 ? [{ id: 'timeout', params: { timeoutMs } }] : []);
 }
 
 /** The ejection of a node has ended: the node gets its keys back. */
-function onTimer(ctx: RouterContext, state: HashRouterState, timer: Timer): void {
+function endEjection(ctx: RouterContext, state: HashRouterState, timer: Timer): void {
   const node = state.nodes.find(({ id }) => id === timer.data);
   if (node === undefined || node.ejectedUntilUs === 0) return;
   node.ejectedUntilUs = 0;
   rearrange(ctx, state);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: HASH_ROUTER,
   title: 'Hash router',
   glyph: 'balancer',
-  policies: [timeoutPolicy],
   params: hashRouterParams,
   metrics: {
     inFlight: gauge('requests', 'requests that wait for a node', 'less', 'memory'),
@@ -69,14 +51,21 @@ export const kind = defineNodeKind({
     lookups: counter('reads', 'reads answered by caches'),
     hits: counter('reads', 'reads answered from the memory of a cache', 'more'),
   },
-  boot,
+  traits: [timeout(NODE, 'nodeTimeoutMs')],
+  state: (ctx: RouterContext): HashRouterState => ({
+    nodes: [],
+    inFlight: 0,
+    untimed: [],
+    departed: new Map(),
+    layout: layOut(ctx, []),
+    last: null,
+    cold: new Uint8Array(0),
+  }),
+  onStart,
   onMessage: passOn,
-  onTimer,
+  timers: { retry: endEjection },
   onOutcome: endRequest,
-  onParams: (ctx, state) => {
-    usePolicies(ctx);
-    rearrange(ctx, state);
-  },
+  onParams: rearrange,
   onMembers: (ctx, state) => {
     enrol(ctx, state);
     rearrange(ctx, state);

@@ -1,4 +1,4 @@
-import { defineInvariant, type Message } from '../../../kernel/index';
+import { definePromise, type Message } from '../../../kernel/index';
 import { capacityOf } from '../../../patterns/consistent-hashing/index';
 import { counted } from '../../serving/phrases';
 import { routerSending } from './support/hash-router';
@@ -9,13 +9,13 @@ interface Memo {
 }
 
 /** A bound keeps the load of each node near the mean, also when some keys are very popular. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'bounded-load',
   title: 'No node is far above the mean load',
   explain:
     'With bounded loads, no request goes to a node that already has the load factor times the mean number of requests in flight.',
   on: ['send'],
-  init: () => ({ sent: 0, broken: '' }),
+  init: () => ({ sent: 0 }),
   observe: (memo, entry, world) => {
     const message = entry.subject as Message;
     const router = routerSending(world, message);
@@ -29,9 +29,6 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `${message.to} got its request number ${own} in flight, of ${inFlight} at all nodes; at most ${most} were allowed.`;
     }
   },
-  check: ({ broken }) => broken === '',
-  says: ({ sent, broken }) => {
-    if (broken !== '') return broken;
-    return sent === 0 ? 'Loads are not bounded.' : `${counted(sent, 'request')} went to nodes that had room.`;
-  },
+  holds: ({ sent }) =>
+    sent === 0 ? 'Loads are not bounded.' : `${counted(sent, 'request')} went to nodes that had room.`,
 });
