@@ -2,12 +2,12 @@
  * A GraphQL server for a small blog. It loads the rows of a query in rounds, one for each level. All requests share
  * one pool of connections to the database.
  */
-import { counter, defineNodeKind, gauge, histogram } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram } from '../../../kernel/index';
 import type { Face, Received, Timer, Tone, Trouble } from '../../../kernel/index';
 import { createPool } from '../../../patterns/bulkhead/index';
 import { clientFields } from '../../serving/client-fields';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { GRAPHQL_SERVER } from '../kinds';
 import type { QueryMessages } from '../messages';
 import { USER_COUNT } from './blog';
@@ -18,25 +18,6 @@ import { mainQuery, SMALL_QUERY } from './queries';
 import { begin, end, HANDOVER, nextRound, onRows, send, sendWaiting, SQL } from './rounds';
 import type { ServerContext, ServerState } from './state';
 
-function usePolicies(ctx: ServerContext): void {
-  ctx.usePolicies(SQL, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-}
-
-function boot(ctx: ServerContext): ServerState {
-  usePolicies(ctx);
-  return {
-    runs: new Map(),
-    made: 0,
-    pool: createPool(ctx.params.connections),
-    last: null,
-    own: null,
-    kept: NO_CACHE,
-    keptAtUs: new Map(),
-    answered: 0,
-    wrong: null,
-  };
-}
-
 function onMessage(ctx: ServerContext, state: ServerState, message: Received<QueryMessages>): void {
   if (message.role === 'note') return;
   const { key = 0, client } = clientFields(message);
@@ -45,17 +26,15 @@ function onMessage(ctx: ServerContext, state: ServerState, message: Received<Que
   begin(ctx, state, isMain ? mainQuery(ctx.params) : SMALL_QUERY, viewer, { message, isMain });
 }
 
-function onTimer(ctx: ServerContext, state: ServerState, { name, data }: Timer): void {
+function giveUp(ctx: ServerContext, state: ServerState, { data }: Timer): void {
   const run = state.runs.get(Number(data));
-  if (name === HANDOVER) send(ctx, state, Number(data));
-  else if (run) {
+  if (run) {
     end(ctx, state, run, 'failed', 'The server gave up: the request took too long.');
     sendWaiting(ctx, state);
   }
 }
 
 function onParams(ctx: ServerContext, state: ServerState): void {
-  usePolicies(ctx);
   state.pool.size = ctx.params.connections;
   if (!ctx.params.keepsLoaders) {
     state.kept = NO_CACHE;
@@ -108,11 +87,10 @@ function explains({ state, params, it, isGone, count }: Trouble<ServerState, Ser
   return `${needs} per request fill the pool of {me}, so all pages wait`;
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: GRAPHQL_SERVER,
   title: 'GraphQL server',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: serverParams,
   metrics: {
     sqlQueries: counter('queries', 'SQL queries sent', 'less'),
@@ -124,13 +102,31 @@ export const kind = defineNodeKind({
     overLimit: counter('queries', 'GraphQL queries refused as invalid, too deep or too large', 'less'),
     wrongAnswers: counter('answers', 'answers with rows of another parent or another user', 'less'),
   },
-  boot,
+  traits: [timeout(SQL)],
+  state: (ctx: ServerContext): ServerState => ({
+    runs: new Map(),
+    made: 0,
+    pool: createPool(ctx.params.connections),
+    last: null,
+    own: null,
+    kept: NO_CACHE,
+    keptAtUs: new Map(),
+    answered: 0,
+    wrong: null,
+  }),
   onMessage,
-  onWork: (ctx, state, { data }) => {
-    const run = state.runs.get(Number(data));
-    if (run) nextRound(ctx, state, run);
+  works: {
+    execute: (ctx, state, { data }) => {
+      const run = state.runs.get(Number(data));
+      if (run) nextRound(ctx, state, run);
+    },
   },
-  onTimer,
+  timers: {
+    [HANDOVER]: (ctx, state, { data }) => {
+      send(ctx, state, Number(data));
+    },
+    timeout: giveUp,
+  },
   onOutcome: onRows,
   onParams,
   actions: {
