@@ -1,16 +1,15 @@
 /** A client of the shop's API. Its timeout, retries, breaker and cache read only the status of a response. */
-import { counter, defineNodeKind, gauge, type Face, type Picture, type Timer } from '../../../kernel/index';
+import { counter, defineNode, type Face, type Picture, type PolicyUse } from '../../../kernel/index';
 import { createCache } from '../../../patterns/cache/index';
-import { ASKING } from '../../serving/step-words';
 import { drawExchanges, sendAction, TYPED } from '../../serving/exchanges';
 import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/index';
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as retryPolicy } from '../../serving/policies/retry/index';
 import { retryParams } from '../../serving/policies/retry/params';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { Exchanges } from '../../serving/shown';
-import { beginAsking, callUsers, think } from '../../serving/traits/users';
+import { beginAsking, noUsers, users } from '../../serving/traits/users';
+import { timeout, within } from '../../serving/traits/timeout';
 import { API_CLIENT } from '../kinds';
 import { examplesOf } from './examples';
 import { clientParams } from './params';
@@ -23,51 +22,25 @@ function createCopies(): ClientState['copies'] {
   return createCache({ policy: 'lru', capacity: COPIES_KEPT });
 }
 
-function boot(ctx: ClientContext): ClientState {
-  const state: ClientState = {
-    users: 0,
-    heldBack: [],
-    waiting: 0,
-    links: null,
-    madeFor: '',
-    copies: createCopies(),
-    walking: new Map(),
-    walks: [],
-    changes: 0,
-    exchanges: new Map(),
-    lately: new Map(),
-    refusal: '',
-    tookFailureForGood: false,
-    overwrote: null,
-  };
-  onParams(ctx, state);
-  return state;
-}
-
-function onParams(ctx: ClientContext, state: ClientState): void {
-  const { params } = ctx;
-  const timeout = { id: 'timeout', params: { timeoutMs: params.timeoutMs } };
-  ctx.usePolicies(TYPED, [timeout]);
-  ctx.usePolicies(API, [
+function apiPolicies(params: ClientContext['params']): PolicyUse[] {
+  return [
     ...policyUse('retry', 'retry', retryParams, params),
     ...policyUse('circuit-breaker', 'breaker', breakerParams, params),
-    timeout,
-  ]);
+    ...within(params.timeoutMs),
+  ];
+}
+
+/** Links and copies belong to one version of the API. */
+function followVersion({ params }: ClientContext, state: ClientState): void {
   const madeFor = [params.version, params.versionIn, params.followsLinks].join();
   if (madeFor !== state.madeFor) {
     state.madeFor = madeFor;
     state.links = params.followsLinks ? null : builtInLinks(params);
     state.copies = createCopies();
   }
-  callUsers(ctx, state);
 }
 
-function onTimer(ctx: ClientContext, state: ClientState, { data }: Timer): void {
-  const user = Number(data);
-  if (ctx.trafficFactor === 0) {
-    think(ctx, state, user);
-    return;
-  }
+function ask(ctx: ClientContext, state: ClientState, user: number): void {
   begin(ctx, state, {
     $shared: true,
     user,
@@ -100,15 +73,14 @@ const exchanges: Picture<Exchanges, ClientState, ClientContext['params']> = {
     log ? drawExchanges(log, examplesOf(links ?? builtInLinks(params))) : null,
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: API_CLIENT,
   title: 'API client',
   glyph: 'clients',
-  policies: [retryPolicy, breakerPolicy, timeoutPolicy],
-  isSource: true,
+  policies: [retryPolicy, breakerPolicy],
+  calls: { [API]: apiPolicies },
   params: clientParams,
   metrics: {
-    inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
     retries: counter('attempts', 'repeated attempts, counted when their request ends', 'less'),
     stopped: counter('requests', 'requests that the open breaker has refused', 'less'),
     hiddenFailures: counter('responses', 'failures with the status 200, also those from the cache', 'less'),
@@ -119,14 +91,29 @@ export const kind = defineNodeKind({
     overwrites: counter('updates', 'changes that replaced one which their writer had not read', 'less'),
     added: counter('products', 'new products that were acknowledged'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
-  onWork: (ctx, state, { data }) => {
-    onCopy(ctx, state, data as { task: Task; isFailure: boolean });
+  traits: [timeout(TYPED), users(ask)],
+  state: (): ClientState => ({
+    ...noUsers(),
+    links: null,
+    madeFor: '',
+    copies: createCopies(),
+    walking: new Map(),
+    walks: [],
+    changes: 0,
+    exchanges: new Map(),
+    lately: new Map(),
+    refusal: '',
+    tookFailureForGood: false,
+    overwrote: null,
+  }),
+  onStart: followVersion,
+  works: {
+    cache: (ctx, state, { data }) => {
+      onCopy(ctx, state, data as { task: Task; isFailure: boolean });
+    },
   },
   onOutcome: onResponse,
-  onParams,
+  onParams: followVersion,
   actions: {
     send: sendAction(
       ({ params }: ClientContext) => examplesOf(builtInLinks(params))[0].request,
@@ -159,6 +146,5 @@ export const kind = defineNodeKind({
     skew: 'compares no clocks',
     ...(job !== 'reads' && { slow: 'does no processing of its own' }),
   }),
-  roots: ['think'],
-  steps: { events: { ...ASKING, cache: '{me} has read an answer from its own cache' } },
+  steps: { events: { cache: '{me} has read an answer from its own cache' } },
 });

@@ -2,15 +2,15 @@
  * The API of a shop, over HTTP. It keeps the products on its disk. Each access to them first needs an answer of the
  * database, which gives it its time and its failures.
  */
-import { counter, defineNodeKind, histogram, isGood, murmur3, US_PER_S } from '../../../kernel/index';
+import { counter, defineNode, histogram, isGood, murmur3, US_PER_S } from '../../../kernel/index';
 import type { Asked, Context, Ended, Face, Picture, Received, Trouble } from '../../../kernel/index';
 import { headerOf, isSafe, sentFor, type HttpRequest } from '../../../patterns/edge/index';
 import { contentResponse, errorResponse } from '../../../patterns/http-api/index';
 import { ask, createKeyStore, keepAnswer, type KeyStore } from '../../../patterns/idempotency/index';
 import { httpRequestIn, type HttpMessages } from '../../serving/http';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { Matrix } from '../../serving/shown';
+import { timeout } from '../../serving/traits/timeout';
 import { API_SERVICE } from '../kinds';
 import type { AccessMessages, ApiMessages } from '../messages';
 import { drawResponses } from '../observer';
@@ -36,15 +36,6 @@ type Waiting = { $shared: true; message: Request; route: Route; result: Result |
 
 const ACCESS = 'database';
 const KEY_RULES = { locks: false, compares: true, ttlUs: 60 * US_PER_S };
-
-function start(ctx: ApiContext, durable: ApiState['durable']): ApiState {
-  usePolicies(ctx);
-  return { durable, isFailing: false, listing: new Map() };
-}
-
-function usePolicies(ctx: ApiContext): void {
-  ctx.usePolicies(ACCESS, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-}
 
 function onMessage(ctx: ApiContext, state: ApiState, message: Received<HttpMessages>): void {
   if (message.role === 'note') return;
@@ -159,11 +150,10 @@ const matrix: Picture<Matrix, ApiState> = {
   draw: (_state, _params, _ask, world) => (world ? drawResponses(world) : null),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: API_SERVICE,
   title: 'API',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: apiParams,
   metrics: {
     rowsListed: counter('rows', 'rows that the database has read for pages', 'less'),
@@ -174,11 +164,11 @@ export const kind = defineNodeKind({
     failuresAs503: counter('responses', 'failures that were sent with the status 503', 'less'),
     failuresAs200: counter('responses', 'failures that were sent with the status 200', 'less'),
   },
-  boot: (ctx: ApiContext) => start(ctx, { shop: createShop(ctx.params.products), keys: createKeyStore() }),
-  restart: (ctx, durable) => start(ctx, durable as ApiState['durable']),
+  traits: [timeout(ACCESS)],
+  disk: (ctx: ApiContext) => ({ shop: createShop(ctx.params.products), keys: createKeyStore() }),
+  state: (_ctx: ApiContext, durable): ApiState => ({ durable, isFailing: false, listing: new Map() }),
   onMessage,
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: ({ durable: { shop, keys } }: ApiState) => ({
     products: shop.products.size,
