@@ -2,9 +2,9 @@
  * The front of a sharded database. It takes the queries that its rules allow, asks the shards that have the data, and
  * answers when the slowest of them has answered.
  */
-import { counter, defineNodeKind, isAnswered, type Ended, type Received } from '../../../kernel/index';
+import { counter, defineNode, isAnswered, type Ended, type Received } from '../../../kernel/index';
 import { gather, readsOf, shardOf, type ReadQuery } from '../../../patterns/access-paths/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { untilBack } from '../absence';
 import { STORE_FRONT } from '../kinds';
 import type { FrontMessages, ShardMessages } from '../messages';
@@ -14,17 +14,6 @@ import { beginTransaction, feed, recoverTransactions } from './transactions';
 
 /** After a failure the card says so for this many good answers of shards. */
 const TROUBLED_FOR = 25;
-
-function start(ctx: FrontContext, durable: FrontState['durable']): FrontState {
-  const state: FrontState = { jobs: new Map(), transactions: new Map(), troubled: 0, durable };
-  usePolicies(ctx);
-  recoverTransactions(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: FrontContext): void {
-  ctx.usePolicies(SHARD, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-}
 
 function onMessage(ctx: FrontContext, state: FrontState, message: Received<FrontMessages>): void {
   if (message.type === 'hello') ctx.reply(message, 'completed', { rules: rulesOf(ctx) });
@@ -90,11 +79,10 @@ function onOutcome(ctx: FrontContext, state: FrontState, end: Ended<ShardMessage
   ctx.reply(job.message, 'completed', answer);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: STORE_FRONT,
   title: 'Front of a database',
   glyph: 'database',
-  policies: [timeoutPolicy],
   params: frontParams,
   metrics: {
     writeCalls: counter(
@@ -103,15 +91,23 @@ export const kind = defineNodeKind({
       'less',
     ),
   },
-  boot: (ctx) => start(ctx, { numbered: 0, committed: new Map() }),
-  restart: (ctx, durable) => start(ctx, durable as FrontState['durable']),
+  traits: [timeout(SHARD)],
+  disk: () => ({ numbered: 0, committed: new Map() }),
+  state: (_ctx: FrontContext, durable): FrontState => ({
+    jobs: new Map(),
+    transactions: new Map(),
+    troubled: 0,
+    durable,
+  }),
+  onStart: recoverTransactions,
   expects: { received: { query: 'step' }, answers: { fetch: 'ids', change: 'ids', settle: 'vote' } },
   onMessage,
-  onTimer: (ctx, state, { data }) => {
-    feed(ctx, state, Number(data), { type: 'timeout' });
+  timers: {
+    silence: (ctx, state, { data }) => {
+      feed(ctx, state, Number(data), { type: 'timeout' });
+    },
   },
   onOutcome,
-  onParams: usePolicies,
   face: ({ troubled }, { transactions }) => ({
     headline: {
       value: { metric: 'requests.completed', stat: 'rate' },

@@ -1,24 +1,10 @@
 /** A machine with one shard of each database that asks it. Accounts and prepared transactions are on its disk. */
-import { counter, defineNodeKind, real } from '../../../kernel/index';
-import type { Asked, Context, Received, Work } from '../../../kernel/index';
+import { counter, defineNode, real, type Asked, type Context } from '../../../kernel/index';
 import { perform, type Change } from '../../../patterns/access-paths/index';
 import type { CommitMessage } from '../../../patterns/two-phase-commit/index';
-import { timeUs } from '../../serving/distribution-params';
-import { SERVING } from '../../serving/step-words';
-import { endService } from '../../serving/serving';
-import {
-  admit,
-  busyMeter,
-  createStation,
-  probeStation,
-  QUEUED,
-  resizeStation,
-  stationMetrics,
-  takeWaiting,
-  type Job,
-  type Station,
-} from '../../serving/station';
+import { busyMeter, createStation, QUEUED, type Station } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { serviceUs, workerPool } from '../../serving/traits/worker-pool';
 import { untilBack } from '../absence';
 import { STORE_SHARD } from '../kinds';
 import type { ShardMessages } from '../messages';
@@ -55,36 +41,20 @@ export type StoreShardState = {
   durable: { books: Map<string, Books>; bookings: number };
 };
 
-function start(ctx: ShardContext, durable: StoreShardState['durable']): StoreShardState {
-  return { station: createStation(ctx.params.workers), latest: null, durable };
+function durationUs(ctx: ShardContext, message: Request): number {
+  const rows = message.type === 'fetch' ? perform(message.body.read, message.body.family).rows : 1;
+  return serviceUs(ctx, ctx.params.serviceTimeMs + rows * ctx.params.rowTimeMs);
 }
 
-function serving(ctx: ShardContext) {
-  return ({ message }: Job<Request>, worker: number): void => {
-    const { serviceTimeMs, rowTimeMs, serviceShape, serviceCv } = ctx.params;
-    const rows = message.type === 'fetch' ? perform(message.body.read, message.body.family).rows : 1;
-    const time = timeUs(serviceTimeMs + rows * rowTimeMs, serviceShape, serviceCv);
-    ctx.work('serve', ctx.sample('service', time), worker);
-  };
-}
-
-function onMessage(ctx: ShardContext, { station }: StoreShardState, message: Received<ShardMessages>): void {
-  if (message.type === 'fetch' || message.type === 'change' || message.type === 'settle') {
-    if (!admit(ctx, station, message, ctx.params.queueCapacity, serving(ctx))) ctx.reply(message, 'rejected');
-  } else if (message.role !== 'note') ctx.reply(message, 'failed');
-}
-
-function onWork(ctx: ShardContext, state: StoreShardState, work: Work): void {
-  const message = endService(ctx, state.station, work);
-  if (message?.type === 'fetch') {
+function answer(ctx: ShardContext, state: StoreShardState, message: Request): void {
+  if (message.type === 'fetch') {
     const found = perform(message.body.read, message.body.family);
     ctx.count('rowsRead', found.rows);
     ctx.reply(message, 'completed', found);
-  } else if (message?.type === 'change') {
+  } else if (message.type === 'change') {
     book(ctx, state, message, [message.body.change]);
     ctx.reply(message, 'completed', { ids: [], rows: 1 });
-  } else if (message) ctx.reply(message, 'completed', { vote: settle(ctx, state, message) });
-  takeWaiting(ctx, state.station, serving(ctx));
+  } else ctx.reply(message, 'completed', { vote: settle(ctx, state, message) });
 }
 
 function booksOf({ durable }: StoreShardState, database: string): Books {
@@ -135,25 +105,22 @@ function settle(
   return 'yes';
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode<typeof params, StoreShardState, ShardMessages>({
   kind: STORE_SHARD,
   title: 'Machine with shards',
   glyph: 'server',
   params,
   metrics: {
-    ...stationMetrics,
     rowsRead: counter('rows', 'rows read for all databases', 'less'),
   },
-  boot: (ctx) => start(ctx, { books: new Map(), bookings: 0 }),
-  restart: (ctx, durable) => start(ctx, durable as StoreShardState['durable']),
+  traits: [workerPool(['fetch', 'change', 'settle'], answer, { durationUs })],
+  disk: () => ({ books: new Map(), bookings: 0 }),
+  state: (_ctx, durable) => ({
+    station: createStation(),
+    latest: null,
+    durable,
+  }),
   expects: { received: { fetch: 'read', change: 'change', settle: 'open' } },
-  onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams: (ctx, { station }) => {
-    resizeStation(station, ctx.params.workers);
-    takeWaiting(ctx, station, serving(ctx));
-  },
   face: ({ station }, { workers }) => ({
     headline: { value: { metric: 'rowsRead', stat: 'rate' }, unit: 'rows/s', help: 'rows read per second' },
     meters: [busyMeter(station, workers)],
@@ -175,5 +142,4 @@ export const kind = defineNodeKind({
     untilBack,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'has no timers' },
-  steps: { events: SERVING },
 });

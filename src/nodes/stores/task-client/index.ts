@@ -4,7 +4,7 @@
  */
 import {
   counter,
-  defineNodeKind,
+  defineNode,
   gauge,
   histogram,
   isAnswered,
@@ -12,14 +12,13 @@ import {
   ref,
   US_PER_MS,
 } from '../../../kernel/index';
-import type { Context, Ended, MetricSpec, Picture, Status, Timer } from '../../../kernel/index';
+import type { Context, Ended, MetricSpec, Picture, Status } from '../../../kernel/index';
 import { beginPath, FAMILIES, PEOPLE, sameRules, takeAnswer } from '../../../patterns/access-paths/index';
 import type { Rules, Task } from '../../../patterns/access-paths/index';
 import { advise } from '../../../patterns/choice/index';
-import { ASKING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { beginAsking, callUsers, goOn, think, userParams } from '../../serving/traits/users';
+import { beginAsking, goOn, noUsers, userParams, users } from '../../serving/traits/users';
+import { timeout } from '../../serving/traits/timeout';
 import { TASK_CLIENT } from '../kinds';
 import { candidatesOf, withTask } from '../measures';
 import type { FrontMessages } from '../messages';
@@ -50,36 +49,15 @@ type ClientContext = Context<typeof params, FrontMessages>;
 const TURNS: readonly Task[] = ['profile', 'transfer', 'orders', 'transfer', 'friends', 'transfer'];
 const QUERY = 'query';
 
-function start(ctx: ClientContext, durable: TaskClientState['durable']): TaskClientState {
-  const state = {
-    users: 0,
-    heldBack: [],
-    waiting: 0,
-    jobs: new Map(),
-    awaited: new Map(),
-    begun: 0,
-    durable,
-  };
-  onParams(ctx, state);
+function onStart(ctx: ClientContext): void {
   for (const database of ctx.places(ctx.params.databases)) greet(ctx, database);
-  return state;
-}
-
-function onParams(ctx: ClientContext, state: TaskClientState): void {
-  ctx.usePolicies(QUERY, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-  callUsers(ctx, state);
 }
 
 function greet(ctx: ClientContext, database: string): void {
   ctx.call(database, 'hello', null, { policies: QUERY, control: true });
 }
 
-function onTimer(ctx: ClientContext, state: TaskClientState, timer: Timer): void {
-  const user = Number(timer.data);
-  if (ctx.trafficFactor === 0) {
-    think(ctx, state, user);
-    return;
-  }
+function ask(ctx: ClientContext, state: TaskClientState, user: number): void {
   const task = TURNS[state.begun++ % TURNS.length];
   const person = ctx.below('people', PEOPLE);
   const other = (person + 1 + ctx.below('people', PEOPLE - 1)) % PEOPLE;
@@ -195,12 +173,10 @@ const times = Object.fromEntries(
   ),
 );
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: TASK_CLIENT,
   title: 'Application',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   params,
   metrics: {
     inFlight: gauge('tasks', 'tasks that are under way', 'less', 'memory'),
@@ -208,13 +184,18 @@ export const kind = defineNodeKind({
     halfDone: gauge('transfers', 'all transfers that were given up between their two writes', 'less', 'disk'),
     ...times,
   },
-  boot: (ctx) => start(ctx, { measures: [], halfDone: 0 }),
-  restart: (ctx, durable) => start(ctx, durable as TaskClientState['durable']),
+  traits: [timeout(QUERY), users(ask)],
+  disk: () => ({ measures: [], halfDone: 0 }),
+  state: (_ctx: ClientContext, durable): TaskClientState => ({
+    ...noUsers(),
+    jobs: new Map(),
+    awaited: new Map(),
+    begun: 0,
+    durable,
+  }),
+  onStart,
   expects: { answers: { hello: 'rules', query: 'rules' } },
-  onMessage: () => undefined,
-  onTimer,
   onOutcome,
-  onParams,
   face: ({ waiting }) => ({
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'tasks per second' },
     meters: [{ label: 'under way', text: String(waiting) }],
@@ -228,6 +209,4 @@ export const kind = defineNodeKind({
         : null,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['think'],
-  steps: { events: ASKING },
 });
