@@ -2,20 +2,12 @@
  * An order desk: answers an order with *202 Accepted* as soon as it is safe, in the queue or in its own outbox. Workers
  * report how each order has ended, and clients ask for that status.
  */
-import {
-  counter,
-  defineNodeKind,
-  gauge,
-  histogram,
-  isGood,
-  US_PER_MS,
-  US_PER_S,
-} from '../../../kernel/index';
-import type { Asked, CallEnd, Face, Plain, Received, Work } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Asked, CallEnd, Face, Received, Work } from '../../../kernel/index';
 import { createOutboxStore } from '../../../patterns/outbox/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { forward } from '../../serving/routing';
+import { timeout } from '../../serving/traits/timeout';
 import { ORDER_DESK } from '../kinds';
 import type { OrderMessages, OrderStatus } from '../messages';
 import { noteSent, putIntoOutbox, sendAgain, sendOutbox, TO_QUEUE } from './outbox';
@@ -24,20 +16,9 @@ import type { DeskContext, DeskState } from './state';
 
 type Order = Asked<OrderMessages, 'write'>;
 
-function boot(ctx: DeskContext): DeskState {
-  return restart(ctx, { records: new Map(), open: 0, declined: 0, store: createOutboxStore() });
-}
-
-function restart(ctx: DeskContext, durable: Plain): DeskState {
-  const state = { durable: durable as DeskState['durable'], sentUpTo: 0, sending: 0, hasFailed: false };
-  usePolicies(ctx);
+function onStart(ctx: DeskContext, state: DeskState): void {
   ctx.gauge('open', state.durable.open);
   sendOutbox(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: DeskContext): void {
-  ctx.usePolicies(TO_QUEUE, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
 }
 
 function onMessage(ctx: DeskContext, state: DeskState, message: Received<OrderMessages>): void {
@@ -53,7 +34,7 @@ function onMessage(ctx: DeskContext, state: DeskState, message: Received<OrderMe
   } else ctx.reply(message, 'failed');
 }
 
-function onWork(ctx: DeskContext, state: DeskState, { data }: Work): void {
+function takeOrder(ctx: DeskContext, state: DeskState, { data }: Work): void {
   const order = data as Order;
   const { queue, outbox, outboxCapacity } = ctx.params;
   if (!outbox) forward(ctx, queue, order, { policies: TO_QUEUE, serving: order, data: order });
@@ -115,11 +96,10 @@ function chipOf({ durable, hasFailed }: DeskState, hasOutbox: boolean): Face['ch
   return { text: hasOutbox ? 'has an outbox' : 'answers at once', tone: 'muted' };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: ORDER_DESK,
   title: 'Order desk',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: deskParams,
   metrics: {
     accepted: counter('orders', 'orders answered with 202 Accepted', 'more'),
@@ -129,14 +109,15 @@ export const kind = defineNodeKind({
     outbox: gauge('orders', 'orders in the outbox', 'less', 'disk'),
     openForMs: histogram('ms', 'time from accepting an order to its end', 'less'),
   },
-  boot,
-  restart,
+  traits: [timeout(TO_QUEUE)],
+  disk: () => ({ records: new Map(), open: 0, declined: 0, store: createOutboxStore() }),
+  state: (_ctx: DeskContext, durable): DeskState => ({ durable, sentUpTo: 0, sending: 0, hasFailed: false }),
+  onStart,
   expects: { received: { status: 'order', verdict: 'declinedBy' } },
   onMessage,
-  onWork,
+  works: { checking: takeOrder },
   onOutcome,
-  onTimer: sendAgain,
-  onParams: usePolicies,
+  timers: { again: sendAgain },
   face: (state, { outbox }) => ({
     headline: {
       value: state.durable.open,

@@ -2,11 +2,10 @@
  * Clients that send orders and keep two clocks: until an order is answered, and until it is done. After *202 Accepted*
  * they ask for its status until it has ended. Any other good answer ends the order, so both clocks stop at once.
  */
-import { defineNodeKind, isGood, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, Timer } from '../../../kernel/index';
-import { ASKING } from '../../serving/step-words';
+import { defineNode, isGood, US_PER_MS, US_PER_S, type Ended, type Timer } from '../../../kernel/index';
 import type { RequestBody } from '../../serving/messages';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { arrivals, noArrivals } from '../../serving/traits/arrivals';
 import { STATUS_CLIENT } from '../kinds';
 import type { OrderMessages } from '../messages';
 import { statusClientMetrics } from './metrics';
@@ -17,32 +16,12 @@ const CALLS = 'calls';
 /** The wait between two status checks doubles so often. */
 const DOUBLINGS = 3;
 
-function boot(ctx: StatusClientContext): StatusClientState {
-  const state: StatusClientState = { arrival: NO_EVENT, rate: 0, open: 0, wronglyDone: null };
-  onParams(ctx, state);
-  return state;
-}
-
-function onParams(ctx: StatusClientContext, state: StatusClientState): void {
-  ctx.usePolicies(CALLS, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-  const rate = ctx.params.ratePerSec * ctx.trafficFactor;
-  if (rate === state.rate) return;
-  state.rate = rate;
-  ctx.cancelTimer(state.arrival);
-  if (rate > 0) state.arrival = ctx.setTimer('arrival', gapUs(ctx, rate));
-}
-
 function gapUs(ctx: StatusClientContext, rate: number): number {
   const name = ctx.params.arrivals === 'poisson' ? 'exponential' : 'constant';
   return Math.max(1, ctx.sample('arrivals', { name, mean: US_PER_S / rate, cv: 1 }));
 }
 
-function onTimer(ctx: StatusClientContext, state: StatusClientState, timer: Timer): void {
-  if (timer.name === 'arrival') {
-    state.arrival = ctx.repeatTimer(timer, gapUs(ctx, state.rate));
-    sendOrder(ctx);
-    return;
-  }
+function check(ctx: StatusClientContext, _state: StatusClientState, timer: Timer): void {
   const data = timer.data as Accepted;
   ctx.call(data.by, 'status', { order: data.order }, { policies: CALLS, control: true, data });
 }
@@ -128,20 +107,17 @@ function noteStatus(
   }
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: STATUS_CLIENT,
   title: 'Clients with orders',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   params: statusClientParams,
   metrics: statusClientMetrics,
-  boot,
+  traits: [timeout(CALLS), arrivals(sendOrder, gapUs)],
+  state: (): StatusClientState => ({ ...noArrivals(), open: 0, wronglyDone: null }),
   expects: { answers: { status: 'is' } },
-  onMessage: () => undefined,
-  onTimer,
+  timers: { check },
   onOutcome,
-  onParams,
   face: ({ open }) => ({
     headline: { value: { metric: 'requests.arrived', stat: 'rate' }, unit: '/s', help: 'orders per second' },
     meters: [
@@ -162,6 +138,5 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['arrival'],
-  steps: { events: { ...ASKING, check: '{me} asks for the status of an order' } },
+  steps: { events: { check: '{me} asks for the status of an order' } },
 });

@@ -1,4 +1,5 @@
-import type { Context, EventHandle, Shared } from '../../../kernel/index';
+import type { Context, Shared } from '../../../kernel/index';
+import type { Arrivals } from '../../serving/traits/arrivals';
 import type { OrderMessages } from '../messages';
 import type { statusClientParams } from './params';
 
@@ -15,10 +16,7 @@ export type Accepted = Shared & {
   readonly checks: number;
 };
 
-export type StatusClientState = {
-  arrival: EventHandle;
-  /** The rate at which the next arrival was drawn. */
-  rate: number;
+export type StatusClientState = Arrivals & {
   /** The number of accepted orders without a known end. */
   open: number;
   /** The last order that was shown as done and then declined. */
