@@ -5,4 +5,4 @@ export { createReading, forgetUpTo, ticksOfLog, ticksOfTable } from './relay';
 export type { Reading } from './relay';
 export { markSeen, takeEffect } from './inbox';
 export { plans } from './plans';
-export type { PlanName, Step } from './plans';
+export type { PlanName } from './plans';

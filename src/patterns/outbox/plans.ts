@@ -4,7 +4,7 @@
  */
 
 /** `store`: the database commits the change. `publish`: the broker accepts the event. */
-export type Step = 'store' | 'publish';
+type Step = 'store' | 'publish';
 
 /** `outbox`: the event is stored with the change, and a relay publishes it. */
 export type PlanName = 'outbox' | 'after' | 'before' | 'together';

@@ -2,18 +2,8 @@
  * A database with an outbox: commits a change and its event in one transaction. Relays query the table, which costs
  * time, or follow the log, which informs them itself. Committed data survive a crash; other data leave no trace.
  */
-import { counter, defineNodeKind, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type {
-  Asked,
-  Context,
-  EventHandle,
-  Face,
-  Plain,
-  Received,
-  Shared,
-  Timer,
-  Work,
-} from '../../../kernel/index';
+import { counter, defineNode, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Context, EventHandle, Face, Received, Shared, Work } from '../../../kernel/index';
 import {
   commit,
   createOutboxStore,
@@ -36,6 +26,7 @@ import {
   type Job,
   type Station,
 } from '../../serving/station';
+import { waitingAndServing } from '../../serving/traits/worker-pool';
 import { OUTBOX_DATABASE } from '../kinds';
 import type { OutboxMessages } from '../messages';
 import { outboxDatabaseParams } from './params';
@@ -67,24 +58,8 @@ export type OutboxDatabaseState = {
   durable: OutboxStore;
 };
 
-function boot(ctx: DatabaseContext): OutboxDatabaseState {
-  return start(ctx, createOutboxStore());
-}
-
-function start(ctx: DatabaseContext, durable: OutboxStore): OutboxDatabaseState {
-  ctx.gauge('outbox', durable.outbox.size);
-  return {
-    station: createStation(ctx.params.workers),
-    followers: [],
-    patience: NO_EVENT,
-    latest: null,
-    tickedOff: null,
-    durable,
-  };
-}
-
-function restart(ctx: DatabaseContext, durable: Plain): OutboxDatabaseState {
-  return start(ctx, durable as OutboxStore);
+function onStart(ctx: DatabaseContext, state: OutboxDatabaseState): void {
+  ctx.gauge('outbox', state.durable.outbox.size);
 }
 
 function onMessage(
@@ -147,14 +122,13 @@ function serve(
   ctx.work(message.type, takesUs, { worker, number: isQuery ? 0 : numberEvent(durable) });
 }
 
-function onWork(ctx: DatabaseContext, state: OutboxDatabaseState, work: Work): void {
+function answer(ctx: DatabaseContext, state: OutboxDatabaseState, work: Work): void {
   const { worker, number } = work.data as { worker: number; number: number };
   const { station, durable } = state;
   const job = release(station, worker, ctx.params.workers);
   if (job === null) return;
   const { message } = job;
-  ctx.span('waiting', job.arrivedAtUs, message);
-  ctx.span('serving', job.startedAtUs, message);
+  waitingAndServing(ctx, job);
   if (message.type === 'commit') end(ctx, state, message, number);
   else {
     ctx.count('queries');
@@ -202,10 +176,6 @@ function tellFollowers(ctx: DatabaseContext, state: OutboxDatabaseState): void {
   }
 }
 
-function onTimer(ctx: DatabaseContext, state: OutboxDatabaseState, _timer: Timer): void {
-  tellFollowers(ctx, state);
-}
-
 function onParams(ctx: DatabaseContext, state: OutboxDatabaseState): void {
   resizeStation(state.station, ctx.params.workers);
   takeWaiting(ctx, state.station, (job, worker) => {
@@ -237,7 +207,7 @@ function face({ station, durable }: OutboxDatabaseState, { workers }: DatabaseCo
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: OUTBOX_DATABASE,
   title: 'Database',
   glyph: 'database',
@@ -253,11 +223,19 @@ export const kind = defineNodeKind({
       'less',
     ),
   },
-  boot,
-  restart,
+  disk: createOutboxStore,
+  state: (ctx: DatabaseContext, durable): OutboxDatabaseState => ({
+    station: createStation(ctx.params.workers),
+    followers: [],
+    patience: NO_EVENT,
+    latest: null,
+    tickedOff: null,
+    durable,
+  }),
+  onStart,
   onMessage,
-  onWork,
-  onTimer,
+  works: { commit: answer, readTable: answer, tickOff: answer },
+  timers: { 'nothing new': tellFollowers },
   onParams,
   face,
   inspect: ({ station, durable }: OutboxDatabaseState) => ({

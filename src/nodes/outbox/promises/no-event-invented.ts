@@ -1,10 +1,10 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames } from '../../serving/promises/support/trail';
 import { createHalves, follow, isUnderWay, type Halves } from './support/outbox';
 
 /** The guarantee for consumers that every event describes a real change. */
-export const invariant = defineInvariant<Halves>({
+export const invariant = definePromise<Halves>({
   id: 'no-event-invented',
   title: 'No event without its change',
   explain:
@@ -13,16 +13,14 @@ export const invariant = defineInvariant<Halves>({
   init: createHalves,
   check: (halves, world, only) => {
     follow(halves, world, only);
-    if (halves.broken !== '') return false;
+    if (halves.broken !== '') return;
     for (const key of halves.claimed) {
       if (isUnderWay(world, key, 'commit')) continue;
       halves.broken = `An event tells of request ${key}, and nothing was changed.`;
       blame(halves.trail, world, key);
-      return false;
+      return;
     }
-    return true;
   },
   blames,
-  says: ({ whole, broken }) =>
-    broken === '' ? `${counted(whole, 'event')}, each of a change that is there.` : broken,
+  holds: ({ whole }) => `${counted(whole, 'event')}, each of a change that is there.`,
 });

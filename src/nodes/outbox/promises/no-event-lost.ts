@@ -1,10 +1,10 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames } from '../../serving/promises/support/trail';
 import { createHalves, follow, isUnderWay, type Halves } from './support/outbox';
 
 /** The guarantee for consumers that they get an event for every change. */
-export const invariant = defineInvariant<Halves>({
+export const invariant = definePromise<Halves>({
   id: 'no-event-lost',
   title: 'No event lost',
   explain:
@@ -13,18 +13,15 @@ export const invariant = defineInvariant<Halves>({
   init: createHalves,
   check: (halves, world, only) => {
     follow(halves, world, only);
-    if (halves.broken !== '') return false;
+    if (halves.broken !== '') return;
     for (const key of halves.owed) {
       if (isUnderWay(world, key, 'event')) continue;
       halves.broken = `The change of request ${key} is committed, and its event is lost.`;
       blame(halves.trail, world, key);
-      return false;
+      return;
     }
-    return true;
   },
   blames,
-  says: ({ waiting, owed, whole, broken }) =>
-    broken !== ''
-      ? broken
-      : `${counted(whole + waiting.size + owed.size, 'change')}: ${counted(whole, 'event')} published, ${waiting.size} in the outbox, ${owed.size} in hand.`,
+  holds: ({ waiting, owed, whole }) =>
+    `${counted(whole + waiting.size + owed.size, 'change')}: ${counted(whole, 'event')} published, ${waiting.size} in the outbox, ${owed.size} in hand.`,
 });

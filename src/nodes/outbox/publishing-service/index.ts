@@ -2,12 +2,12 @@
  * A service that stores a change and publishes its event. It writes both to its database in one transaction. Or it
  * writes to the database and the broker separately, in a selectable order, and may crash in between.
  */
-import { counter, defineNodeKind, gauge, isGood } from '../../../kernel/index';
+import { counter, defineNode, gauge, isGood } from '../../../kernel/index';
 import type { CallEnd, Context, Face, Message, Work } from '../../../kernel/index';
-import { plans, type Change, type PlanName, type Step } from '../../../patterns/outbox/index';
+import { plans, type Change, type PlanName } from '../../../patterns/outbox/index';
 import { timeUs } from '../../serving/distribution-params';
 import { policy as retryPolicy } from '../../serving/policies/retry/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout, within } from '../../serving/traits/timeout';
 import { PUBLISHING_SERVICE } from '../kinds';
 import type { OutboxMessages } from '../messages';
 import { publishingParams } from './params';
@@ -39,20 +39,6 @@ const BROKER = 'broker';
 /** Wait between two attempts to publish. */
 const PAUSE_MS = 200;
 
-function boot(ctx: ServiceContext): PublishingState {
-  usePolicies(ctx);
-  return { hand: new Map(), lastTask: 0, note: '' };
-}
-
-function usePolicies(ctx: ServiceContext): void {
-  const { databaseTimeoutMs, brokerTimeoutMs, attempts } = ctx.params;
-  ctx.usePolicies(DATABASE, [{ id: 'timeout', params: { timeoutMs: databaseTimeoutMs } }]);
-  ctx.usePolicies(BROKER, [
-    { id: 'retry', params: { attempts, backoff: 'fixed', baseMs: PAUSE_MS } },
-    { id: 'timeout', params: { timeoutMs: brokerTimeoutMs } },
-  ]);
-}
-
 function onMessage(ctx: ServiceContext, state: PublishingState, message: Message): void {
   if (message.role === 'note') return;
   if (message.role === 'control') {
@@ -79,22 +65,18 @@ function goOn(ctx: ServiceContext, state: PublishingState, id: number, task: Tas
   for (const step of steps) ctx.work(step, ctx.sample(step, timeUs(stepTimeMs, stepShape, 1)), id);
 }
 
-function onWork(ctx: ServiceContext, { hand }: PublishingState, { name, data }: Work): void {
-  const id = Number(data);
-  const task = hand.get(id);
+function store(ctx: ServiceContext, { hand }: PublishingState, { data }: Work): void {
+  const task = hand.get(Number(data));
   if (task === undefined) return;
   const { key, message, plan } = task;
-  const { database, broker } = ctx.params;
-  if ((name as Step) === 'publish') {
-    ctx.call(broker, 'event', message.body, { policies: BROKER, serving: message, data: id });
-    return;
-  }
   const change: Change = plan === 'outbox' ? { key, event: message.body } : { key };
-  ctx.call(database, 'commit', change, {
-    policies: DATABASE,
-    serving: message,
-    data: id,
-  });
+  ctx.call(ctx.params.database, 'commit', change, { policies: DATABASE, serving: message, data });
+}
+
+function publish(ctx: ServiceContext, { hand }: PublishingState, { data }: Work): void {
+  const message = hand.get(Number(data))?.message;
+  if (message)
+    ctx.call(ctx.params.broker, 'event', message.body, { policies: BROKER, serving: message, data });
 }
 
 function onOutcome(ctx: ServiceContext, state: PublishingState, end: CallEnd): void {
@@ -143,11 +125,17 @@ function face({ hand, note }: PublishingState, { events }: ServiceContext['param
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: PUBLISHING_SERVICE,
   title: 'Service',
   glyph: 'service',
-  policies: [retryPolicy, timeoutPolicy],
+  policies: [retryPolicy],
+  calls: {
+    [BROKER]: ({ attempts, brokerTimeoutMs }: ServiceContext['params']) => [
+      { id: 'retry', params: { attempts, backoff: 'fixed', baseMs: PAUSE_MS } },
+      ...within(brokerTimeoutMs),
+    ],
+  },
   params: publishingParams,
   metrics: {
     inHand: gauge('changes', 'changes in progress', 'less', 'memory'),
@@ -157,11 +145,11 @@ export const kind = defineNodeKind({
       'less',
     ),
   },
-  boot,
+  traits: [timeout(DATABASE, 'databaseTimeoutMs')],
+  state: (): PublishingState => ({ hand: new Map(), lastTask: 0, note: '' }),
   onMessage,
-  onWork,
+  works: { store, publish },
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: ({ hand }: PublishingState) => ({
     inHand: [...hand.values()].slice(0, 10).map(({ key, plan, stage }) => ({

@@ -2,34 +2,16 @@
  * A relay: reads events from an outbox, publishes them to a broker, and marks those as done that the broker has
  * acknowledged. It stores nothing. After a crash it reads all other events again, so some are published twice.
  */
-import { counter, defineNodeKind, gauge, histogram, isGood, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, ignore, isGood, US_PER_MS } from '../../../kernel/index';
 import type { Ended, Face, Timer } from '../../../kernel/index';
 import { createReading } from '../../../patterns/outbox/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { RELAY } from '../kinds';
 import type { OutboxMessages } from '../messages';
 import { confirm, followLog, noteLog } from './log';
 import { relayParams } from './params';
 import { CALLS, readLater, type CallData, type RelayContext, type RelayState } from './state';
 import { endRound, noteTable, noteTicks, readTable } from './table';
-
-function boot(ctx: RelayContext): RelayState {
-  usePolicies(ctx);
-  const state: RelayState = {
-    reading: createReading(),
-    hand: new Map(),
-    follows: ctx.params.reads === 'log',
-    turn: 0,
-    after: 0,
-    confirming: false,
-  };
-  read(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: RelayContext): void {
-  ctx.usePolicies(CALLS, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-}
 
 function read(ctx: RelayContext, state: RelayState): void {
   if (state.follows) followLog(ctx, state);
@@ -46,7 +28,7 @@ function beginAnew(ctx: RelayContext, state: RelayState): void {
   readLater(ctx, state);
 }
 
-function onTimer(ctx: RelayContext, state: RelayState, { data }: Timer): void {
+function readAgain(ctx: RelayContext, state: RelayState, { data }: Timer): void {
   if (data === state.turn) read(ctx, state);
 }
 
@@ -87,7 +69,6 @@ function noteEvent(ctx: RelayContext, state: RelayState, key: number, isPublishe
 
 /** Events that were read from the table are useless for following the log, and the reverse. */
 function onParams(ctx: RelayContext, state: RelayState): void {
-  usePolicies(ctx);
   const follows = ctx.params.reads === 'log';
   if (follows === state.follows) return;
   state.follows = follows;
@@ -109,11 +90,10 @@ function face({ hand }: RelayState, { reads }: RelayContext['params']): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: RELAY,
   title: 'Relay',
   glyph: 'gateway',
-  policies: [timeoutPolicy],
   params: relayParams,
   metrics: {
     published: counter('events', 'events acknowledged by the broker, including repeated ones'),
@@ -121,10 +101,19 @@ export const kind = defineNodeKind({
     inHand: gauge('events', 'events sent but not acknowledged yet', 'neither', 'memory'),
     delayMs: histogram('ms', 'time from the commit of a change to the acknowledgement of its event', 'less'),
   },
-  boot,
+  traits: [timeout(CALLS)],
+  state: (ctx: RelayContext): RelayState => ({
+    reading: createReading(),
+    hand: new Map(),
+    follows: ctx.params.reads === 'log',
+    turn: 0,
+    after: 0,
+    confirming: false,
+  }),
+  onStart: read,
   expects: { answers: { readTable: 'length', followLog: 'length' } },
-  onMessage: () => undefined,
-  onTimer,
+  onMessage: ignore,
+  timers: { read: readAgain },
   onOutcome,
   onParams,
   face,
