@@ -2,18 +2,8 @@
  * A consumer: tells its queue how many messages it can take, does the work each one makes, lets it take effect in
  * the ledger, and only then answers. A good answer acknowledges the message, a bad one refuses it.
  */
-import {
-  counter,
-  defineNodeKind,
-  isAnswered,
-  isGood,
-  murmur3,
-  NO_EVENT,
-  US_PER_MS,
-} from '../../../kernel/index';
+import { counter, defineNode, isAnswered, isGood, murmur3, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, EventHandle, Face, Received, Status, Timer, Work } from '../../../kernel/index';
-import { timeUs } from '../../serving/distribution-params';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
   admit,
   busyMeter,
@@ -28,6 +18,8 @@ import {
   probeStation,
 } from '../../serving/station';
 import type { DeliveryBody } from '../../serving/messages';
+import { serviceUs } from '../../serving/traits/worker-pool';
+import { timeout } from '../../serving/traits/timeout';
 import type { DeliveryRequest, Entry, QueueMessages } from '../messages';
 import { consumerParams } from './params';
 
@@ -46,16 +38,9 @@ const LEDGER = 'ledger';
 /** The queue believes a report for this many intervals between two reports. */
 const BELIEVED_FOR = 1.5;
 
-function boot(ctx: ConsumerContext): ConsumerState {
-  usePolicies(ctx);
-  const state: ConsumerState = { station: createStation(ctx.params.workers), doing: [], running: true };
+function onStart(ctx: ConsumerContext, state: ConsumerState): void {
   ask(ctx, state);
   ctx.setTimer('ask', ctx.params.askEveryMs * US_PER_MS);
-  return state;
-}
-
-function usePolicies(ctx: ConsumerContext): void {
-  ctx.usePolicies(LEDGER, [{ id: 'timeout', params: { timeoutMs: ctx.params.ledgerTimeoutMs } }]);
 }
 
 /** Tells the queue how many messages it can take now. */
@@ -65,13 +50,13 @@ function ask(ctx: ConsumerContext, { station }: ConsumerState): void {
   ctx.send(queue, 'demand', { free, forMs: askEveryMs * BELIEVED_FOR });
 }
 
-function onTimer(ctx: ConsumerContext, state: ConsumerState, timer: Timer): void {
-  if (timer.name === 'start') {
-    state.running = true;
-    ctx.log(`${ctx.id} runs again`);
-    ask(ctx, state);
-    return;
-  }
+function runAgain(ctx: ConsumerContext, state: ConsumerState): void {
+  state.running = true;
+  ctx.log(`${ctx.id} runs again`);
+  ask(ctx, state);
+}
+
+function askAgain(ctx: ConsumerContext, state: ConsumerState, timer: Timer): void {
   ctx.repeatTimer(timer, ctx.params.askEveryMs * US_PER_MS);
   if (state.running) ask(ctx, state);
 }
@@ -92,12 +77,10 @@ function onMessage(ctx: ConsumerContext, state: ConsumerState, message: Received
 }
 
 function serve(ctx: ConsumerContext, state: ConsumerState, worker: number): void {
-  const { serviceTimeMs, serviceShape, serviceCv } = ctx.params;
-  const takesUs = ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv));
-  state.doing[worker] = { work: ctx.work('handling', takesUs, worker), call: 0 };
+  state.doing[worker] = { work: ctx.work('handling', serviceUs(ctx), worker), call: 0 };
 }
 
-function onWork(ctx: ConsumerContext, state: ConsumerState, work: Work): void {
+function handle(ctx: ConsumerContext, state: ConsumerState, work: Work): void {
   const worker = Number(work.data);
   const job = state.station.workers[worker];
   if (job === null) return;
@@ -197,7 +180,6 @@ function crash(ctx: ConsumerContext, state: ConsumerState, { id }: DeliveryBody)
 }
 
 function onParams(ctx: ConsumerContext, state: ConsumerState): void {
-  usePolicies(ctx);
   resizeStation(state.station, ctx.params.workers);
   goOn(ctx, state);
   if (state.running) ask(ctx, state);
@@ -223,11 +205,10 @@ function face({ station, running }: ConsumerState, params: ConsumerContext['para
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'consumer',
   title: 'Consumer',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: consumerParams,
   metrics: {
     ...stationMetrics,
@@ -235,11 +216,17 @@ export const kind = defineNodeKind({
     refused: counter('messages', 'messages refused', 'less'),
     processCrashes: counter('crashes', 'times a message crashed its process', 'less'),
   },
-  boot,
+  traits: [timeout(LEDGER, 'ledgerTimeoutMs')],
+  state: (ctx: ConsumerContext): ConsumerState => ({
+    station: createStation(ctx.params.workers),
+    doing: [],
+    running: true,
+  }),
+  onStart,
   onMessage,
   onProbe: probeStation,
-  onTimer,
-  onWork,
+  timers: { start: runAgain, ask: askAgain },
+  works: { handling: handle },
   onOutcome,
   onParams,
   face,

@@ -2,25 +2,13 @@
  * A ledger: where work takes effect. An entry that may be booked once is kept out when it comes again; any other is
  * booked as often as it comes. What was booked survives a crash, what waits to be booked does not.
  */
-import { counter, defineNodeKind } from '../../../kernel/index';
-import type { Asked, Context, Face, Plain, Received, Shared, Work } from '../../../kernel/index';
+import { counter, defineNode, failEverything } from '../../../kernel/index';
+import type { Asked, Context, Face, Shared } from '../../../kernel/index';
 import { markSeen, takeEffect } from '../../../patterns/outbox/index';
-import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
-import {
-  admit,
-  busyMeter,
-  createStation,
-  queueSlots,
-  release,
-  resizeStation,
-  stationMetrics,
-  takeWaiting,
-  waitingCount,
-  type Station,
-  probeStation,
-} from '../../serving/station';
+import { busyMeter, createStation, queueSlots, waitingCount, type Station } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
 import { LEDGER } from '../kinds';
 import type { Entry, QueueMessages } from '../messages';
 
@@ -48,48 +36,19 @@ export type LedgerState = {
   durable: { times: Map<string, number>; twice: number; seen: Set<string> };
 };
 
-function boot(ctx: LedgerContext): LedgerState {
-  return start(ctx, { times: new Map(), twice: 0, seen: new Set() });
-}
-
-function start(ctx: LedgerContext, durable: LedgerState['durable']): LedgerState {
-  return { station: createStation(ctx.params.workers), latest: null, durable };
-}
-
-function restart(ctx: LedgerContext, durable: Plain): LedgerState {
-  return start(ctx, durable as LedgerState['durable']);
-}
-
-function onMessage(ctx: LedgerContext, state: LedgerState, message: Received<QueueMessages>): void {
-  if (message.type !== 'booking' && message.type !== 'marking') {
-    ctx.reply(message, 'failed');
-    return;
-  }
-  const { station } = state;
-  const fits = admit(ctx, station, message, ctx.params.queueCapacity, (_, worker) => {
-    serve(ctx, worker);
-  });
-  if (!fits) ctx.reply(message, 'rejected');
-}
-
-function serve(ctx: LedgerContext, worker: number): void {
-  const { serviceTimeMs, serviceShape, serviceCv } = ctx.params;
-  ctx.work('booking', ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv)), worker);
-}
-
 /** An entry takes effect at one instant, the end of the work: looking it up and booking it are one step. */
-function onWork(ctx: LedgerContext, state: LedgerState, work: Work): void {
-  const job = release(state.station, Number(work.data), ctx.params.workers);
-  if (job === null) return;
-  ctx.span('booking', job.startedAtUs, job.message);
-  const entry = job.message.body;
-  if (job.message.type === 'marking') {
-    ctx.reply(job.message, 'completed', { repeated: markSeen(state.durable.seen, entry.key) });
+function answer(
+  ctx: LedgerContext,
+  state: LedgerState,
+  message: Asked<QueueMessages, 'booking' | 'marking'>,
+): void {
+  const entry = message.body;
+  if (message.type === 'marking') {
+    ctx.reply(message, 'completed', { repeated: markSeen(state.durable.seen, entry.key) });
   } else {
     const { repeated, times } = book(ctx, state, entry);
-    ctx.reply(job.message, 'completed', { repeated, times });
+    ctx.reply(message, 'completed', { repeated, times });
   }
-  goOn(ctx, state);
 }
 
 function book(ctx: LedgerContext, state: LedgerState, entry: Entry): Booking {
@@ -108,18 +67,6 @@ function book(ctx: LedgerContext, state: LedgerState, entry: Entry): Booking {
   return state.latest;
 }
 
-/** Idle workers take what waits. */
-function goOn(ctx: LedgerContext, state: LedgerState): void {
-  takeWaiting(ctx, state.station, (_, worker) => {
-    serve(ctx, worker);
-  });
-}
-
-function onParams(ctx: LedgerContext, state: LedgerState): void {
-  resizeStation(state.station, ctx.params.workers);
-  goOn(ctx, state);
-}
-
 function face({ station, durable }: LedgerState, params: LedgerContext['params']): Face {
   const { times, twice } = durable;
   return {
@@ -134,23 +81,20 @@ function face({ station, durable }: LedgerState, params: LedgerContext['params']
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode<typeof ledgerParams, LedgerState, QueueMessages>({
   kind: LEDGER,
   title: 'Ledger',
   glyph: 'database',
   params: ledgerParams,
   metrics: {
-    ...stationMetrics,
     effects: counter('effects', 'entries received, including repeated ones'),
     duplicateEffects: counter('effects', 'entries that took effect again', 'less'),
     repeatsKeptOut: counter('entries', 'repeated entries that had no second effect'),
   },
-  boot,
-  restart,
-  onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams,
+  traits: [workerPool(['booking', 'marking'], answer, { work: 'booking', spans: spanCalled('booking') })],
+  disk: () => ({ times: new Map(), twice: 0, seen: new Set() }),
+  state: (_ctx, durable) => ({ station: createStation(), latest: null, durable }),
+  onMessage: failEverything,
   face,
   inspect: ({ station, latest, durable }: LedgerState) => ({
     booked: durable.times.size,

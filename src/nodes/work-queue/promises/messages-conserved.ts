@@ -1,4 +1,4 @@
-import { changedNodes, defineInvariant, type Message } from '../../../kernel/index';
+import { changedNodes, definePromise, type Message } from '../../../kernel/index';
 import type { WorkQueue } from '../../../patterns/work-queue/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
@@ -26,13 +26,13 @@ interface Memo {
 }
 
 /** With an acknowledgement a queue promises that the message is somewhere, and one day done. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'messages-conserved',
   title: 'No message disappears',
   explain:
     'Messages acknowledged to producers = done + waiting + in flight + dead + lost, also when the queue crashes. A message is lost only where it is delivered at most once, and it is counted.',
   on: ['send', 'node', 'deliver', 'timer', 'work', 'input'],
-  init: () => ({ accounts: new Map<number, Account>(), broken: '', trail: createTrail() }),
+  init: () => ({ accounts: new Map<number, Account>(), trail: createTrail() }),
   observe: ({ accounts, trail }, entry, world) => {
     if (entry.kind !== 'send') return;
     const { role, status, type, link } = entry.subject as Message;
@@ -56,11 +56,9 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, node.index);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ accounts, broken }) => {
-    if (broken !== '') return broken;
+  holds: ({ accounts }) => {
     const sum = (of: (account: Account) => number): number =>
       [...accounts.values()].reduce((total, account) => total + of(account), 0);
     const lost = sum((account) => account.lost);

@@ -2,32 +2,20 @@
  * A queue stores the messages of producers on its disk, and delivers each message to one of the consumers that ask.
  * A delivery is a call: a good answer acknowledges the message, a bad one refuses it.
  */
-import { defineNodeKind, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type {
-  CallEnd,
-  Face,
-  Message,
-  Plain,
-  Received,
-  Timer,
-  Told,
-  Unaffected,
-  Work,
-} from '../../../kernel/index';
+import { defineNode, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Face, Message, Plain, Received, Told, Unaffected, Work } from '../../../kernel/index';
 import {
   accept,
   acknowledge,
+  createWorkQueue,
   passTime,
   poison,
   redrive,
   refuse,
   take,
   tally,
-  type Delivery,
-  type QueueMessage,
-  type Setback,
-  type WorkQueue,
 } from '../../../patterns/work-queue/index';
+import type { Delivery, QueueMessage, Setback } from '../../../patterns/work-queue/index';
 import { counted } from '../../serving/phrases';
 import { clientFields } from '../../serving/client-fields';
 import type { DeliveryBody } from '../../serving/messages';
@@ -53,16 +41,11 @@ type DeliveryData = { id: number; attempt: number };
 /** A stored message: the body from the producer, and the number of the logical request. */
 export type StoredBody = { sent: Plain; request: number };
 
-function boot(ctx: QueueContext): QueueState {
-  return createState(ctx);
-}
-
 /** Starts with the messages on the disk. Answers to deliveries from before the crash do not arrive. */
-function restart(ctx: QueueContext, durable: Plain): QueueState {
-  const state = createState(ctx, durable as WorkQueue);
+function onStart(ctx: QueueContext, state: QueueState, isRestart: boolean): void {
+  if (!isRestart) return;
   lookAtClock(ctx, state);
   settle(ctx, state);
-  return state;
 }
 
 function onMessage(ctx: QueueContext, state: QueueState, message: Received<QueueMessages>): void {
@@ -107,7 +90,7 @@ function receive(ctx: QueueContext, state: QueueState, message: Message): void {
   ctx.work('storing', ctx.params.storeTimeMs * US_PER_MS, message);
 }
 
-function onWork(ctx: QueueContext, state: QueueState, work: Work): void {
+function endStoring(ctx: QueueContext, state: QueueState, work: Work): void {
   state.storing--;
   keep(ctx, state, work.data as Message);
 }
@@ -232,7 +215,7 @@ function noteSetback(
   ctx.log(state.note, { detail: true });
 }
 
-function onTimer(ctx: QueueContext, state: QueueState, _timer: Timer): void {
+function settleDue(ctx: QueueContext, state: QueueState): void {
   state.timer = NO_EVENT;
   state.timerAtUs = Infinity;
   lookAtClock(ctx, state);
@@ -318,18 +301,19 @@ function chipOf(
   return { text: order === 'groups' ? 'in groups' : 'at least once', tone: 'muted' };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: QUEUE,
   title: 'Queue',
   glyph: 'queue',
   params: queueParams,
   metrics: queueMetrics,
-  boot,
-  restart,
+  disk: createWorkQueue,
+  state: createState,
+  onStart,
   onMessage,
-  onWork,
+  works: { storing: endStoring },
   onOutcome,
-  onTimer,
+  timers: { due: settleDue },
   onParams,
   onMembers,
   actions: {
