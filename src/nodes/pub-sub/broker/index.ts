@@ -2,8 +2,8 @@
  * A broker of publish and subscribe pushes a copy of each message to every subscription whose filter matches. A push is
  * a call, and its answer is the acknowledgement.
  */
-import { defineNodeKind, isClosed, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, CallEnd, Context, Face, Message, Plain, Received, Timer } from '../../../kernel/index';
+import { defineNode, isClosed, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, CallEnd, Context, Face, Message, Received } from '../../../kernel/index';
 import {
   acknowledge,
   createTopic,
@@ -21,9 +21,10 @@ import {
   type Subscription,
   type Topic,
 } from '../../../patterns/pub-sub/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { clientFields } from '../../serving/client-fields';
 import type { NewsBody } from '../../serving/messages';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { BROKER } from '../kinds';
 import type { PubSubMessages } from '../messages';
 import { brokerMetrics } from './metrics';
@@ -41,28 +42,13 @@ export type BrokerState = {
 /** The key of the policies for pushes. */
 const PUSH = 'push';
 /** The interval between two searches for ended sessions. */
-const LOOK_US = 200 * US_PER_MS;
-
-function boot(ctx: BrokerContext): BrokerState {
-  return start(ctx, { topic: createTopic(), subscriptions: new Map() });
-}
-
-function start(ctx: BrokerContext, durable: BrokerState['durable']): BrokerState {
-  usePolicies(ctx);
-  ctx.setTimer('look', LOOK_US);
-  return { heardAtUs: new Map(), durable };
-}
+const LOOK_MS = 200;
 
 /** A crash closes all connections. Messages that waited for ephemeral subscribers are lost. */
-function restart(ctx: BrokerContext, durable: Plain): BrokerState {
-  const state = start(ctx, durable as BrokerState['durable']);
+function onStart(ctx: BrokerContext, state: BrokerState, isRestart: boolean): void {
+  if (!isRestart) return;
   for (const subscription of state.durable.subscriptions.values()) drop(ctx, subscription);
   settle(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: BrokerContext): void {
-  ctx.usePolicies(PUSH, [{ id: 'timeout', params: { timeoutMs: ctx.params.answerMs } }]);
 }
 
 function rulesOf({ window, buffer, overflow }: BrokerContext['params']): Rules {
@@ -196,17 +182,11 @@ function onOutcome(ctx: BrokerContext, state: BrokerState, end: CallEnd): void {
 }
 
 /** Ends the sessions of subscribers that have been silent for too long. */
-function onTimer(ctx: BrokerContext, state: BrokerState, timer: Timer): void {
-  ctx.repeatTimer(timer, LOOK_US);
+function endSilentSessions(ctx: BrokerContext, state: BrokerState): void {
   const { heardAtUs, durable } = state;
   const silentUs = ctx.params.sessionMs * US_PER_MS;
   for (const subscriber of durable.subscriptions.keys())
     if (ctx.nowUs - (heardAtUs.get(subscriber) ?? 0) >= silentUs) lose(ctx, state, subscriber);
-}
-
-function onParams(ctx: BrokerContext, state: BrokerState): void {
-  usePolicies(ctx);
-  settle(ctx, state);
 }
 
 function face({ durable }: BrokerState): Face {
@@ -230,20 +210,23 @@ function face({ durable }: BrokerState): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: BROKER,
   title: 'Broker',
   glyph: 'queue',
-  policies: [timeoutPolicy],
   params: brokerParams,
   metrics: brokerMetrics,
-  boot,
-  restart,
+  traits: [
+    timeout(PUSH, 'answerMs'),
+    every('look', LOOK_MS, endSilentSessions, { setsFirst: true, isRoot: false }),
+  ],
+  disk: () => ({ topic: createTopic(), subscriptions: new Map() }),
+  state: (_ctx: BrokerContext, durable): BrokerState => ({ heardAtUs: new Map(), durable }),
+  onStart,
   onMessage,
   onOutcome,
   onKill,
-  onTimer,
-  onParams,
+  onParams: settle,
   face,
   inspect: ({ durable }: BrokerState) => ({
     published: Object.fromEntries(

@@ -2,12 +2,10 @@
  * A subscriber: connects to its broker, takes the messages it is pushed one after the other, and sees by their numbers
  * whether one is missing.
  */
-import { counter, defineNodeKind, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Context, Ended, Face, Plain, Received, Timer, Work } from '../../../kernel/index';
+import { counter, defineNode, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Context, Ended, Face, Received } from '../../../kernel/index';
 import { passes, type Numbers } from '../../../patterns/pub-sub/index';
 import type { NewsBody, SubscribeBody } from '../../serving/messages';
-import { timeUs } from '../../serving/distribution-params';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import {
   admit,
   createStation,
@@ -17,6 +15,9 @@ import {
   takeWaiting,
   type Station,
 } from '../../serving/station';
+import { serviceUs } from '../../serving/traits/worker-pool';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import type { PubSubMessages } from '../messages';
 import { SUBSCRIBER } from '../kinds';
 import { subscriberParams } from './params';
@@ -38,33 +39,6 @@ export type SubscriberState = {
 const BROKER = 'broker';
 /** The time for which it waits for the broker, in heartbeat intervals. */
 const PATIENCE = 2;
-
-function boot(ctx: SubscriberContext): SubscriberState {
-  return start(ctx, { begun: false, seen: new Map(), got: 0, missed: 0 });
-}
-
-function restart(ctx: SubscriberContext, durable: Plain): SubscriberState {
-  return start(ctx, durable as SubscriberState['durable']);
-}
-
-function start(ctx: SubscriberContext, durable: SubscriberState['durable']): SubscriberState {
-  const state: SubscriberState = {
-    station: createStation(1),
-    connected: false,
-    asks: false,
-    received: 0,
-    note: '',
-    durable,
-  };
-  usePolicies(ctx);
-  ctx.setTimer('alive', ctx.params.aliveMs * US_PER_MS);
-  ask(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: SubscriberContext): void {
-  ctx.usePolicies(BROKER, [{ id: 'timeout', params: { timeoutMs: PATIENCE * ctx.params.aliveMs } }]);
-}
 
 /** Connects, or says that it is still there. */
 function ask(ctx: SubscriberContext, state: SubscriberState): void {
@@ -99,11 +73,6 @@ function connectAgain(ctx: SubscriberContext, state: SubscriberState): void {
   ask(ctx, state);
 }
 
-function onTimer(ctx: SubscriberContext, state: SubscriberState, timer: Timer): void {
-  ctx.repeatTimer(timer, ctx.params.aliveMs * US_PER_MS);
-  ask(ctx, state);
-}
-
 function onMessage(ctx: SubscriberContext, state: SubscriberState, message: Received<PubSubMessages>): void {
   if (message.type === 'closed') {
     if (state.connected) connectAgain(ctx, state);
@@ -131,11 +100,10 @@ function onMessage(ctx: SubscriberContext, state: SubscriberState, message: Rece
 }
 
 function serve(ctx: SubscriberContext): void {
-  const { serviceTimeMs, serviceShape, serviceCv } = ctx.params;
-  ctx.work('handling', ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv)));
+  ctx.work('handling', serviceUs(ctx));
 }
 
-function onWork(ctx: SubscriberContext, state: SubscriberState, _work: Work): void {
+function handle(ctx: SubscriberContext, state: SubscriberState): void {
   const job = release(state.station, 0, 1);
   if (job === null) return;
   ctx.span('handling', job.startedAtUs, job.message);
@@ -205,11 +173,10 @@ const WHILE_AWAY = {
   resuming: '{me} will ask for what it has missed when it is back',
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: SUBSCRIBER,
   title: 'Subscriber',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: subscriberParams,
   metrics: {
     ...stationMetrics,
@@ -219,13 +186,23 @@ export const kind = defineNodeKind({
     unwanted: counter('messages', 'messages with subjects that the subscriber did not ask for', 'less'),
     ageMs: histogram('ms', 'time from publishing a message to handling it', 'less'),
   },
-  boot,
-  restart,
+  traits: [
+    timeout(BROKER, ({ aliveMs }: SubscriberContext['params']) => PATIENCE * aliveMs),
+    every('alive', 'aliveMs', ask, { setsFirst: true, isRoot: false }),
+  ],
+  disk: () => ({ begun: false, seen: new Map(), got: 0, missed: 0 }),
+  state: (_ctx: SubscriberContext, durable): SubscriberState => ({
+    station: createStation(1),
+    connected: false,
+    asks: false,
+    received: 0,
+    note: '',
+    durable,
+  }),
+  onStart: ask,
   onMessage,
-  onTimer,
-  onWork,
+  works: { handling: handle },
   onOutcome,
-  onParams: usePolicies,
   onKill: (ctx, { connected }) => {
     if (connected) ctx.send(ctx.params.broker, 'closed');
   },

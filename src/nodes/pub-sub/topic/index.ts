@@ -1,5 +1,5 @@
 /** A topic: passes every message it gets on to all members of a group that are there. It keeps nothing. */
-import { counter, defineNodeKind, ref, type Context } from '../../../kernel/index';
+import { counter, defineNode, ref, type Context } from '../../../kernel/index';
 
 const topicParams = {
   subscribers: ref({
@@ -13,7 +13,7 @@ type TopicState = {
   passedOn: number;
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'topic',
   title: 'Topic',
   glyph: 'queue',
@@ -22,7 +22,7 @@ export const kind = defineNodeKind({
     published: counter('messages', 'messages received'),
     passedOn: counter('messages', 'copies sent to subscribers'),
   },
-  boot: (): TopicState => ({ passedOn: 0 }),
+  state: (): TopicState => ({ passedOn: 0 }),
   onMessage: (ctx: Context<typeof topicParams>, state: TopicState, { from, type, body, role }) => {
     if (role !== 'note') return;
     ctx.count('published');
