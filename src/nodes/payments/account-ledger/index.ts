@@ -2,25 +2,13 @@
  * An account ledger: charges customers, one entry after the other. On request it stores the idempotency key of a
  * payment in the same transaction as the charge. A crash loses waiting requests, but no written entry.
  */
-import { counter, defineNodeKind, gauge } from '../../../kernel/index';
-import type { Asked, Context, Face, Plain, Received, Shared, Work } from '../../../kernel/index';
+import { counter, defineNode, gauge } from '../../../kernel/index';
+import type { Asked, Context, Face, Shared } from '../../../kernel/index';
 import { ask, createKeyStore, keepAnswer, type KeyStore } from '../../../patterns/idempotency/index';
-import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
-import {
-  admit,
-  busyMeter,
-  createStation,
-  queueSlots,
-  release,
-  resizeStation,
-  stationMetrics,
-  takeWaiting,
-  waitingCount,
-  type Station,
-  probeStation,
-} from '../../serving/station';
+import { busyMeter, createStation, queueSlots, waitingCount, type Station } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
 import { follow, followNone, keyMachine, type FollowedKey } from '../followed-key';
 import type { ChargeAnswer, ChargeBody, Payment, PaymentMessages, Receipt } from '../messages';
 import { fingerprintOf, sayEuros } from '../paying';
@@ -60,60 +48,20 @@ export type AccountLedgerState = {
   };
 };
 
-function boot(ctx: LedgerContext): AccountLedgerState {
-  return start(ctx, {
-    orders: new Map(),
-    accounts: new Map(),
-    entries: 0,
-    tooMany: 0,
-    tooManyCents: 0,
-    keys: createKeyStore(),
-  });
-}
-
-function start(ctx: LedgerContext, durable: AccountLedgerState['durable']): AccountLedgerState {
-  return { station: createStation(ctx.params.workers), latest: null, followed: followNone(), durable };
-}
-
-function restart(ctx: LedgerContext, durable: Plain): AccountLedgerState {
-  const state = start(ctx, durable as AccountLedgerState['durable']);
-  ctx.gauge('keysKept', state.durable.keys.records.size);
-  return state;
-}
-
-function onMessage(ctx: LedgerContext, state: AccountLedgerState, message: Received<PaymentMessages>): void {
-  if (message.type !== 'charge') {
-    if (message.role !== 'note') ctx.reply(message, 'failed');
-    return;
-  }
-  const fits = admit(ctx, state.station, message, ctx.params.queueCapacity, (_, worker) => {
-    serve(ctx, worker);
-  });
-  if (!fits) ctx.reply(message, 'rejected');
-}
-
-function serve(ctx: LedgerContext, worker: number): void {
-  const { serviceTimeMs, serviceShape, serviceCv } = ctx.params;
-  ctx.work('transaction', ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv)), worker);
+function onStart(ctx: LedgerContext, state: AccountLedgerState, isRestart: boolean): void {
+  if (isRestart) ctx.gauge('keysKept', state.durable.keys.records.size);
 }
 
 /**
  * A transaction takes effect at one moment, the end of the work. Key and charge are written together or not at all.
  */
-function onWork(ctx: LedgerContext, state: AccountLedgerState, work: Work): void {
-  const job = release(state.station, Number(work.data), ctx.params.workers);
-  if (job === null) return;
-  ctx.span('transaction', job.startedAtUs, job.message);
-  const answer = commit(ctx, state, job.message.body);
-  ctx.reply(job.message, answer.receipt === null ? 'rejected' : 'completed', answer);
-  goOn(ctx, state);
-}
-
-/** Gives waiting requests to idle workers. */
-function goOn(ctx: LedgerContext, state: AccountLedgerState): void {
-  takeWaiting(ctx, state.station, (_, worker) => {
-    serve(ctx, worker);
-  });
+function transact(
+  ctx: LedgerContext,
+  state: AccountLedgerState,
+  message: Asked<PaymentMessages, 'charge'>,
+): void {
+  const answer = commit(ctx, state, message.body);
+  ctx.reply(message, answer.receipt === null ? 'rejected' : 'completed', answer);
 }
 
 function commit(ctx: LedgerContext, state: AccountLedgerState, { payment, once }: ChargeBody): ChargeAnswer {
@@ -153,11 +101,6 @@ function charge(ctx: LedgerContext, state: AccountLedgerState, payment: Payment)
   return { $shared: true, number: ++durable.entries, order, cents };
 }
 
-function onParams(ctx: LedgerContext, state: AccountLedgerState): void {
-  resizeStation(state.station, ctx.params.workers);
-  goOn(ctx, state);
-}
-
 function face({ station, durable }: AccountLedgerState, params: LedgerContext['params']): Face {
   const { entries, orders, tooMany, tooManyCents } = durable;
   const perOrder = orders.size === 0 ? 1 : entries / orders.size;
@@ -180,25 +123,34 @@ function face({ station, durable }: AccountLedgerState, params: LedgerContext['p
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: ACCOUNT_LEDGER,
   title: 'Account ledger',
   glyph: 'database',
   params: ledgerParams,
   metrics: {
-    ...stationMetrics,
     charges: counter('charges', 'charges, including repeated ones'),
     ordersCharged: counter('orders', 'orders charged for the first time', 'more'),
     chargedAgain: counter('charges', 'repeated charges of the same order', 'less'),
     repeatsKeptOut: counter('payments', 'payments with a known key, answered without a new charge'),
     keysKept: gauge('keys', 'idempotency keys stored', 'neither', 'disk'),
   },
-  boot,
-  restart,
-  onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams,
+  traits: [workerPool(['charge'], transact, { work: 'transaction', spans: spanCalled('transaction') })],
+  disk: () => ({
+    orders: new Map(),
+    accounts: new Map(),
+    entries: 0,
+    tooMany: 0,
+    tooManyCents: 0,
+    keys: createKeyStore(),
+  }),
+  state: (_ctx: LedgerContext, durable): AccountLedgerState => ({
+    station: createStation(),
+    latest: null,
+    followed: followNone(),
+    durable,
+  }),
+  onStart,
   face,
   inspect: ({ station, latest, durable }: AccountLedgerState) => ({
     orders: durable.orders.size,

@@ -2,16 +2,16 @@
  * Customers who pay for orders. Each order gets an idempotency key before it is first sent, and keeps it in all
  * attempts, even after a crash: key and order are on the client's disk.
  */
-import { counter, defineNodeKind, gauge, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Plain, Shared, Status, Timer } from '../../../kernel/index';
+import { counter, defineNode, gauge, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Shared, Status } from '../../../kernel/index';
 import { collisionChance, drawKey } from '../../../patterns/idempotency/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import { timeUs } from '../../serving/distribution-params';
 import { ASKING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
+import { timeout } from '../../serving/traits/timeout';
 import type { Payment, PaymentMessages } from '../messages';
 import { orderClientParams } from './params';
 
@@ -48,28 +48,13 @@ type CallData = { readonly order: number; readonly second: boolean };
 /** Key of the policies of payments. */
 const PAYMENT = 'payment';
 
-function boot(ctx: ClientContext): OrderClientState {
-  return start(ctx, { orders: new Map(), keysDrawn: 0 });
-}
-
 /** After a restart, unpaid orders are tried again, each with its key. */
-function restart(ctx: ClientContext, durable: Plain): OrderClientState {
-  return start(ctx, durable as OrderClientState['durable']);
-}
-
-function start(ctx: ClientContext, durable: OrderClientState['durable']): OrderClientState {
-  usePolicies(ctx);
-  const state: OrderClientState = { users: 0, heldBack: 0, underway: new Map(), durable };
-  for (const order of durable.orders.keys()) {
+function onStart(ctx: ClientContext, state: OrderClientState): void {
+  for (const order of state.durable.orders.keys()) {
     state.users++;
     begin(ctx, state, order, ctx.beginRequest());
   }
   startUsers(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: ClientContext): void {
-  ctx.usePolicies(PAYMENT, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
 }
 
 function startUsers(ctx: ClientContext, state: OrderClientState): void {
@@ -83,17 +68,6 @@ function think(ctx: ClientContext, state: OrderClientState): void {
   }
   const { thinkTimeMs, thinkShape } = ctx.params;
   ctx.setTimer('think', ctx.sample('think', timeUs(thinkTimeMs / ctx.trafficFactor, thinkShape, 1)));
-}
-
-function onTimer(ctx: ClientContext, state: OrderClientState, timer: Timer): void {
-  if (timer.name === 'think') {
-    if (ctx.trafficFactor === 0) think(ctx, state);
-    else buy(ctx, state);
-    return;
-  }
-  const order = Number(timer.data);
-  if (timer.name === 'again') attempt(ctx, state, order);
-  else if (state.underway.has(order)) send(ctx, state, order, true);
 }
 
 /** Number of customers in the ledger. */
@@ -184,7 +158,6 @@ function finish(ctx: ClientContext, state: OrderClientState, order: number, stat
 }
 
 function onParams(ctx: ClientContext, state: OrderClientState): void {
-  usePolicies(ctx);
   startUsers(ctx, state);
   if (ctx.trafficFactor === 0) return;
   const { heldBack } = state;
@@ -204,11 +177,10 @@ function face({ underway }: OrderClientState, { users }: ClientContext['params']
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'order-client',
   title: 'Paying clients',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   isSource: true,
   params: orderClientParams,
   metrics: {
@@ -216,10 +188,27 @@ export const kind = defineNodeKind({
     unanswered: counter('attempts', 'attempts without an answer in time', 'less'),
     retries: counter('attempts', 'repeated attempts to pay an order', 'less'),
   },
-  boot,
-  restart,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [timeout(PAYMENT)],
+  disk: () => ({ orders: new Map(), keysDrawn: 0 }),
+  state: (_ctx: ClientContext, durable): OrderClientState => ({
+    users: 0,
+    heldBack: 0,
+    underway: new Map(),
+    durable,
+  }),
+  onStart,
+  timers: {
+    think: (ctx, state) => {
+      if (ctx.trafficFactor === 0) think(ctx, state);
+      else buy(ctx, state);
+    },
+    again: (ctx, state, { data }) => {
+      attempt(ctx, state, Number(data));
+    },
+    'second click': (ctx, state, { data }) => {
+      if (state.underway.has(Number(data))) send(ctx, state, Number(data), true);
+    },
+  },
   onOutcome,
   onParams,
   face,

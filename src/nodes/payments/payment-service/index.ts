@@ -2,18 +2,8 @@
  * A payment service: checks a payment, asks the ledger to charge it, and answers the client. It recognises a repeated
  * payment by its idempotency key. The place of that key decides what a lost answer or a crash can cause.
  */
-import { counter, defineNodeKind, gauge, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type {
-  Context,
-  Ended,
-  Face,
-  Plain,
-  Received,
-  Shared,
-  Status,
-  Unaffected,
-  Work,
-} from '../../../kernel/index';
+import { counter, defineNode, gauge, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Context, Ended, Face, Received, Shared, Status, Unaffected } from '../../../kernel/index';
 import {
   ask,
   createKeyStore,
@@ -25,7 +15,7 @@ import {
   type KeyStore,
 } from '../../../patterns/idempotency/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { follow, followNone, keyMachine, type FollowedKey } from '../followed-key';
 import type {
   ChargeBody,
@@ -59,26 +49,11 @@ type Charged = Shared & {
 /** Key of the policies of calls to the ledger. */
 const LEDGER = 'ledger';
 
-function boot(ctx: ServiceContext): PaymentServiceState {
-  return start(ctx, { keys: createKeyStore() });
-}
-
-function start(ctx: ServiceContext, durable: PaymentServiceState['durable']): PaymentServiceState {
-  usePolicies(ctx);
-  return { underway: 0, memory: createKeyStore(), followed: followNone(), note: '', durable };
-}
-
-function restart(ctx: ServiceContext, durable: Plain): PaymentServiceState {
-  const state = start(ctx, durable as PaymentServiceState['durable']);
-  if (ctx.params.keys !== 'disk') return state;
+function onStart(ctx: ServiceContext, state: PaymentServiceState, isRestart: boolean): void {
+  if (!isRestart || ctx.params.keys !== 'disk') return;
   const open = recover(state.durable.keys, ctx.params.doubt);
   if (open > 0) say(ctx, state, `${counted(open, 'payment')} in doubt after the crash`);
   showKeys(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: ServiceContext): void {
-  ctx.usePolicies(LEDGER, [{ id: 'timeout', params: { timeoutMs: ctx.params.ledgerTimeoutMs } }]);
 }
 
 function say(ctx: ServiceContext, state: PaymentServiceState, text: string): void {
@@ -118,15 +93,6 @@ function onMessage(
 
 function doWork(ctx: ServiceContext, name: string, takesMs: number, data: PaymentRequest | Charged): void {
   ctx.work(name, takesMs * US_PER_MS, data);
-}
-
-function onWork(ctx: ServiceContext, state: PaymentServiceState, work: Work): void {
-  if (work.name === 'looking the key up') lookUp(ctx, state, work.data as PaymentRequest);
-  else if (work.name === 'checking') charge(ctx, work.data as PaymentRequest);
-  else {
-    const { message, receipt } = work.data as Charged;
-    remember(ctx, state, message, receipt);
-  }
 }
 
 /** Looks the key up and locks it in one step. The payment is checked after that. */
@@ -267,11 +233,10 @@ const WITHOUT_CLOCK: Readonly<Record<ServiceContext['params']['keys'], Unaffecte
   ledger: { skew: 'uses the clock of the ledger for the age of keys' },
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'payment-service',
   title: 'Payment service',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: paymentServiceParams,
   metrics: {
     underway: gauge('payments', 'payments in progress', 'less', 'memory'),
@@ -289,12 +254,30 @@ export const kind = defineNodeKind({
       'less',
     ),
   },
-  boot,
-  restart,
+  traits: [timeout(LEDGER, 'ledgerTimeoutMs')],
+  disk: () => ({ keys: createKeyStore() }),
+  state: (_ctx: ServiceContext, durable): PaymentServiceState => ({
+    underway: 0,
+    memory: createKeyStore(),
+    followed: followNone(),
+    note: '',
+    durable,
+  }),
+  onStart,
   onMessage,
-  onWork,
+  works: {
+    'looking the key up': (ctx, state, { data }) => {
+      lookUp(ctx, state, data as PaymentRequest);
+    },
+    checking: (ctx, _state, { data }) => {
+      charge(ctx, data as PaymentRequest);
+    },
+    'writing the key': (ctx, state, { data }) => {
+      const { message, receipt } = data as Charged;
+      remember(ctx, state, message, receipt);
+    },
+  },
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: ({ underway, memory, durable }: PaymentServiceState) => ({
     inFlight: underway,
