@@ -3,21 +3,13 @@
  * that the row has not changed. After a refusal it waits for its backoff and reads again. The updaters run in rounds,
  * as in the contest of Marc Brooker, *Exponential Backoff And Jitter* (AWS Architecture Blog, 2015).
  */
-import {
-  counter,
-  defineNodeKind,
-  gauge,
-  histogram,
-  isGood,
-  US_PER_MS,
-  US_PER_S,
-} from '../../../kernel/index';
-import type { Context, Ended, Face, Timer } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Context, Ended, Face } from '../../../kernel/index';
 import { backoffUs } from '../../../patterns/retrying/index';
 import { backoffSettings } from '../../serving/backoff-params';
 import type { Row } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { UPDATERS } from '../kinds';
 import type { RetriesMessages } from '../messages';
 import { updatersParams } from './params';
@@ -47,25 +39,9 @@ export type UpdatersState = {
 
 const STORE = 'store';
 
-function boot(ctx: UpdatersContext): UpdatersState {
-  usePolicies(ctx);
-  const state: UpdatersState = {
-    round: 0,
-    startedAtUs: ctx.nowUs,
-    writes: 0,
-    updaters: [],
-    left: 0,
-    due: false,
-    acknowledged: 0,
-    note: '',
-  };
+function onStart(ctx: UpdatersContext, state: UpdatersState): void {
   startRound(ctx, state);
   scheduleRound(ctx);
-  return state;
-}
-
-function usePolicies(ctx: UpdatersContext): void {
-  ctx.usePolicies(STORE, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
 }
 
 const ROUND = 'round';
@@ -137,11 +113,7 @@ function finish(ctx: UpdatersContext, state: UpdatersState, updater: number): vo
   if (state.due) startRound(ctx, state);
 }
 
-function onTimer(ctx: UpdatersContext, state: UpdatersState, timer: Timer): void {
-  if (timer.name !== ROUND) {
-    read(ctx, state, Number(timer.data));
-    return;
-  }
+function nextRound(ctx: UpdatersContext, state: UpdatersState): void {
   scheduleRound(ctx);
   if (state.left > 0) state.due = true;
   else startRound(ctx, state);
@@ -167,11 +139,10 @@ function face(state: UpdatersState, params: UpdatersContext['params']): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: UPDATERS,
   title: 'Updaters',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   isSource: true,
   params: updatersParams,
   metrics: {
@@ -181,11 +152,25 @@ export const kind = defineNodeKind({
     roundTimeMs: histogram('ms', 'time from the start of a round to its last update', 'less'),
     roundWrites: histogram('writes', 'writes sent in one round', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [timeout(STORE)],
+  state: (ctx: UpdatersContext): UpdatersState => ({
+    round: 0,
+    startedAtUs: ctx.nowUs,
+    writes: 0,
+    updaters: [],
+    left: 0,
+    due: false,
+    acknowledged: 0,
+    note: '',
+  }),
+  onStart,
+  timers: {
+    [ROUND]: nextRound,
+    again: (ctx, state, { data }) => {
+      read(ctx, state, Number(data));
+    },
+  },
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: ({ round, left, writes, acknowledged, updaters }: UpdatersState) => ({
     round,
