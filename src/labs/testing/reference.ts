@@ -75,6 +75,10 @@ function section({ kind, summary, labs }: Described): string[] {
       ]),
     ),
     ...table(
+      ['Group', 'Parameters'],
+      Object.entries(kind.groups ?? {}).map(([title, names]) => [title, names.map(code).join(', ')]),
+    ),
+    ...table(
       ['Action', 'Does'],
       Object.entries(kind.actions ?? {}).map(([id, { help }]) => [code(id), help]),
     ),

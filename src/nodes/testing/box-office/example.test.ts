@@ -1,0 +1,59 @@
+/** The kind and the promise of `docs/extending.md`. They show what the traits give to a kind that says little. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { US_PER_S } from '../../../kernel/time';
+import { inputsOf, problemsOf } from '../../../labs/testing/runs';
+import { showInsides } from '../../../run/cards/insides';
+import { createLog } from '../../../run/history/log';
+import { viewOf } from '../../../run/measuring/view';
+import { Session } from '../../../run/session';
+import type { KnobValues } from '../../../scenario/build';
+import type { Catalogue } from '../../../scenario/catalogue';
+import { builtIn } from '../../../scenario/parts';
+import type { Scenario } from '../../../scenario/types';
+import { inside } from '../../serving/traits/insides/worker-pool';
+import { kind } from './example';
+import { invariant } from './never-oversold';
+
+const read = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
+const page = read('../../../../docs/extending.md');
+const scenario = JSON.parse(/```json\n([^`]+)```/.exec(page)?.[1] ?? '') as Scenario;
+const catalogue: Catalogue = {
+  kind: (name) => (name === kind.kind ? kind : builtIn.kind(name)),
+  promise: () => invariant,
+  inside: () => inside,
+};
+
+function run(inputs: readonly string[], knobs: KnobValues = {}): Session {
+  const spec = { scenario, knobs, seed: 1, invariants: [invariant.id], log: createLog(inputsOf(inputs)) };
+  const session = new Session(catalogue, spec, { clockMs: () => 0 });
+  session.advance(10 * US_PER_S);
+  expect(problemsOf(session)).toEqual([]);
+  return session;
+}
+
+it('the page shows these files, and the kind has fewer than 60 lines', () => {
+  expect(page).toContain(read('example.ts'));
+  expect(page).toContain(read('never-oversold.ts').replace('/example', '/index'));
+  expect(read('example.ts').split('\n').length).toBeLessThan(60);
+});
+
+it('the disk keeps the sold seats through a crash, and only reservations keep the promise', () => {
+  const kept = viewOf(run(['2s..3s crash office'], { 'office.seats': 100 }));
+  expect([kept.count('office.sold'), kept.held(invariant.id)]).toEqual([100, true]);
+  expect(viewOf(run([], { 'office.seats': 100, 'office.reserves': false })).held(invariant.id)).toBe(false);
+});
+
+it('the timeout follows its parameter', () => {
+  const view = viewOf(run(['5s set office.timeoutMs 10']));
+  expect(view.count('errorsPerSec', 0, 5)).toBe(0);
+  expect(view.count('office.sold', 7, 10)).toBe(0);
+});
+
+it('the pool follows its parameter, and gives groups and an inside', () => {
+  const { cards } = showInsides(run(['5s set office.workers 7']), { cards: [{ id: 'office' }], names: {} });
+  expect(cards.office?.instruments).toMatchObject([{ is: 'seats', count: 7 }]);
+  expect(kind.inside).toBe(inside.kind);
+  expect(Object.keys(kind.groups ?? {})).toEqual(['Workers', 'Timeouts']);
+});
