@@ -9,7 +9,7 @@ import type { Finding, SingleRow } from './row';
 const SIMJS_M = 1.5;
 /** Simulated seconds per second of processor time, for every lab. */
 const PACE = 15;
-const CROWDED = { times: 10, pace: 10 };
+const CROWDED = { times: 10, pace: 50 };
 /** A lab with a growing backlog stores more data, so it may become a little slower. */
 const LASTING = 0.7;
 const MOST_RUNS = 3;

@@ -52,7 +52,7 @@ it('a kind that lists a parameter of a trait gives it its default and its place'
     ...diarist,
     traits,
     params: { c: size(2), a: size(2) },
-    state: (_ctx, durable): Diary => ({ durable }),
+    state: (_ctx: unknown, durable: string[]): Diary => ({ durable }),
   });
   expect(Object.entries(params).map(([name, spec]) => [name, spec.default])).toEqual([
     ['b', 1],

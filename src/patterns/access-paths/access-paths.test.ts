@@ -31,7 +31,7 @@ function walk(task: Task, changed: Partial<Rules>, person = 7, count = 3) {
     cost.trips++;
     takeAnswer(path, rules, query.op === 'write' || query.op === 'transaction' ? [] : answer(query));
   }
-  return { ...cost, shards: cost.shards.size, ids: path.ids.toSorted((a, b) => a - b) };
+  return { ...cost, shards: cost.shards.size, ids: [...path.ids].sort((a, b) => a - b) };
 }
 
 it('[AP1] keys spread evenly over the shards', () => {

@@ -7,13 +7,19 @@ const ORDERS_EACH = 100;
 /** Friendship is mutual, so ten distances give twenty friends. */
 const DISTANCES = [1, 3, 7, 12, 20, 30, 44, 65, 80, 96];
 
-export function friendsOf(person: number): number[] {
-  return DISTANCES.flatMap((far) => [(person + far) % PEOPLE, (person - far + PEOPLE) % PEOPLE]);
+/** The friends of each of these people, one list after the other. */
+export function friendsOf(...people: readonly number[]): number[] {
+  const friends: number[] = [];
+  for (const person of people)
+    for (const far of DISTANCES) friends.push((person + far) % PEOPLE, (person - far + PEOPLE) % PEOPLE);
+  return friends;
 }
 
 /** The numbers of a customer's orders, the newest first. A newer order has a higher number. */
-export function ordersOf(customer: number): number[] {
-  return Array.from({ length: ORDERS_EACH }, (_, age) => (ORDERS_EACH - age) * PEOPLE + customer);
+export function ordersOf(customer: number, most = ORDERS_EACH): number[] {
+  const orders: number[] = [];
+  for (let age = 0; age < most; age++) orders.push((ORDERS_EACH - age) * PEOPLE + customer);
+  return orders;
 }
 
 /** [AP1] The place of the shard that has a key. */

@@ -22,7 +22,7 @@ export type Path = {
   /** The next answer has keys of this table, and the application must look them up itself. */
   follows: Table | null;
   /** The result so far. */
-  ids: number[];
+  ids: Set<number>;
 };
 
 /** The money of one transfer. */
@@ -30,7 +30,7 @@ export const AMOUNT = 10;
 
 /** [AP3] @param other the person who gets the money of a transfer */
 export function beginPath(rules: Rules, task: Task, person: number, other: number): Path {
-  const path = (todo: Query[], follows: Table | null = null): Path => ({ todo, follows, ids: [] });
+  const path = (todo: Query[], follows: Table | null = null): Path => ({ todo, follows, ids: new Set() });
   const get = (table: Table): Query[] => [{ op: 'get', table, keys: [person] }];
   switch (task) {
     case 'profile':
@@ -56,7 +56,7 @@ export function beginPath(rules: Rules, task: Task, person: number, other: numbe
 export function takeAnswer(path: Path, { multiGet }: Rules, ids: readonly number[]): void {
   const { follows: table } = path;
   path.follows = null;
-  if (table === null) path.ids = [...new Set([...path.ids, ...ids])];
+  if (table === null) for (const id of ids) path.ids.add(id);
   else if (multiGet) path.todo.push({ op: 'get', table, keys: [...ids] });
   else for (const key of ids) path.todo.push({ op: 'get', table, keys: [key] });
 }

@@ -23,13 +23,14 @@ export function readsOf(query: ReadQuery, { ordersBy }: Rules, shards: number): 
 }
 
 function byKeys(table: Table, keys: readonly number[], shards: number): Map<number, Read> {
-  const places = new Set(keys.map((key) => shardOf(key, shards)));
-  return new Map(
-    [...places].map((place) => [
-      place,
-      { table, keys: keys.filter((key) => shardOf(key, shards) === place) },
-    ]),
-  );
+  const reads = new Map<number, { table: Table; keys: number[] }>();
+  for (const key of keys) {
+    const place = shardOf(key, shards);
+    const read = reads.get(place);
+    if (read) read.keys.push(key);
+    else reads.set(place, { table, keys: [key] });
+  }
+  return reads;
 }
 
 /** [AP2] A shard reads. */
@@ -37,15 +38,16 @@ export function perform(read: Read, family: Family): Found {
   const layout = LAYOUTS[family];
   if ('customer' in read) {
     const { customer, share } = read;
-    const own = ordersOf(customer).filter((id) => share === null || shardOf(id, share.of) === share.place);
+    const own = share
+      ? ordersOf(customer).filter((id) => shardOf(id, share.of) === share.place)
+      : ordersOf(customer, NEWEST);
     const ids = own.slice(0, NEWEST);
     return { ids, rows: ids.length * layout.order };
   }
   const { table, keys } = read;
   if (table === 'profile' || table === 'order') return { ids: [...keys], rows: keys.length * layout[table] };
-  if (table === 'orderList')
-    return { ids: keys.flatMap((key) => ordersOf(key).slice(0, NEWEST)), rows: keys.length };
-  const ids = keys.flatMap(friendsOf);
+  if (table === 'orderList') return { ids: keys.flatMap((key) => ordersOf(key, NEWEST)), rows: keys.length };
+  const ids = friendsOf(...keys);
   return { ids, rows: layout.hasRowPerFriend ? ids.length : keys.length };
 }
 
