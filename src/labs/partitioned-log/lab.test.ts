@@ -5,7 +5,7 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { BrokerState } from '../../nodes/partitioned-log/log-broker/index';
 import type { ProducerState } from '../../nodes/partitioned-log/log-producer/index';
-import type { ResultsState } from '../../nodes/partitioned-log/results/index';
+import type { ResultsState } from '../../nodes/partitioned-log/results/state';
 import { readLog } from '../../patterns/partitioned-log/index';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';

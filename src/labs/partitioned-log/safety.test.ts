@@ -12,7 +12,7 @@ import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { CoordinatorState } from '../../nodes/partitioned-log/group-coordinator/index';
 import type { BrokerState } from '../../nodes/partitioned-log/log-broker/index';
-import type { ControllerState } from '../../nodes/partitioned-log/log-controller/index';
+import type { ControllerState } from '../../nodes/partitioned-log/log-controller/state';
 import type { ProducerState } from '../../nodes/partitioned-log/log-producer/index';
 import { readLog } from '../../patterns/partitioned-log/index';
 import { drawSchedule, faultMenu, type FaultMenu } from '../../run/searching/schedule';

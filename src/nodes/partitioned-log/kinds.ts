@@ -3,9 +3,9 @@ import { kindName } from '../../kernel/index';
 import type { CoordinatorState } from './group-coordinator/state';
 import type { BrokerState } from './log-broker/state';
 import type { LogConsumerState } from './log-consumer/state';
-import type { ControllerState } from './log-controller/index';
+import type { ControllerState } from './log-controller/state';
 import type { ProducerState } from './log-producer/lanes';
-import type { ResultsState } from './results/index';
+import type { ResultsState } from './results/state';
 
 export const GROUP_COORDINATOR = kindName<CoordinatorState>('group-coordinator');
 export const LOG_BROKER = kindName<BrokerState>('log-broker');

@@ -1,8 +1,8 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
 import { kindName } from '../../kernel/index';
-import type { StoreState } from './tally-store/index';
-import type { DisplayState } from './vote-display/index';
-import type { IntakeState } from './vote-intake/index';
+import type { StoreState } from './tally-store/state';
+import type { DisplayState } from './vote-display/state';
+import type { IntakeState } from './vote-intake/state';
 import type { TallyState } from './vote-tally/counting';
 
 export const TALLY_STORE = kindName<StoreState>('tally-store');

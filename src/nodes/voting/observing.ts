@@ -8,7 +8,7 @@ import { TALLY_STORE, VOTE_DISPLAY, VOTE_TALLY } from './kinds';
 import { namesOf, total } from './reports';
 import type { Status, Votes } from './shown';
 import { shownVotes, statusOf } from './vote-display/status';
-import type { IntakeState } from './vote-intake/index';
+import type { IntakeState } from './vote-intake/state';
 
 /** The copy of a partition with the most readable records, and the offset at which these end. */
 export function readable(

@@ -2,7 +2,7 @@
  * The coordinator of a consumer group: it receives heartbeats of the members, assigns partitions to them, and stores
  * the offsets that the group has committed.
  */
-import { defineNodeKind, isAnswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import { defineNode, isAnswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Ended, NodeId, Received, Timer } from '../../../kernel/index';
 import {
   allJoined,
@@ -14,7 +14,8 @@ import {
   ownedBy,
   type ConsumerGroup,
 } from '../../../patterns/partitioned-log/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { GROUP_COORDINATOR } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { BeatAnswer, JoinAnswer, LogMessages } from '../messages';
@@ -29,14 +30,8 @@ const CONTROLLER = 'controller';
 const LOOK_MS = 250;
 const LOOK_TIMEOUT_MS = 1000;
 
-function boot(ctx: CoordinatorContext): CoordinatorState {
-  ctx.gauge('lag', 0);
-  return start(ctx, { group: null, lastCommits: new Map() });
-}
-
-/** After a restart, members may still be there. Each has its full session time to send a heartbeat. */
-function start(ctx: CoordinatorContext, durable: CoordinatorState['durable']): CoordinatorState {
-  const state: CoordinatorState = {
+function createState(_ctx: CoordinatorContext, durable: CoordinatorState['durable']): CoordinatorState {
+  return {
     durable,
     waiting: [],
     sessions: new Map(),
@@ -47,17 +42,19 @@ function start(ctx: CoordinatorContext, durable: CoordinatorState['durable']): C
     replays: 0,
     note: '',
   };
-  ctx.usePolicies(CONTROLLER, [{ id: 'timeout', params: { timeoutMs: LOOK_TIMEOUT_MS } }]);
-  ctx.setTimer('look', LOOK_MS * US_PER_MS);
+}
+
+/** After a restart, members may still be there. Each has its full session time to send a heartbeat. */
+function onStart(ctx: CoordinatorContext, state: CoordinatorState, isRestart: boolean): void {
+  if (!isRestart) ctx.gauge('lag', 0);
   askEnds(ctx);
-  const { group } = durable;
-  if (group === null) return state;
+  const { group } = state.durable;
+  if (group === null) return;
   for (const { id } of group.members) renew(ctx, state, id);
   if (group.joining) {
     for (const member of group.members) member.joined = false;
     state.round = ctx.setTimer('round', ctx.params.rebalanceTimeoutMs * US_PER_MS);
   }
-  return state;
 }
 
 function askEnds(ctx: CoordinatorContext): void {
@@ -240,18 +237,15 @@ function endSession(ctx: CoordinatorContext, { sessions }: CoordinatorState, id:
   sessions.delete(id);
 }
 
-function onTimer(ctx: CoordinatorContext, state: CoordinatorState, timer: Timer): void {
+function endRound(ctx: CoordinatorContext, state: CoordinatorState): void {
   const { group } = state.durable;
-  if (timer.name === 'look') {
-    askEnds(ctx);
-    ctx.repeatTimer(timer, LOOK_MS * US_PER_MS);
-  } else if (timer.name === 'round') {
-    state.opening = false;
-    if (group?.joining) nextGeneration(ctx, state, group);
-  } else {
-    ctx.count('sessionsEnded');
-    out(ctx, state, timer.data as string, 'sent no heartbeat for too long');
-  }
+  state.opening = false;
+  if (group?.joining) nextGeneration(ctx, state, group);
+}
+
+function expel(ctx: CoordinatorContext, state: CoordinatorState, { data }: Timer): void {
+  ctx.count('sessionsEnded');
+  out(ctx, state, data as string, 'sent no heartbeat for too long');
 }
 
 function onMembers(ctx: CoordinatorContext, state: CoordinatorState): void {
@@ -284,22 +278,23 @@ function replay(ctx: CoordinatorContext, state: CoordinatorState, arg: string): 
   return null;
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: GROUP_COORDINATOR,
   title: 'Group coordinator',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: coordinatorParams,
   metrics,
-  boot,
-  restart: (ctx, durable) => start(ctx, durable as CoordinatorState['durable']),
+  traits: [timeout(CONTROLLER, LOOK_TIMEOUT_MS), every('look', LOOK_MS, askEnds)],
+  disk: () => ({ group: null, lastCommits: new Map() }),
+  state: createState,
+  onStart,
+  timers: { round: endRound, session: expel },
   expects: {
     received: { join: 'owned', beat: 'generation', commit: 'offsets' },
     answers: { ends: 'length' },
   },
   onMessage,
   onOutcome,
-  onTimer,
   onMembers,
   actions: {
     replay: {
@@ -316,7 +311,6 @@ export const kind = defineNodeKind({
     missed: 'nobody notes which records have been read',
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['look'],
   steps: {
     messages: MESSAGE_NAMES,
     events: {

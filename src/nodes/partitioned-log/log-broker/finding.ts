@@ -2,8 +2,11 @@
  * Clients of brokers learn the leaders of topic partitions here. They ask any broker, and also get the map in
  * refusals.
  */
-import { isGood, US_PER_MS, type Context, type Ended, type ParamSpecs } from '../../../kernel/index';
+import { isGood, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, ParamSpecs, Trait } from '../../../kernel/index';
 import type { ClusterMap } from '../../../patterns/partitioned-log/index';
+import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { within } from '../../serving/traits/timeout';
 import type { LogMessages, Refusal } from '../messages';
 
 export type Finder = {
@@ -16,14 +19,10 @@ export type Finder = {
 
 /** Keys of the policies of calls. `FIND` is the timeout after which the next broker is asked, too. */
 export const BROKER = 'broker';
-export const FIND = 'find';
+const FIND = 'find';
 const AGAIN_MS = 100;
-
-/** A broker that does not answer this question soon may be dead. So the next one is asked after half the timeout. */
-export function useTimeouts(ctx: Pick<Context, 'usePolicies'>, timeoutMs: number): void {
-  ctx.usePolicies(BROKER, [{ id: 'timeout', params: { timeoutMs } }]);
-  ctx.usePolicies(FIND, [{ id: 'timeout', params: { timeoutMs: timeoutMs / 2 } }]);
-}
+/** For a kind without the parameter `requestTimeoutMs`. */
+const TIMEOUT_MS = 1000;
 
 export function createFinder(): Finder {
   return { map: null, asking: false, turn: 0, askedAtUs: 0 };
@@ -73,5 +72,21 @@ export function leaderOf({ map }: Finder, partition: number): string {
   return map?.partitions[partition]?.leader ?? '';
 }
 
-/** The timer in words, for `steps.events` of a kind. */
-export const FIND_EVENT = { [FIND]: 'it is time for {me} to ask which broker leads each partition' };
+type Client = Asker & { readonly params: { readonly brokers: string; readonly requestTimeoutMs?: number } };
+
+function find(ctx: Client, { finder }: { finder: Finder }): void {
+  askForMap(ctx, finder, ctx.params.brokers);
+}
+
+/** The node is a client of brokers. It asks for the map from its start until it has one. */
+export const finding: Trait<Client, { finder: Finder }> = {
+  policies: [timeoutPolicy],
+  calls: {
+    [BROKER]: ({ requestTimeoutMs = TIMEOUT_MS }) => within(requestTimeoutMs),
+    // A broker that does not answer this question soon may be dead.
+    [FIND]: ({ requestTimeoutMs = TIMEOUT_MS }) => within(requestTimeoutMs / 2),
+  },
+  events: { [FIND]: 'it is time for {me} to ask which broker leads each partition' },
+  onStart: find,
+  timers: { [FIND]: find },
+};

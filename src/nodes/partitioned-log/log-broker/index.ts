@@ -2,10 +2,10 @@
  * A broker of a partitioned log. It keeps copies of topic partitions on its disk and leads some of them. For the
  * others it follows the leader, which it asks for the next records.
  */
-import { defineNodeKind, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, Received, Timer, Told, Work } from '../../../kernel/index';
+import { defineNode, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Received, Told } from '../../../kernel/index';
 import { compact, expire } from '../../../patterns/partitioned-log/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { LOG_BROKER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { FetchRequest, LogMessages, ProduceMessage } from '../messages';
@@ -24,21 +24,10 @@ export type { BrokerState } from './state';
 /** The longest interval between two checks of its logs and waiting requests. */
 const TICK_US = 250_000;
 
-function boot(ctx: BrokerContext): BrokerState {
-  return start(ctx, { newAtUs: ctx.nowUs, version: 0, logs: [], marks: [], acknowledged: [], asked: [] });
-}
-
-function start(ctx: BrokerContext, disk: BrokerDisk): BrokerState {
-  const state = createState(disk);
-  usePolicies(ctx);
+function onStart(ctx: BrokerContext, state: BrokerState): void {
   sayAlive(ctx, state);
   ctx.setTimer('alive', ctx.params.heartbeatMs * US_PER_MS);
   ctx.setTimer('tick', tickUs(ctx));
-  return state;
-}
-
-function usePolicies(ctx: BrokerContext): void {
-  ctx.usePolicies(PEER, [{ id: 'timeout', params: { timeoutMs: ctx.params.requestTimeoutMs } }]);
 }
 
 function onMessage(ctx: BrokerContext, state: BrokerState, message: Received<LogMessages>): void {
@@ -67,11 +56,6 @@ function hearMap(ctx: BrokerContext, state: BrokerState, message: Told<LogMessag
   if (newAtUs === 0 || version > 0) adopt(ctx, state, message.body);
 }
 
-function onWork(ctx: BrokerContext, state: BrokerState, work: Work): void {
-  if (work.name === 'storing') storeRecords(ctx, state, work.data as ProduceMessage);
-  else writeCopied(ctx, state, work.data as Copied);
-}
-
 function onOutcome(ctx: BrokerContext, state: BrokerState, end: Ended<LogMessages>): void {
   if (end.status === 'cancelled') return;
   if (end.type === 'fetch') {
@@ -96,16 +80,6 @@ function onOutcome(ctx: BrokerContext, state: BrokerState, end: Ended<LogMessage
 function settleBeyond(ctx: BrokerContext, state: BrokerState, message: FetchRequest, isSure: boolean): void {
   if (isSure) receiveFetch(ctx, state, message, true);
   else ctx.reply(message, 'failed');
-}
-
-function onTimer(ctx: BrokerContext, state: BrokerState, timer: Timer): void {
-  if (timer.name === 'alive') {
-    sayAlive(ctx, state);
-    ctx.repeatTimer(timer, ctx.params.heartbeatMs * US_PER_MS);
-    return;
-  }
-  for (let place = 0; place < state.replicas.length; place++) lookAfter(ctx, state, place);
-  ctx.repeatTimer(timer, tickUs(ctx));
 }
 
 /**
@@ -152,25 +126,41 @@ function cleanUp(ctx: BrokerContext, { durable }: BrokerState, place: number): v
   }
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LOG_BROKER,
   title: 'Broker',
   glyph: 'queue',
-  policies: [timeoutPolicy],
   params: brokerParams,
   metrics,
-  boot,
-  restart: (ctx, durable) => start(ctx, durable as BrokerDisk),
+  traits: [timeout(PEER, 'requestTimeoutMs')],
+  disk: (ctx) => ({ newAtUs: ctx.nowUs, version: 0, logs: [], marks: [], acknowledged: [], asked: [] }),
+  state: (_ctx: BrokerContext, disk: BrokerDisk) => createState(disk),
+  onStart,
+  timers: {
+    alive: (ctx, state, timer) => {
+      sayAlive(ctx, state);
+      ctx.repeatTimer(timer, ctx.params.heartbeatMs * US_PER_MS);
+    },
+    tick: (ctx, state, timer) => {
+      for (let place = 0; place < state.replicas.length; place++) lookAfter(ctx, state, place);
+      ctx.repeatTimer(timer, tickUs(ctx));
+    },
+  },
+  works: {
+    storing: (ctx, state, { data }) => {
+      storeRecords(ctx, state, data as ProduceMessage);
+    },
+    copying: (ctx, state, { data }) => {
+      writeCopied(ctx, state, data as Copied);
+    },
+  },
   expects: {
     received: { produce: 'records', fetch: 'from' },
     answers: { alive: 'partitions', inSync: 'partitions', fetch: 'batches' },
     refusals: { fetch: 'why' },
   },
   onMessage,
-  onWork,
   onOutcome,
-  onTimer,
-  onParams: usePolicies,
   face,
   tells: { whileGone: withoutBroker, spare: 'other brokers have copies' },
   inspect,

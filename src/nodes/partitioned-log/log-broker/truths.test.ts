@@ -7,7 +7,7 @@ import type { Simulation } from '../../../kernel/simulation';
 import { US_PER_S } from '../../../kernel/time';
 import { nodeOf } from '../../../kernel/world';
 import { readLog } from '../../../patterns/partitioned-log/index';
-import type { ResultsState } from '../results/index';
+import type { ResultsState } from '../results/state';
 import { brokerIn, consumerIn, runCluster } from '../testing/log-cluster';
 
 const all = { acks: 'all', ratePerSec: 100, arrivals: 'even', keys: 20 };

@@ -2,16 +2,16 @@
  * A consumer of a partitioned log. As a member of a group, it reads its topic partitions record by record, and
  * commits its offsets.
  */
-import { counter, defineNodeKind, gauge, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Face, Picture, Timer, Work } from '../../../kernel/index';
+import { counter, defineNode, gauge, ignore, isGood } from '../../../kernel/index';
+import type { Ended, Face, Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { askForMap, FIND, noteFound, useTimeouts, FIND_EVENT } from '../log-broker/finding';
+import { every } from '../../serving/traits/every';
+import { finding, noteFound } from '../log-broker/finding';
 import type { TopicPartitions } from '../shown';
 import { LOG_CONSUMER } from '../kinds';
 import type { LogMessages } from '../messages';
 import { withoutConsumer } from '../absence';
-import { beat, commit, drop, join, noteBeat, noteCommitted, noteJoined } from './membership';
+import { beat, commit, drop, join, noteBeat, noteCommitted } from './membership';
 import { logConsumerParams } from './params';
 import {
   fetchMore,
@@ -19,8 +19,8 @@ import {
   noteCommittedAhead,
   noteEffect,
   noteFetched,
-  noteWorked,
-  tryEffectAgain,
+  noteJoined,
+  takeEffect,
 } from './reading';
 import { createState, type LogConsumerContext, type LogConsumerState } from './state';
 
@@ -31,51 +31,16 @@ const TICK_MS = 250;
 /** The interval at which it checks whether commits have been switched on, while they are off. */
 const COMMIT_LOOK_MS = 1000;
 
-function boot(ctx: LogConsumerContext): LogConsumerState {
-  const state = createState();
-  usePolicies(ctx);
-  askForMap(ctx, state.finder, ctx.params.brokers);
-  join(ctx, state);
-  ctx.setTimer('beat', ctx.params.heartbeatMs * US_PER_MS);
-  ctx.setTimer('commit', commitEveryUs(ctx));
-  ctx.setTimer('tick', TICK_MS * US_PER_MS);
-  return state;
+function commitPeriodMs({ commitEveryMs }: LogConsumerContext['params']): number {
+  return commitEveryMs > 0 ? commitEveryMs : COMMIT_LOOK_MS;
 }
 
-function usePolicies(ctx: LogConsumerContext): void {
-  useTimeouts(ctx, ctx.params.requestTimeoutMs);
+function commitDone(ctx: LogConsumerContext, state: LogConsumerState): void {
+  if (ctx.params.commits === 'after' && !state.hangs) commit(ctx, state);
 }
 
-function commitEveryUs({ params }: LogConsumerContext): number {
-  return (params.commitEveryMs > 0 ? params.commitEveryMs : COMMIT_LOOK_MS) * US_PER_MS;
-}
-
-function onTimer(ctx: LogConsumerContext, state: LogConsumerState, timer: Timer): void {
-  switch (timer.name) {
-    case 'beat':
-      beat(ctx, state);
-      ctx.repeatTimer(timer, ctx.params.heartbeatMs * US_PER_MS);
-      break;
-    case 'commit':
-      if (ctx.params.commits === 'after' && !state.hangs) commit(ctx, state);
-      ctx.repeatTimer(timer, commitEveryUs(ctx));
-      break;
-    case 'tick':
-      for (const reading of state.readings) fetchMore(ctx, state, reading);
-      ctx.repeatTimer(timer, TICK_MS * US_PER_MS);
-      break;
-    case 'limit':
-      hang(ctx, state);
-      break;
-    case 'join':
-      join(ctx, state);
-      break;
-    case 'effect':
-      tryEffectAgain(ctx, state, timer.data);
-      break;
-    case FIND:
-      askForMap(ctx, state.finder, ctx.params.brokers);
-  }
+function fetchAll(ctx: LogConsumerContext, state: LogConsumerState): void {
+  for (const reading of state.readings) fetchMore(ctx, state, reading);
 }
 
 /**
@@ -94,7 +59,7 @@ function onOutcome(ctx: LogConsumerContext, state: LogConsumerState, end: Ended<
   switch (end.type) {
     case 'map':
       noteFound(ctx, state.finder, end);
-      if (isGood(end.status)) for (const reading of state.readings) fetchMore(ctx, state, reading);
+      if (isGood(end.status)) fetchAll(ctx, state);
       break;
     case 'fetch':
       noteFetched(ctx, state, end);
@@ -113,11 +78,6 @@ function onOutcome(ctx: LogConsumerContext, state: LogConsumerState, end: Ended<
     case 'effect':
       noteEffect(ctx, state, end);
   }
-}
-
-function onParams(ctx: LogConsumerContext, state: LogConsumerState): void {
-  usePolicies(ctx);
-  goOn(ctx, state);
 }
 
 function face({ readings, generation, hangs, givesUp }: LogConsumerState): Face {
@@ -153,11 +113,10 @@ const picture: Picture<TopicPartitions, LogConsumerState> = {
   }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LOG_CONSUMER,
   title: 'Consumer',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: logConsumerParams,
   metrics: {
     handled: counter('records', 'records handled', 'more'),
@@ -171,15 +130,20 @@ export const kind = defineNodeKind({
     resets: counter('resets', 'offsets of the consumer that no longer existed', 'less'),
     hangs: counter('times', 'times one poll took too long', 'less'),
   },
-  boot,
+  traits: [
+    finding,
+    { onStart: join },
+    every('beat', 'heartbeatMs', beat),
+    every('commit', commitPeriodMs, commitDone),
+    every('tick', TICK_MS, fetchAll),
+  ],
+  state: createState,
+  timers: { limit: hang, join, effect: takeEffect },
+  works: { handling: takeEffect },
   expects: { answers: { join: 'owned', map: 'partitions', fetch: 'batches' }, refusals: { fetch: 'why' } },
-  onMessage: () => undefined,
-  onTimer,
-  onWork: (ctx, state: LogConsumerState, work: Work) => {
-    noteWorked(ctx, state, work);
-  },
+  onMessage: ignore,
   onOutcome,
-  onParams,
+  onParams: goOn,
   face,
   inspect: ({ generation, readings, poll }: LogConsumerState) => ({
     generation,
@@ -195,10 +159,8 @@ export const kind = defineNodeKind({
   noteMeaning: () => 'news',
   tells: { whileGone: withoutConsumer, spare: 'the others read its partitions' },
   unaffectedBy: { skew: 'compares no clocks' },
-  roots: ['beat', 'commit', 'tick'],
   steps: {
     events: {
-      ...FIND_EVENT,
       beat: 'it is time for {me} to send a heartbeat',
       commit: 'it is time for {me} to commit its offsets',
       tick: 'it is time for {me} to fetch more records',

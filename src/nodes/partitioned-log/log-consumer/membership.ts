@@ -1,13 +1,10 @@
 /**
  * A consumer as a member of its group: it joins, sends heartbeats, commits, and gives up partitions that others get.
  */
-import { isAnswered, isGood, US_PER_MS, type CallEnd, type Ended } from '../../../kernel/index';
-import type { BeatBody, CommitBody, JoinAnswer, JoinBody, LogMessages } from '../messages';
+import { isGood, type CallEnd, type Ended } from '../../../kernel/index';
+import type { BeatBody, CommitBody, JoinBody, LogMessages } from '../messages';
 import { BROKER } from '../log-broker/finding';
-import { fetchMore, goOn } from './reading';
 import type { LogConsumerContext, LogConsumerState, Reading } from './state';
-
-const AGAIN_MS = 100;
 
 /** Joins the group with its present partitions. */
 export function join(ctx: LogConsumerContext, state: LogConsumerState): void {
@@ -15,66 +12,6 @@ export function join(ctx: LogConsumerContext, state: LogConsumerState): void {
   const body: JoinBody = { owned: state.readings.map(({ partition }) => partition) };
   const options = { policies: BROKER, control: true };
   state.joining = ctx.call(ctx.params.coordinator, 'join', body, options);
-}
-
-/**
- * Applies its part of the new generation: it continues to read the partitions that it keeps, and begins or ends the
- * others.
- */
-export function noteJoined(
-  ctx: LogConsumerContext,
-  state: LogConsumerState,
-  end: Ended<LogMessages, 'join'>,
-): void {
-  state.joining = 0;
-  if (!isAnswered(end)) {
-    if (end.status === 'rejected') state.readings = [];
-    ctx.setTimer('join', AGAIN_MS * US_PER_MS);
-    return;
-  }
-  const { answer } = end;
-  const { poll } = state;
-  if (poll === null || answer.owned.some(({ partition }) => partition === poll.partition))
-    takePart(ctx, state, answer);
-  else state.joined = answer;
-}
-
-/** Called between two polls, or when the current poll may continue. */
-export function takePart(
-  ctx: LogConsumerContext,
-  state: LogConsumerState,
-  { generation, owned }: JoinAnswer,
-): void {
-  state.joined = null;
-  const before = state.readings;
-  const leaving = before.filter(({ partition }) => !owned.some((one) => one.partition === partition));
-  state.generation = generation;
-  if (leaving.length > 0) commit(ctx, state, leaving);
-  state.readings = owned.map(
-    ({ partition, offset }) =>
-      before.find((one) => one.partition === partition) ?? begin(state, partition, offset),
-  );
-  ctx.gauge('reads', owned.length);
-  ctx.log(`${ctx.id} reads ${owned.map(({ partition }) => `p${partition}`).join(', ') || 'nothing'}`);
-  ctx.stateChanged();
-  // Another member waits for the partitions that were given up.
-  if (leaving.length > 0) join(ctx, state);
-  for (const reading of state.readings) fetchMore(ctx, state, reading);
-  goOn(ctx, state);
-}
-
-function begin(state: LogConsumerState, partition: number, offset: number): Reading {
-  return {
-    id: ++state.readingsMade,
-    partition,
-    position: offset,
-    next: offset,
-    committed: offset,
-    epoch: -1,
-    batches: [],
-    buffered: 0,
-    fetching: false,
-  };
 }
 
 /** Commits the offsets that the group does not know yet. */

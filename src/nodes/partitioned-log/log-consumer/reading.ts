@@ -3,11 +3,11 @@
  * applies their effects.
  */
 import { isAnswered, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { CallEnd, Ended, Plain, Work } from '../../../kernel/index';
+import type { CallEnd, Ended, Named } from '../../../kernel/index';
 import { timeUs } from '../../serving/distribution-params';
 import { askForMap, BROKER, leaderOf, noteRefusal } from '../log-broker/finding';
-import type { EffectBody, FetchBody, LogMessages } from '../messages';
-import { commit, giveUp, sendCommit, takePart } from './membership';
+import type { EffectBody, FetchBody, JoinAnswer, LogMessages } from '../messages';
+import { commit, giveUp, join, sendCommit } from './membership';
 import {
   ahead,
   readingOf,
@@ -127,11 +127,8 @@ function work(ctx: LogConsumerContext, poll: Poll, reading: Reading): void {
   ctx.work('handling', takesUs, effect);
 }
 
-export function noteWorked(ctx: LogConsumerContext, state: LogConsumerState, { data }: Work): void {
-  takeEffect(ctx, state, data as EffectBody);
-}
-
-function takeEffect(ctx: LogConsumerContext, state: LogConsumerState, effect: EffectBody): void {
+export function takeEffect(ctx: LogConsumerContext, state: LogConsumerState, { data }: Named): void {
+  const effect = data as EffectBody;
   const { results } = ctx.params;
   if (results === '') noteDone(ctx, state, effect.to, countOf(effect));
   else
@@ -151,10 +148,6 @@ export function noteEffect(ctx: LogConsumerContext, state: LogConsumerState, end
   const effect = end.data as EffectBody;
   if (isGood(end.status)) noteDone(ctx, state, effect.to, countOf(effect));
   else ctx.setTimer('effect', AGAIN_MS * US_PER_MS, end.data);
-}
-
-export function tryEffectAgain(ctx: LogConsumerContext, state: LogConsumerState, data: Plain): void {
-  takeEffect(ctx, state, data as EffectBody);
 }
 
 /** Records have taken effect. The poll continues, unless the partition was given up or its log was cut. */
@@ -197,4 +190,60 @@ function endPoll(ctx: LogConsumerContext, state: LogConsumerState): void {
   }
   if (state.joined !== null) takePart(ctx, state, state.joined);
   else goOn(ctx, state);
+}
+
+/**
+ * Applies its part of the new generation: it continues to read the partitions that it keeps, and begins or ends the
+ * others.
+ */
+export function noteJoined(
+  ctx: LogConsumerContext,
+  state: LogConsumerState,
+  end: Ended<LogMessages, 'join'>,
+): void {
+  state.joining = 0;
+  if (!isAnswered(end)) {
+    if (end.status === 'rejected') state.readings = [];
+    ctx.setTimer('join', AGAIN_MS * US_PER_MS);
+    return;
+  }
+  const { answer } = end;
+  const { poll } = state;
+  if (poll === null || answer.owned.some(({ partition }) => partition === poll.partition))
+    takePart(ctx, state, answer);
+  else state.joined = answer;
+}
+
+/** Called between two polls, or when the current poll may continue. */
+function takePart(ctx: LogConsumerContext, state: LogConsumerState, { generation, owned }: JoinAnswer): void {
+  state.joined = null;
+  const before = state.readings;
+  const leaving = before.filter(({ partition }) => !owned.some((one) => one.partition === partition));
+  state.generation = generation;
+  if (leaving.length > 0) commit(ctx, state, leaving);
+  state.readings = owned.map(
+    ({ partition, offset }) =>
+      before.find((one) => one.partition === partition) ?? begin(state, partition, offset),
+  );
+  ctx.gauge('reads', owned.length);
+  ctx.log(`${ctx.id} reads ${owned.map(({ partition }) => `p${partition}`).join(', ') || 'nothing'}`);
+  ctx.stateChanged();
+  // Another member waits for the partitions that were given up.
+  if (leaving.length > 0) join(ctx, state);
+  for (const reading of state.readings) fetchMore(ctx, state, reading);
+  goOn(ctx, state);
+}
+
+function begin(state: LogConsumerState, partition: number, offset: number): Reading {
+  return {
+    id: ++state.readingsMade,
+    partition,
+    position: offset,
+    next: offset,
+    committed: offset,
+    epoch: -1,
+    batches: [],
+    buffered: 0,
+    fetching: false,
+  };
 }

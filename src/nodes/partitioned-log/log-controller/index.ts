@@ -2,18 +2,8 @@
  * The controller of a partitioned log. It receives heartbeats of the brokers, decides on the leader and the in-sync
  * replicas of each topic partition, and informs all brokers. Its decisions are on its disk.
  */
-import { counter, defineNodeKind, gauge, int, onOff, real, ref, US_PER_MS } from '../../../kernel/index';
-import type {
-  Asked,
-  Context,
-  EventHandle,
-  Face,
-  NodeId,
-  Picture,
-  Received,
-  Sampling,
-  Timer,
-} from '../../../kernel/index';
+import { counter, defineNode, gauge, int, onOff, real, ref, US_PER_MS } from '../../../kernel/index';
+import type { Asked, Context, Face, NodeId, Picture, Received, Sampling, Timer } from '../../../kernel/index';
 import {
   firstMap,
   withAlive,
@@ -26,6 +16,7 @@ import { LOG_CONTROLLER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { LogMessages } from '../messages';
 import type { TopicPartitions } from '../shown';
+import type { ControllerDisk, ControllerState } from './state';
 
 const controllerParams = {
   brokers: ref({
@@ -84,49 +75,29 @@ const controllerParams = {
 
 type ControllerContext = Context<typeof controllerParams, LogMessages>;
 
-type ControllerDisk = {
-  map: ClusterMap;
-  /** For each topic partition, the epoch in which its leader repeated a request, and the number of repetitions. */
-  again: { epoch: number; times: number }[];
-  /** For each broker with a replaced disk, the time at which the disk was new. */
-  disks: Map<string, number>;
-};
-
-export type ControllerState = {
-  durable: ControllerDisk;
-  /** The brokers that count as alive, and the timers after which they count as dead. */
-  alive: Set<string>;
-  sessions: Map<string, EventHandle>;
-  /** For each topic partition, the last known end offset of its log. */
-  ends: number[];
-  note: string;
-};
-
 /** Names of the timers. */
 const PREFER = 'prefer';
 
-function boot(ctx: ControllerContext): ControllerState {
+function firstDisk(ctx: ControllerContext): ControllerDisk {
   const { brokers, partitions, copies } = ctx.params;
   const map = firstMap(partitions, ctx.members(brokers), copies);
-  return start(ctx, {
-    map,
-    again: map.partitions.map(({ epoch }) => ({ epoch, times: 0 })),
-    disks: new Map(),
-  });
+  return { map, again: map.partitions.map(({ epoch }) => ({ epoch, times: 0 })), disks: new Map() };
 }
 
-/** At the start all brokers count as alive until their timers fire. */
-function start(ctx: ControllerContext, durable: ControllerDisk): ControllerState {
-  const state: ControllerState = {
+function createState(_ctx: ControllerContext, durable: ControllerDisk): ControllerState {
+  return {
     durable,
     alive: new Set(),
     sessions: new Map(),
     ends: durable.map.partitions.map(() => 0),
     note: '',
   };
+}
+
+/** At the start all brokers count as alive until their timers fire. */
+function onStart(ctx: ControllerContext, state: ControllerState): void {
   for (const id of ctx.members(ctx.params.brokers)) renew(ctx, state, id);
   if (ctx.params.preferMs > 0) ctx.setTimer(PREFER, ctx.params.preferMs * US_PER_MS);
-  return state;
 }
 
 function renew(ctx: ControllerContext, { alive, sessions }: ControllerState, id: string): void {
@@ -226,12 +197,12 @@ function missingIn({ partitions }: ClusterMap): number {
   return partitions.reduce((sum, { replicas, inSync }) => sum + replicas.length - inSync.length, 0);
 }
 
-function onTimer(ctx: ControllerContext, state: ControllerState, timer: Timer): void {
-  if (timer.name === PREFER) {
-    tell(ctx, state, withPreferred(state.durable.map, state.alive));
-    ctx.repeatTimer(timer, Math.max(1, ctx.params.preferMs) * US_PER_MS);
-    return;
-  }
+function prefer(ctx: ControllerContext, state: ControllerState, timer: Timer): void {
+  tell(ctx, state, withPreferred(state.durable.map, state.alive));
+  ctx.repeatTimer(timer, Math.max(1, ctx.params.preferMs) * US_PER_MS);
+}
+
+function endSession(ctx: ControllerContext, state: ControllerState, timer: Timer): void {
   const id = timer.data as string;
   state.sessions.delete(id);
   if (state.alive.delete(id)) decide(ctx, state, `${id} sends no heartbeats and counts as dead`, id);
@@ -278,7 +249,7 @@ const picture: Picture<TopicPartitions, Pick<ControllerState, 'durable'>> = {
   }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LOG_CONTROLLER,
   title: 'Controller',
   glyph: 'server',
@@ -289,12 +260,13 @@ export const kind = defineNodeKind({
     leaderless: gauge('partitions', 'topic partitions without a leader', 'less'),
     missingCopies: gauge('replicas', 'replicas that are not in sync', 'less'),
   },
-  boot,
+  disk: firstDisk,
+  state: createState,
+  onStart,
+  timers: { [PREFER]: prefer, session: endSession },
   sample: showMap,
-  restart: (ctx, durable) => start(ctx, durable as ControllerDisk),
   expects: { received: { alive: 'ends', inSync: 'inSync' } },
   onMessage,
-  onTimer,
   onMembers,
   face,
   inspect: ({ durable, alive }: ControllerState) => ({

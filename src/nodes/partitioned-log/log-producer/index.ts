@@ -4,7 +4,7 @@
  */
 import {
   counter,
-  defineNodeKind,
+  defineNode,
   gauge,
   mix32,
   nextArrivalUs,
@@ -14,15 +14,14 @@ import {
 } from '../../../kernel/index';
 import type { Ended, Face, Timer } from '../../../kernel/index';
 import { ASKING } from '../../serving/step-words';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { askForMap, createFinder, noteFound, useTimeouts, FIND_EVENT } from '../log-broker/finding';
+import { createFinder, finding, noteFound } from '../log-broker/finding';
 import { LOG_PRODUCER } from '../kinds';
 import type { LogMessages } from '../messages';
 import {
   addRecord,
   createLane,
   noteAnswer,
-  onWriterTimer,
+  writerTimers,
   sendDue,
   type ProducerContext,
   type ProducerState,
@@ -34,10 +33,10 @@ export type { ProducerState } from './lanes';
 
 const UNIT_EXPONENTIAL = { name: 'exponential', mean: 1, cv: 1 } as const;
 
-function start(ctx: ProducerContext, durable: ProducerState['durable']): ProducerState {
-  usePolicies(ctx);
-  const state: ProducerState = {
-    durable,
+/** After a crash, records without an acknowledgement are lost, unless a leader has them. */
+function createState(ctx: ProducerContext, { made, open, failed }: ProducerState['durable']): ProducerState {
+  return {
+    durable: { made, open: new Set(), failed: new Set([...failed, ...open]) },
     finder: createFinder(),
     era: ctx.nowUs,
     nextUs: ctx.nowUs,
@@ -46,20 +45,11 @@ function start(ctx: ProducerContext, durable: ProducerState['durable']): Produce
     lanes: [],
     early: [],
   };
-  askForMap(ctx, state.finder, ctx.params.brokers);
+}
+
+function onStart(ctx: ProducerContext, state: ProducerState): void {
   drawArrival(ctx, state);
   if (state.nextUs < Infinity) state.arrival = ctx.setTimer('arrival', dueInUs(ctx, state));
-  return state;
-}
-
-/** After a crash, records without an acknowledgement are lost, unless a leader has them. */
-function restart(ctx: ProducerContext, durable: ProducerState['durable']): ProducerState {
-  const { made, open, failed } = durable;
-  return start(ctx, { made, open: new Set(), failed: new Set([...failed, ...open]) });
-}
-
-function usePolicies(ctx: ProducerContext): void {
-  useTimeouts(ctx, ctx.params.requestTimeoutMs);
 }
 
 /** Draws the time of the next record, counted from the exact time of the last one. */
@@ -79,12 +69,10 @@ function dueInUs({ nowUs }: ProducerContext, { nextUs }: ProducerState): number 
   return Math.max(0, Math.round(nextUs) - nowUs);
 }
 
-function onTimer(ctx: ProducerContext, state: ProducerState, timer: Timer): void {
-  if (timer.name === 'arrival') {
-    drawArrival(ctx, state);
-    state.arrival = state.nextUs < Infinity ? ctx.repeatTimer(timer, dueInUs(ctx, state)) : NO_EVENT;
-    make(ctx, state);
-  } else onWriterTimer(writerOf(ctx, state), timer);
+function arrival(ctx: ProducerContext, state: ProducerState, timer: Timer): void {
+  drawArrival(ctx, state);
+  state.arrival = state.nextUs < Infinity ? ctx.repeatTimer(timer, dueInUs(ctx, state)) : NO_EVENT;
+  make(ctx, state);
 }
 
 function writerOf(ctx: ProducerContext, { finder, lanes, durable: { open, failed } }: ProducerState): Writer {
@@ -148,7 +136,6 @@ function onOutcome(ctx: ProducerContext, state: ProducerState, end: Ended<LogMes
 
 /** The rate has changed. The rest of the current gap is scaled, so that Poisson arrivals stay Poisson. */
 function onParams(ctx: ProducerContext, state: ProducerState): void {
-  usePolicies(ctx);
   for (const lane of state.lanes) sendDue(writerOf(ctx, state), lane);
   const rate = ctx.params.ratePerSec * ctx.trafficFactor;
   if (rate === state.rate) return;
@@ -181,11 +168,10 @@ function face({ durable: { open } }: ProducerState, { acks }: ProducerContext['p
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LOG_PRODUCER,
   title: 'Producers',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   isSource: true,
   params: producerParams,
   metrics: {
@@ -194,11 +180,12 @@ export const kind = defineNodeKind({
     givenUp: counter('records', 'records that failed because the delivery timeout ended', 'less'),
     sentAgain: counter('batches', 'batches sent again', 'less'),
   },
-  boot: (ctx) => start(ctx, { made: 0, open: new Set(), failed: new Set() }),
-  restart: (ctx, durable) => restart(ctx, durable as ProducerState['durable']),
+  traits: [finding],
+  disk: (): ProducerState['durable'] => ({ made: 0, open: new Set(), failed: new Set() }),
+  state: createState,
+  onStart,
+  timers: { ...writerTimers(writerOf), arrival },
   expects: { answers: { map: 'partitions' }, refusals: { produce: 'why' } },
-  onMessage: () => undefined,
-  onTimer,
   onOutcome,
   onParams,
   face,
@@ -214,7 +201,6 @@ export const kind = defineNodeKind({
   steps: {
     events: {
       ...ASKING,
-      ...FIND_EVENT,
       linger: '{me} has gathered records long enough for one batch',
       again: 'it is time for {me} to send a batch again',
     },

@@ -1,8 +1,8 @@
 /** Batches for one topic partition: they are collected, sent, repeated, and given up. */
 import { isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, EventHandle, Status, Timer } from '../../../kernel/index';
+import type { Context, Ended, EventHandle, Handlers, Status, Timer } from '../../../kernel/index';
 import type { RecordBatch } from '../../../patterns/partitioned-log/index';
-import { askForMap, BROKER, FIND, leaderOf, noteRefusal, type Finder } from '../log-broker/finding';
+import { askForMap, BROKER, leaderOf, noteRefusal, type Finder } from '../log-broker/finding';
 import type { LogMessages, ProduceBody } from '../messages';
 import { KNOWN_APART, type producerParams, type writerParams } from './params';
 
@@ -166,18 +166,21 @@ function tryLater(ctx: WriterContext, lane: Lane, sent: Sent): void {
 }
 
 /** Handles the timers of a writer: those of its lanes, and that of its search for the leaders. */
-export function onWriterTimer(writer: Writer, { name, data }: Timer): void {
-  const { ctx, finder, lanes } = writer;
-  if (name === 'linger') {
-    const lane = lanes[Number(data)];
-    lane.linger = NO_EVENT;
-    lane.due = true;
-    sendDue(writer, lane);
-  } else if (name === FIND) askForMap(ctx, finder, ctx.params.brokers);
-  else {
-    const { lane, first } = data as { lane: number; first: number };
-    sendAgain(writer, lanes[lane], first);
-  }
+export function writerTimers<C, S>(writerOf: (ctx: C, state: S) => Writer): Handlers<C, S, Timer> {
+  return {
+    linger: (ctx, state, { data }) => {
+      const writer = writerOf(ctx, state);
+      const lane = writer.lanes[Number(data)];
+      lane.linger = NO_EVENT;
+      lane.due = true;
+      sendDue(writer, lane);
+    },
+    again: (ctx, state, { data }) => {
+      const writer = writerOf(ctx, state);
+      const { lane, first } = data as { lane: number; first: number };
+      sendAgain(writer, writer.lanes[lane], first);
+    },
+  };
 }
 
 function sendAgain(writer: Writer, lane: Lane, first: number): void {

@@ -1,4 +1,4 @@
-import { defineInvariant, type SeenWorld } from '../../../kernel/index';
+import { definePromise, type SeenWorld } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { fatesOf, type Fates } from './support/record-fates';
 import { consumerOf, diskOf, groupOf, isResults, producerOf } from './support/partitioned-log';
@@ -16,27 +16,25 @@ const LOOK_US = 1_000_000;
 const NOTHING: Fates = { made: 0, delivered: 0, waiting: 0, inFlight: 0, givenUp: 0, lost: 0 };
 
 /** The accounting of a partitioned log: each record is found by its number. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'records-conserved',
   title: 'No record disappears',
   explain:
     'Every published record has taken effect, waits in the log, or is on its way. Records may be lost only where the settings allow it: with acks 0 or 1, with a commit before the work, or when old records are cleaned up. They are counted.',
   on: ['state'],
-  init: () => ({ atUs: 0, fates: { ...NOTHING }, mayLose: false, broken: '' }),
+  init: () => ({ atUs: 0, fates: { ...NOTHING }, mayLose: false }),
   check: (memo, world, only) => {
     // Effects and commits cannot lose a record. After them the records are only searched from time to time, for the
     // totals.
     const isUsual = only >= 0 && (isResults(world.nodes[only]) || groupOf(world.nodes[only]) !== null);
-    if (isUsual && world.nowUs < memo.atUs + LOOK_US) return memo.broken === '';
+    if (isUsual && world.nowUs < memo.atUs + LOOK_US) return;
     memo.atUs = world.nowUs;
     memo.mayLose ||= allowsLosses(world);
     memo.fates = fatesOf(world);
     const { lost } = memo.fates;
     if (lost > 0 && !memo.mayLose) memo.broken ||= `${records(lost)} acknowledged, and nowhere any more.`;
-    return memo.broken === '';
   },
-  says: ({ fates, broken }) => {
-    if (broken !== '') return broken;
+  holds: ({ fates }) => {
     const { made, delivered, waiting, inFlight, givenUp, lost } = fates;
     const failed = givenUp > 0 ? `, ${givenUp} refused to their producer` : '';
     return `${records(made)} = ${delivered} took effect, ${waiting} wait, ${inFlight} on the way, ${lost} lost${failed}.`;

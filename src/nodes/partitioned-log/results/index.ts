@@ -2,7 +2,7 @@
  * Results: the place where the work of a consumer group takes effect. It identifies each record by its number. So it
  * can distinguish new, repeated and misplaced records.
  */
-import { counter, defineNodeKind, histogram, real, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, histogram, real, US_PER_MS } from '../../../kernel/index';
 import type { Asked, Context, Face, Picture, Received, Work } from '../../../kernel/index';
 import {
   arrive,
@@ -16,6 +16,7 @@ import { RESULTS } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { EffectBody, LogMessages } from '../messages';
 import type { TopicPartitions } from '../shown';
+import type { Effects, ResultsState } from './state';
 
 const resultsParams = {
   writeTimeMs: real({
@@ -30,35 +31,6 @@ const resultsParams = {
 
 type ResultsContext = Context<typeof resultsParams, LogMessages>;
 
-/** The effects of one producer's records: their numbers, and the newest one of each key. */
-export type Effects = {
-  arrivals: Arrivals;
-  newest: Map<number, number>;
-};
-
-/** The consumer whose records took effect last. Only for observers. */
-type Reader = {
-  reader: string;
-  /** The reader before it and the end of that one's work; the offset at which this one began, and has reached. */
-  handover?: { reader: string; done: number; committed: number; reached: number; atUs: number };
-};
-
-export type ResultsState = {
-  durable: {
-    producers: Map<string, Effects>;
-    /** For each topic partition, the offset after the last record with an effect. */
-    passed: number[];
-    /** For each topic partition, the last run of offsets that took effect again. */
-    again: Map<number, { from: number; to: number }>;
-    /** For each topic partition, the last run of offsets that the readers passed over. */
-    skipped: Map<number, { from: number; to: number }>;
-    readers: Map<number, Reader>;
-    /** Number of records that took effect after a newer one with the same key. */
-    outOfOrder: number;
-  };
-  note: string;
-};
-
 /** The effects of some records. */
 type Tally = {
   effects: number;
@@ -67,7 +39,7 @@ type Tally = {
   outOfOrder: number;
 };
 
-function onWork(ctx: ResultsContext, state: ResultsState, { data }: Work): void {
+function takeEffect(ctx: ResultsContext, state: ResultsState, { data }: Work): void {
   const message = data as Asked<LogMessages, 'effect'>;
   const effect = message.body;
   const tally: Tally = { effects: 0, repeats: 0, overtaken: 0, outOfOrder: 0 };
@@ -197,7 +169,7 @@ const picture: Picture<TopicPartitions, Pick<ResultsState, 'durable'>> = {
   }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: RESULTS,
   title: 'Results',
   glyph: 'database',
@@ -210,23 +182,20 @@ export const kind = defineNodeKind({
     overtaken: counter('records', 'records that took effect after a newer record, with any key'),
     ageMs: histogram('ms', 'time from producing a record to its effect', 'less'),
   },
-  boot: (): ResultsState => ({
-    durable: {
-      producers: new Map(),
-      passed: [],
-      again: new Map(),
-      skipped: new Map(),
-      readers: new Map(),
-      outOfOrder: 0,
-    },
-    note: '',
+  disk: () => ({
+    producers: new Map(),
+    passed: [],
+    again: new Map(),
+    skipped: new Map(),
+    readers: new Map(),
+    outOfOrder: 0,
   }),
-  restart: (_ctx, durable) => ({ durable: durable as ResultsState['durable'], note: '' }),
+  state: (_ctx, durable): ResultsState => ({ durable, note: '' }),
+  works: { writing: takeEffect },
   onMessage: (ctx, _state, message: Received<LogMessages>) => {
     if (message.type === 'effect') ctx.work('writing', ctx.params.writeTimeMs * US_PER_MS, message);
     else if (message.role !== 'note') ctx.reply(message, 'failed');
   },
-  onWork,
   face,
   inspect: ({ durable }: ResultsState) => ({
     producers: [...durable.producers].map(([producer, { arrivals, newest }]) => ({

@@ -2,11 +2,13 @@
  * The fast store between tallies and displays. It keeps the newest report of each partition in memory. After a crash the
  * next reports fill it again. It also measures the lag, by the ends of the log that the controller knows.
  */
-import { defineNodeKind, gauge, isGood, ref, type Context } from '../../../kernel/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { defineNode, gauge, isGood, ref, type Context } from '../../../kernel/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { TALLY_STORE } from '../kinds';
-import type { Report, VotingMessages } from '../messages';
+import type { VotingMessages } from '../messages';
 import { keepNewest, total, VOTING } from '../reports';
+import type { StoreState } from './state';
 
 const params = {
   controller: ref({
@@ -15,17 +17,9 @@ const params = {
   }),
 };
 
-export type StoreState = {
-  reports: Map<number, Report>;
-  /** The last known end of each partition. */
-  ends: readonly number[];
-  /** For each partition, the votes that no report includes. Empty while that is unknown. */
-  waiting: number[];
-  /** It has lost the reports that it had. */
-  hasRestarted: boolean;
-};
+type StoreContext = Context<typeof params, VotingMessages>;
 
-const MEASURE_US = 250_000;
+const MEASURE_MS = 250;
 
 /** In a partition without a report all votes wait, unless the store may have lost that report. */
 function waitingIn({ ends, reports, hasRestarted }: StoreState): number[] {
@@ -34,21 +28,27 @@ function waitingIn({ ends, reports, hasRestarted }: StoreState): number[] {
   );
 }
 
-export const kind = defineNodeKind({
+function askEnds(ctx: StoreContext): void {
+  ctx.call(ctx.params.controller, 'ends', null, { policies: 'ends', control: true });
+}
+
+export const kind = defineNode({
   kind: TALLY_STORE,
   title: 'Store of counts',
   glyph: 'cache',
-  policies: [timeoutPolicy],
   params,
   runMetrics: {
     votesWaiting: gauge('votes', 'votes in the log that no report includes yet', 'less'),
   },
-  boot: (ctx: Context<typeof params, VotingMessages>): StoreState => {
-    ctx.usePolicies('ends', [{ id: 'timeout', params: { timeoutMs: 1000 } }]);
-    ctx.setTimer('measure', MEASURE_US);
-    const hasRestarted = ctx.nowUs > 0;
+  traits: [timeout('ends', 1000), every('measure', MEASURE_MS, askEnds)],
+  state: (ctx: StoreContext): StoreState => ({
+    reports: new Map(),
+    ends: [],
+    waiting: [],
+    hasRestarted: ctx.nowUs > 0,
+  }),
+  onStart: (ctx, { hasRestarted }) => {
     if (!hasRestarted) ctx.gauge('votesWaiting', 0);
-    return { reports: new Map(), ends: [], waiting: [], hasRestarted };
   },
   expects: { received: { tallied: 'reports' } },
   onMessage: (ctx, { reports }, message) => {
@@ -56,10 +56,6 @@ export const kind = defineNodeKind({
     else if (message.type === 'standings')
       ctx.reply(message, 'completed', { reports: [...reports.values()] });
     else if (message.role !== 'note') ctx.reply(message, 'failed');
-  },
-  onTimer: (ctx, _state, timer) => {
-    ctx.call(ctx.params.controller, 'ends', null, { policies: 'ends', control: true });
-    ctx.repeatTimer(timer, MEASURE_US);
   },
   onOutcome: (ctx, state, end) => {
     const ends = end.type === 'ends' && isGood(end.status) && Array.isArray(end.answer) ? end.answer : null;
@@ -92,7 +88,6 @@ export const kind = defineNodeKind({
     goesOn: VOTING,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'answers from memory' },
-  roots: ['measure'],
   steps: {
     messages: {
       tallied: 'report of counts',

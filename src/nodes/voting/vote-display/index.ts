@@ -1,24 +1,30 @@
 /** The display of a vote. It asks the store for the counts, and says whether their sum is final. */
-import { counter, defineNodeKind, gauge, isAnswered, ref } from '../../../kernel/index';
+import { counter, defineNode, gauge, isAnswered, ref } from '../../../kernel/index';
 import type { Context, MetricSpec } from '../../../kernel/index';
 import { OPTIONS } from '../../../patterns/tally/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { VOTE_DISPLAY } from '../kinds';
-import type { Report, VotingMessages } from '../messages';
+import type { VotingMessages } from '../messages';
 import { keepNewest, total, VOTING } from '../reports';
 import { shownVotes, statusOf } from './status';
+import type { DisplayState } from './state';
 
 const params = { store: ref({ title: 'Store', help: 'The node that has the counts.' }) };
 
-export type DisplayState = { reports: Map<number, Report>; lookedAtUs: number };
+type DisplayContext = Context<typeof params, VotingMessages>;
 
-const LOOK_US = 250_000;
+const LOOK_MS = 250;
 
-export const kind = defineNodeKind({
+function look(ctx: DisplayContext, state: DisplayState): void {
+  state.lookedAtUs = ctx.nowUs;
+  ctx.call(ctx.params.store, 'standings', null, { policies: 'store', control: true });
+}
+
+export const kind = defineNode({
   kind: VOTE_DISPLAY,
   title: 'Display',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params,
   metrics: {
     shown: gauge('votes', 'votes on the display', 'neither', 'knowledge'),
@@ -31,20 +37,9 @@ export const kind = defineNodeKind({
     missed: counter('updates', 'updates for which the store gave no counts', 'less'),
     final: gauge('', '1 while the display calls the result final', 'neither', 'memory'),
   },
-  boot: (ctx: Context<typeof params, VotingMessages>): DisplayState => {
-    ctx.usePolicies('store', [{ id: 'timeout', params: { timeoutMs: 1000 } }]);
-    ctx.setTimer('look', LOOK_US);
-    return { reports: new Map(), lookedAtUs: ctx.nowUs };
-  },
+  traits: [timeout('store', 1000), every('look', LOOK_MS, look)],
+  state: (ctx: DisplayContext): DisplayState => ({ reports: new Map(), lookedAtUs: ctx.nowUs }),
   expects: { answers: { standings: 'reports' } },
-  onMessage: (ctx, _state, message) => {
-    if (message.role !== 'note') ctx.reply(message, 'failed');
-  },
-  onTimer: (ctx, state, timer) => {
-    state.lookedAtUs = ctx.nowUs;
-    ctx.call(ctx.params.store, 'standings', null, { policies: 'store', control: true });
-    ctx.repeatTimer(timer, LOOK_US);
-  },
   onOutcome: (ctx, state, end) => {
     if (end.type !== 'standings' || !isAnswered(end)) {
       ctx.count('missed');
@@ -77,6 +72,5 @@ export const kind = defineNodeKind({
     goesOn: VOTING,
   },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['look'],
   steps: { events: { look: '{me} asks for the standings' } },
 });

@@ -5,7 +5,7 @@ import { defineInside, type Seen } from '../../serving/insides/contract';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { grouped } from '../../serving/phrases';
 import { TALLY_STORE, VOTE_DISPLAY, VOTE_TALLY } from '../kinds';
-import type { DisplayState } from './index';
+import type { DisplayState } from './state';
 import { shownVotes } from './status';
 
 function result({ state, world }: Seen<DisplayState>): Screen {

@@ -2,7 +2,7 @@
 import { addUp, stillOpen } from '../../../patterns/tally/index';
 import { namesOf } from '../reports';
 import type { Status } from '../shown';
-import type { DisplayState } from './index';
+import type { DisplayState } from './state';
 
 /** After this time without a new report, a count is old. */
 const OLD_US = 2_000_000;

@@ -2,33 +2,19 @@
  * The intake of a vote: it writes each vote to the log, and answers the voter when the log has it. It counts nothing.
  * After the close it ends every partition with a close mark.
  */
-import { choice, counter, defineNodeKind, real, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Context, Ended, Face, Picture, Timer } from '../../../kernel/index';
+import { choice, counter, defineNode, real, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Picture, Timer } from '../../../kernel/index';
 import { CLOSE_MARK, noVotes, OPTIONS, partitionFor, recordOf, voteOf } from '../../../patterns/tally/index';
-import {
-  askForMap,
-  createFinder,
-  noteFound,
-  useTimeouts,
-  type Finder,
-  FIND_EVENT,
-} from '../../partitioned-log/log-broker/finding';
-import {
-  addRecord,
-  createLane,
-  noteAnswer,
-  onWriterTimer,
-  type Lane,
-  type Writer,
-} from '../../partitioned-log/log-producer/lanes';
+import { createFinder, finding, noteFound } from '../../partitioned-log/log-broker/finding';
+import { addRecord, createLane, noteAnswer, writerTimers } from '../../partitioned-log/log-producer/lanes';
+import type { Writer } from '../../partitioned-log/log-producer/lanes';
 import { writerParams } from '../../partitioned-log/log-producer/params';
 import type { LogMessages } from '../../partitioned-log/messages';
 import type { TopicPartitions } from '../../partitioned-log/shown';
 import { clientFields } from '../../serving/client-fields';
-import type { SparseBody } from '../../serving/messages';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { VOTE_INTAKE } from '../kinds';
 import { votesPicture } from '../observing';
+import type { VoterMessages, Ballot, IntakeState } from './state';
 
 const params = {
   ...writerParams,
@@ -58,46 +44,10 @@ const params = {
   }),
 };
 
-type VoterMessages = Record<'write', { question: SparseBody; answer: { readonly isLate: boolean } }>;
 type IntakeContext = Context<typeof params, VoterMessages & LogMessages>;
-type Ballot = Asked<VoterMessages, 'write'>;
-
-export type IntakeState = {
-  durable: {
-    records: number;
-    partitions: number;
-    accepted: number[];
-    /** For each partition, the number of the record that was acknowledged last. */
-    newest: Map<number, number>;
-    /** Null while the poll is open. */
-    closedAtUs: number | null;
-    /** The wait after the close is over. */
-    isSealed: boolean;
-    /** The partitions that have their close mark. */
-    marked: Set<number>;
-  };
-  finder: Finder;
-  lanes: Lane[];
-  /** The voters who wait for an answer, by the number of their record. */
-  waiting: Map<number, Ballot>;
-  /** Votes that came before the partitions were known. */
-  early: Ballot[];
-};
 
 const MOST_EARLY = 1000;
 const MARK_AGAIN_US = 250_000;
-
-function start(ctx: IntakeContext, durable: IntakeState['durable']): IntakeState {
-  const state: IntakeState = { durable, finder: createFinder(), lanes: [], waiting: new Map(), early: [] };
-  usePolicies(ctx);
-  askForMap(ctx, state.finder, ctx.params.brokers);
-  if (durable.closedAtUs !== null) ctx.setTimer('seal', ctx.params.graceMs * US_PER_MS);
-  return state;
-}
-
-function usePolicies(ctx: IntakeContext): void {
-  useTimeouts(ctx, ctx.params.requestTimeoutMs);
-}
 
 function writerOf(ctx: IntakeContext, { durable, finder, lanes, waiting }: IntakeState): Writer {
   const finish: Writer['finish'] = ({ keys, numbers }, status, partition) => {
@@ -175,28 +125,37 @@ const closePicture: Picture<TopicPartitions, Pick<IntakeState, 'durable'>> = {
   draw: ({ durable }) => ({ role: 'closer', closed: [...durable.marked] }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: VOTE_INTAKE,
   title: 'Vote intake',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params,
   metrics: {
     accepted: counter('votes', 'votes that the log has acknowledged', 'more'),
     late: counter('votes', 'votes answered with: the poll is closed'),
     sentAgain: counter('batches', 'batches sent again', 'less'),
   },
-  boot: (ctx: IntakeContext) =>
-    start(ctx, {
-      records: 0,
-      partitions: 0,
-      accepted: noVotes(),
-      newest: new Map(),
-      closedAtUs: null,
-      isSealed: false,
-      marked: new Set(),
-    }),
-  restart: (ctx, durable) => start(ctx, durable as IntakeState['durable']),
+  traits: [finding],
+  disk: (): IntakeState['durable'] => ({
+    records: 0,
+    partitions: 0,
+    accepted: noVotes(),
+    newest: new Map(),
+    closedAtUs: null,
+    isSealed: false,
+    marked: new Set(),
+  }),
+  state: (_ctx: IntakeContext, durable: IntakeState['durable']): IntakeState => ({
+    durable,
+    finder: createFinder(),
+    lanes: [],
+    waiting: new Map(),
+    early: [],
+  }),
+  onStart: (ctx, { durable }) => {
+    if (durable.closedAtUs !== null) ctx.setTimer('seal', ctx.params.graceMs * US_PER_MS);
+  },
+  timers: { ...writerTimers(writerOf), seal },
   expects: { answers: { map: 'partitions' }, refusals: { produce: 'why' } },
   onMessage: (ctx, state, message) => {
     if (message.role === 'note') return;
@@ -204,11 +163,6 @@ export const kind = defineNodeKind({
     else ctx.reply(message, 'failed');
   },
   onOutcome,
-  onTimer: (ctx, state, timer) => {
-    if (timer.name === 'seal') seal(ctx, state, timer);
-    else onWriterTimer(writerOf(ctx, state), timer);
-  },
-  onParams: usePolicies,
   actions: {
     close: {
       title: 'Close the poll',
@@ -240,7 +194,6 @@ export const kind = defineNodeKind({
   unaffectedBy: { slow: 'does no processing of its own', skew: 'goes by the stamps of the gateway' },
   steps: {
     events: {
-      ...FIND_EVENT,
       linger: '{me} has gathered records long enough for one batch',
       again: 'it is time for {me} to send a batch again',
       seal: 'it is time for {me} to seal the vote',

@@ -1,17 +1,10 @@
 /** A tally server: it counts the votes of its partitions in memory, saves snapshots, and reports to the store. */
-import { counter, defineNodeKind, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, US_PER_MS } from '../../../kernel/index';
 import type { Face, Picture, Timer, Unaffected } from '../../../kernel/index';
 import { save } from '../../../patterns/tally/index';
-import {
-  askForMap,
-  createFinder,
-  noteFound,
-  useTimeouts,
-  FIND_EVENT,
-} from '../../partitioned-log/log-broker/finding';
+import { askForMap, createFinder, finding, noteFound } from '../../partitioned-log/log-broker/finding';
 import type { TopicPartitions } from '../../partitioned-log/shown';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { VOTE_TALLY } from '../kinds';
 import type { Report } from '../messages';
 import { withoutTally } from '../observing';
@@ -21,27 +14,15 @@ import { tallyParams } from './params';
 
 const REPORT_US = 250_000;
 const ASK_US = 500_000;
-const TIMEOUT_MS = 1000;
 
-function start(ctx: TallyContext, durable: TallyState['durable']): TallyState {
-  const state: TallyState = { durable, finder: createFinder(), readings: new Map(), readingsMade: 0 };
-  useTimeouts(ctx, TIMEOUT_MS);
-  askForMap(ctx, state.finder, ctx.params.brokers);
-  ctx.setTimer('report', REPORT_US);
-  ctx.setTimer('snapshot', ctx.params.snapshotMs * US_PER_MS);
-  return state;
+function snapshot(ctx: TallyContext, state: TallyState, timer: Timer): void {
+  for (const [partition, { tally }] of state.readings) save(tally, savedOf(state, partition).snapshot);
+  ctx.repeatTimer(timer, ctx.params.snapshotMs * US_PER_MS);
 }
 
-function onTimer(ctx: TallyContext, state: TallyState, timer: Timer): void {
-  if (timer.name === 'snapshot') {
-    for (const [partition, { tally }] of state.readings) save(tally, savedOf(state, partition).snapshot);
-    ctx.repeatTimer(timer, ctx.params.snapshotMs * US_PER_MS);
-    return;
-  }
+function report(ctx: TallyContext, state: TallyState, timer: Timer): void {
   // Leaders change, so it asks for them again and again.
-  if (timer.name !== 'report' || ctx.nowUs - state.finder.askedAtUs >= ASK_US)
-    askForMap(ctx, state.finder, ctx.params.brokers);
-  if (timer.name !== 'report') return;
+  if (ctx.nowUs - state.finder.askedAtUs >= ASK_US) askForMap(ctx, state.finder, ctx.params.brokers);
   ctx.repeatTimer(timer, REPORT_US);
   const partitions = state.finder.map?.partitions.length ?? 0;
   const reports = [...state.readings].map(([partition, { tally }]): Report => {
@@ -79,11 +60,10 @@ const picture: Picture<TopicPartitions, Pick<TallyState, 'durable'> & Partial<Ta
   }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: VOTE_TALLY,
   title: 'Tally',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: tallyParams,
   metrics: {
     read: counter('records', 'records of the log that were handled', 'more'),
@@ -91,16 +71,25 @@ export const kind = defineNodeKind({
     leftOut: counter('votes', 'votes that were read after the close', 'less'),
     countedTwice: counter('votes', 'votes that the counts held already', 'less'),
   },
-  boot: (ctx: TallyContext) => start(ctx, new Map()),
-  restart: (ctx, durable) => start(ctx, durable as TallyState['durable']),
+  traits: [finding],
+  disk: () => new Map(),
+  state: (_ctx: TallyContext, durable: TallyState['durable']): TallyState => ({
+    durable,
+    finder: createFinder(),
+    readings: new Map(),
+    readingsMade: 0,
+  }),
+  onStart: (ctx) => {
+    ctx.setTimer('report', REPORT_US);
+    ctx.setTimer('snapshot', ctx.params.snapshotMs * US_PER_MS);
+  },
+  timers: { report, snapshot },
+  works: {
+    counting: (ctx, state, { data }) => {
+      noteCounted(ctx, state, data);
+    },
+  },
   expects: { answers: { map: 'partitions', fetch: 'batches' }, refusals: { fetch: 'why' } },
-  onMessage: (ctx, _state, message) => {
-    if (message.role !== 'note') ctx.reply(message, 'failed');
-  },
-  onTimer,
-  onWork: (ctx, state, { data }) => {
-    noteCounted(ctx, state, data);
-  },
   onOutcome: (ctx, state, end) => {
     if (end.type === 'fetch') noteFetched(ctx, state, end);
     if (end.type !== 'map') return;
@@ -155,7 +144,6 @@ export const kind = defineNodeKind({
   roots: ['report', 'snapshot'],
   steps: {
     events: {
-      ...FIND_EVENT,
       report: 'it is time for {me} to report its counts',
       snapshot: '{me} saves a snapshot of its counts',
       counting: '{me} has counted a batch of votes',

@@ -15,9 +15,9 @@ import {
 } from '../../kinds';
 import type { BrokerState } from '../../log-broker/index';
 import type { LogConsumerState } from '../../log-consumer/index';
-import type { ControllerState } from '../../log-controller/index';
+import type { ControllerState } from '../../log-controller/state';
 import type { ProducerState } from '../../log-producer/index';
-import type { ResultsState } from '../../results/index';
+import type { ResultsState } from '../../results/state';
 
 /** The disk of a broker, up or down; null for any other node. */
 export function diskOf(node: SeenNode): BrokerState['durable'] | null {
