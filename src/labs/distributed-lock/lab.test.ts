@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import { Simulation } from '../../kernel/simulation';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
-import type { FencedStorageState } from '../../nodes/leases/fenced-storage/index';
+import type { FencedStorageState } from '../../nodes/leases/fenced-storage/state';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import { buildModel, type KnobValues } from '../../scenario/build';

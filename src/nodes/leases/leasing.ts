@@ -8,6 +8,8 @@ import type {
   Context,
   Ended,
   EventHandle,
+  Handler,
+  Handlers,
   MachineView,
   ModeChange,
   ParamSpecs,
@@ -25,6 +27,7 @@ import {
   type Lease,
   type Verdict,
 } from '../../patterns/lease/index';
+import { timeout } from '../serving/traits/timeout';
 import type { LeaseMessages, LockEnd, LockMessages } from './messages';
 
 /** The lease of a node, with the data for keeping it. */
@@ -76,7 +79,6 @@ type Owner = Pick<
   | 'setTimer'
   | 'stateChanged'
   | 'uniform'
-  | 'usePolicies'
 >;
 
 const POLICIES = 'locks';
@@ -88,11 +90,6 @@ const OWNERS = 1_000_000;
 export function createLeasing(lock: string, isRoutine = false): Leasing {
   const timers = { next: NO_EVENT, end: NO_EVENT };
   return { lease: createLease(), lock, lastChange: null, isRoutine, request: 0, ...timers };
-}
-
-/** Sets the timeout of calls to lock servers. */
-export function awaitLocksFor(ctx: Owner, timeoutMs: number): void {
-  ctx.usePolicies(POLICIES, [{ id: 'timeout', params: { timeoutMs } }]);
 }
 
 function note(ctx: Owner, leasing: Leasing, change: ReturnType<typeof letGo>): void {
@@ -194,11 +191,6 @@ function endAfterTrust(ctx: Owner, leasing: Leasing): void {
   leasing.end = ctx.setTimer(END, Math.max(0, leasing.lease.trustedUntilUs - ctx.clockUs()));
 }
 
-/** Tells whether a timer belongs to a lease. */
-export function isLeaseTimer({ name }: Timer): boolean {
-  return name === ASK || name === END;
-}
-
 /** @returns whether the lease has just ended */
 export function onLeaseTimer(ctx: Owner, leasing: Leasing, terms: LeaseTerms, timer: Timer): boolean {
   const { lease } = leasing;
@@ -244,16 +236,22 @@ export function inspectLease({ lease }: Leasing, clockUs: number) {
   };
 }
 
-/** Metrics of every node that holds leases. */
-export const leaseMetrics = {
-  holding: gauge('', '1 while the node believes that it has the lease', 'neither', 'memory'),
-  leasesGot: counter('times', 'times the node got the lease'),
-  leasesRenewed: counter('times', 'renewals of the lease'),
-  leasesLost: counter('times', 'leases that ended before the work was done', 'less'),
+/** The node holds leases. Its timers include `leaseTimers`. */
+export const leaseHolder = {
+  ...timeout(POLICIES, 'lockTimeoutMs'),
+  metrics: {
+    holding: gauge('', '1 while the node believes that it has the lease', 'neither', 'memory'),
+    leasesGot: counter('times', 'times the node got the lease'),
+    leasesRenewed: counter('times', 'renewals of the lease'),
+    leasesLost: counter('times', 'leases that ended before the work was done', 'less'),
+  },
+  events: {
+    [ASK]: 'it is time for {me} to ask for the lease',
+    [END]: 'the time for which {me} trusts its lease is over',
+  },
 };
 
-/** The timers of a lease in words, for `steps.events` of a kind. */
-export const LEASE_EVENTS = {
-  [ASK]: 'it is time for {me} to ask for the lease',
-  [END]: 'the time for which {me} trusts its lease is over',
-};
+/** The timers of a lease. `keep` passes them to `onLeaseTimer`. */
+export function leaseTimers<C, S>(keep: Handler<C, S, Timer>): Handlers<C, S, Timer> {
+  return { [ASK]: keep, [END]: keep };
+}

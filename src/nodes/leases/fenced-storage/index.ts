@@ -2,23 +2,16 @@
  * A storage of numbers that checks fencing tokens. It refuses requests with an older token than the highest one it
  * has seen. All data are on its disk.
  */
-import { counter, defineNodeKind, onOff } from '../../../kernel/index';
-import type { Asked, Context, Face, Plain, Received, Work } from '../../../kernel/index';
+import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
+import type { Asked, Context, Face } from '../../../kernel/index';
 import { admitRead, createObject, takeWrite, type FencedObject } from '../../../patterns/lease/index';
-import { SERVING } from '../../serving/step-words';
 import { counted } from '../../serving/phrases';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import { stationParams } from '../../serving/station-params';
-import {
-  busyMeter,
-  createStation,
-  stationMetrics,
-  waitingCount,
-  type Station,
-  probeStation,
-} from '../../serving/station';
+import { busyMeter, createStation, waitingCount } from '../../serving/station';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { FENCED_STORAGE } from '../kinds';
 import type { StorageMessages, StorageRequest } from '../messages';
+import type { FencedStorageState } from './state';
 
 const storageParams = {
   ...stationParams,
@@ -41,43 +34,8 @@ const storageParams = {
 
 type StorageContext = Context<typeof storageParams, StorageMessages>;
 
-export type FencedStorageState = {
-  station: Station<Asked<StorageMessages>>;
-  /** The last decision on a token. */
-  note: string;
-  /** The token that was refused last. */
-  refused: number | null;
-  durable: { objects: Map<string, FencedObject> };
-};
-
-function boot(ctx: StorageContext): FencedStorageState {
-  return start(ctx, { objects: new Map() });
-}
-
-function start(ctx: StorageContext, durable: FencedStorageState['durable']): FencedStorageState {
-  return { station: createStation(ctx.params.workers), note: '', refused: null, durable };
-}
-
-function restart(ctx: StorageContext, durable: Plain): FencedStorageState {
-  return start(ctx, durable as FencedStorageState['durable']);
-}
-
-function onMessage(
-  ctx: StorageContext,
-  { station }: FencedStorageState,
-  message: Received<StorageMessages>,
-): void {
-  if (message.type !== 'read' && message.type !== 'write') {
-    ctx.reply(message, 'failed');
-    return;
-  }
-  takeIn(ctx, station, message);
-}
-
 /** The token is checked and the value written at one moment, the end of the work. */
-function onWork(ctx: StorageContext, state: FencedStorageState, work: Work): void {
-  const message = endService(ctx, state.station, work);
-  if (message === null) return;
+function answer(ctx: StorageContext, state: FencedStorageState, message: Asked<StorageMessages>): void {
   const request = message.body;
   const object = objectOf(state, request.object);
   const isIn =
@@ -87,7 +45,6 @@ function onWork(ctx: StorageContext, state: FencedStorageState, work: Work): voi
   if (!isIn) refuse(ctx, state, request, object);
   const { value, version, highest } = object;
   ctx.reply(message, isIn ? 'completed' : 'rejected', { value, version, highest });
-  serveNext(ctx, state.station);
 }
 
 function objectOf({ durable: { objects } }: FencedStorageState, wanted = ''): FencedObject {
@@ -164,23 +121,25 @@ function face(
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode<typeof storageParams, FencedStorageState, StorageMessages>({
   kind: FENCED_STORAGE,
   title: 'Fenced storage',
   glyph: 'database',
   params: storageParams,
   metrics: {
-    ...stationMetrics,
     writes: counter('writes', 'writes accepted', 'more'),
     fencedOff: counter('requests', 'requests refused because of an old token'),
     updatesLost: counter('updates', 'updates lost because another write overwrote them', 'less'),
   },
-  boot,
-  restart,
-  onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams: onStationParams,
+  traits: [workerPool(['read', 'write'], answer)],
+  disk: () => ({ objects: new Map() }),
+  state: (_ctx, durable) => ({
+    station: createStation(),
+    note: '',
+    refused: null,
+    durable,
+  }),
+  onMessage: failEverything,
   face,
   inspect: ({ station, durable }: FencedStorageState) => ({
     waiting: waitingCount(station),
@@ -198,5 +157,4 @@ export const kind = defineNodeKind({
     ],
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
-  steps: { events: SERVING },
 });

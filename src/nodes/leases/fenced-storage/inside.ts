@@ -8,7 +8,7 @@ import { entriesOf } from '../../serving/insides/own-entries';
 import { FENCED_STORAGE, LEASE_CANDIDATE } from '../kinds';
 import type { StorageAnswer, StorageRequest } from '../messages';
 import { CASE_SEC, showsTokens } from '../timeline';
-import type { FencedStorageState } from './index';
+import type { FencedStorageState } from './state';
 
 type Storage = Watched<{ ignoresTokens: boolean }>;
 

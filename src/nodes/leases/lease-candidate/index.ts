@@ -2,47 +2,31 @@
  * One of several nodes, of which only one may lead. It asks for a lease, renews it, and does jobs while it trusts the
  * lease. Each job adds one to a number in the storage, with the fencing token of the lease.
  */
-import { counter, defineNodeKind, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, EventHandle, Face, Timer } from '../../../kernel/index';
+import { counter, defineNode, ignore, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Handler, Timer } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { termsOf } from '../lease-params';
 import {
-  awaitLocksFor,
   createLeasing,
   inspectLease,
   isLeaseOutcome,
-  isLeaseTimer,
+  leaseHolder,
   leaseMachines,
-  leaseMetrics,
+  leaseTimers,
   leaveLease,
   onLeaseOutcome,
   onLeaseTimer,
   seekLease,
-  type Leasing,
-  type LeaseTerms,
-  LEASE_EVENTS,
 } from '../leasing';
+import type { LeaseTerms } from '../leasing';
 import type { LeaseMessages } from '../messages';
 import { LEASE_CANDIDATE } from '../kinds';
 import { countLeaderless } from './leaderless';
 import { candidateParams } from './params';
+import type { CandidateState } from './state';
 
 type CandidateContext = Context<typeof candidateParams, LeaseMessages>;
-
-export type CandidateState = {
-  leasing: Leasing;
-  /** The last answer of the storage, as the leader knows it; null before the first. */
-  known: { value: number; version: number } | null;
-  /** The timer of the next job. */
-  job: EventHandle;
-  /** Logical request of the current job, and its start; 0 for none. */
-  request: number;
-  startedAtUs: number;
-  terms: number;
-  done: number;
-  note: string;
-};
 
 const LEASE = 'leadership';
 const OBJECT = 'counter';
@@ -50,9 +34,7 @@ const STORAGE = 'storage';
 /** Practically for ever. A node that does not check its clock trusts its lease until a lock server refuses it. */
 const FOR_EVER_MS = 1_000_000_000;
 
-function boot(ctx: CandidateContext): CandidateState {
-  usePolicies(ctx);
-  ctx.setTimer('start', ctx.params.retryMs * US_PER_MS * ctx.uniform('start'));
+function createState(): CandidateState {
   return {
     leasing: createLeasing(LEASE),
     known: null,
@@ -63,11 +45,6 @@ function boot(ctx: CandidateContext): CandidateState {
     done: 0,
     note: '',
   };
-}
-
-function usePolicies(ctx: CandidateContext): void {
-  awaitLocksFor(ctx, ctx.params.lockTimeoutMs);
-  ctx.usePolicies(STORAGE, [{ id: 'timeout', params: { timeoutMs: ctx.params.storageTimeoutMs } }]);
 }
 
 function termsFor({ params }: CandidateContext): LeaseTerms {
@@ -132,7 +109,7 @@ function onOutcome(ctx: CandidateContext, state: CandidateState, end: Ended<Leas
     ctx.count('tooLate');
     state.note = `refused: storage has seen token ${answer.highest}`;
     leaveLease(ctx, state.leasing, termsFor(ctx));
-    seekLease(ctx, state.leasing, termsFor(ctx));
+    stand(ctx, state);
   } else schedule(ctx, state);
 }
 
@@ -149,14 +126,24 @@ function stepDown(ctx: CandidateContext, state: CandidateState, why: string): vo
   state.note = `stepped down: ${why}`;
   ctx.log(state.note);
   ctx.cancelTimer(state.job);
+  stand(ctx, state);
+}
+
+function stand(ctx: CandidateContext, state: CandidateState): void {
   seekLease(ctx, state.leasing, termsFor(ctx));
 }
 
-function onTimer(ctx: CandidateContext, state: CandidateState, timer: Timer): void {
-  if (timer.name === 'start') seekLease(ctx, state.leasing, termsFor(ctx));
-  else if (timer.name === 'job') work(ctx, state);
-  else if (isLeaseTimer(timer) && onLeaseTimer(ctx, state.leasing, termsFor(ctx), timer))
+function keepLease(ctx: CandidateContext, state: CandidateState, timer: Timer): void {
+  if (onLeaseTimer(ctx, state.leasing, termsFor(ctx), timer))
     stepDown(ctx, state, 'it could not renew in time');
+}
+
+/** Each event may begin or end a time without a leader. */
+function observed<E>(handle: Handler<CandidateContext, CandidateState, E>): typeof handle {
+  return (ctx, state, event) => {
+    handle(ctx, state, event);
+    countLeaderless(ctx);
+  };
 }
 
 function face(
@@ -179,14 +166,12 @@ function face(
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LEASE_CANDIDATE,
   title: 'Candidate',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: candidateParams,
   metrics: {
-    ...leaseMetrics,
     leaderlessMs: counter(
       'ms',
       'time in which no running candidate believed that it leads; add it over all candidates',
@@ -194,20 +179,15 @@ export const kind = defineNodeKind({
     ),
     tooLate: counter('jobs', 'jobs that the storage refused because of an old token', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer: (ctx, state, timer) => {
-    onTimer(ctx, state, timer);
-    countLeaderless(ctx);
-  },
-  onOutcome: (ctx, state, end: Ended<LeaseMessages>) => {
-    onOutcome(ctx, state, end);
-    countLeaderless(ctx);
-  },
+  traits: [leaseHolder, timeout(STORAGE, 'storageTimeoutMs')],
+  state: createState,
+  onStart: (ctx) => ctx.setTimer('start', ctx.params.retryMs * US_PER_MS * ctx.uniform('start')),
+  timers: { ...leaseTimers(observed(keepLease)), start: observed(stand), job: observed(work) },
+  onMessage: ignore,
+  onOutcome: observed(onOutcome),
   onLoss: (ctx) => {
     countLeaderless(ctx, ctx.id);
   },
-  onParams: usePolicies,
   actions: {
     resign: {
       title: 'Step down',
@@ -243,7 +223,6 @@ export const kind = defineNodeKind({
   roots: ['job'],
   steps: {
     events: {
-      ...LEASE_EVENTS,
       start: '{me} begins to compete for the lease',
       job: 'it is time for {me} to run its job',
     },

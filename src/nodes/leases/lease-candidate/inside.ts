@@ -6,7 +6,7 @@ import { NO_NUMBER } from '../../serving/insides/log';
 import { entriesOf } from '../../serving/insides/own-entries';
 import { LEASE_CANDIDATE } from '../kinds';
 import { beliefsOf, forEach, leaseOf } from '../timeline';
-import type { CandidateState } from './index';
+import type { CandidateState } from './state';
 
 type Candidate = Watched<{ ignoresClock: boolean; lockTimeoutMs: number }>;
 

@@ -1,5 +1,5 @@
 import type { Face, Tone } from '../../../kernel/index';
-import type { LockClientState } from './index';
+import type { LockClientState } from './state';
 
 type Phase = LockClientState['phase'];
 

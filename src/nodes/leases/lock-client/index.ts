@@ -2,64 +2,39 @@
  * A client that adds one to a number that other clients change too. It takes the lock, reads, works, writes, and
  * releases the lock. It may pause at the worst moment, just before the write.
  */
-import { counter, defineNodeKind, histogram, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, EventHandle, Timer } from '../../../kernel/index';
+import { counter, defineNode, histogram, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Handler, Handlers, Timer } from '../../../kernel/index';
 import { trustsLease } from '../../../patterns/lease/index';
 import { timeUs } from '../../serving/distribution-params';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import { termsOf } from '../lease-params';
 import {
-  awaitLocksFor,
   createLeasing,
   inspectLease,
   isLeaseOutcome,
-  isLeaseTimer,
+  leaseHolder,
   leaseMachines,
-  leaseMetrics,
+  leaseTimers,
   leaveLease,
   onLeaseOutcome,
   onLeaseTimer,
   seekLease,
-  type Leasing,
-  type LeaseTerms,
-  LEASE_EVENTS,
 } from '../leasing';
+import type { LeaseTerms } from '../leasing';
 import type { LeaseMessages, StorageRequest } from '../messages';
 import { LOCK_CLIENT } from '../kinds';
 import { face } from './face';
 import { lockClientParams } from './params';
+import type { LockClientState } from './state';
 
 type ClientContext = Context<typeof lockClientParams, LeaseMessages>;
-
-export type LockClientState = {
-  leasing: Leasing;
-  phase: 'resting' | 'stopped' | 'locking' | 'reading' | 'working' | 'stalled' | 'writing';
-  /** The current update; 0 for none. */
-  request: number;
-  startedAtUs: number;
-  /** The value that was read, and its token; null before the read. */
-  read: { value: number; version: number; token: number | null } | null;
-  /** The timer after which the client stops waiting for the lock. */
-  givesUp: EventHandle;
-  /** The current work under the lock, or the current call to the storage. */
-  work: EventHandle;
-  call: number;
-  /** The next update has a long pause. */
-  stallsNext: boolean;
-  /** Timers that fired during the pause. */
-  missed: Timer[];
-  done: number;
-  note: string;
-};
 
 const LOCK = 'counter';
 const STORAGE = 'storage';
 /** Unix time at which the clocks of a run begin, in milliseconds: 1 January 2026. */
 const CLOCKS_BEGIN_MS = 1_767_225_600_000;
 
-function boot(ctx: ClientContext): LockClientState {
-  usePolicies(ctx);
-  ctx.setTimer('next', ctx.params.thinkMs * US_PER_MS * ctx.uniform('start') * 0.5);
+function createState(): LockClientState {
   return {
     leasing: createLeasing(LOCK, true),
     phase: 'resting',
@@ -74,11 +49,6 @@ function boot(ctx: ClientContext): LockClientState {
     done: 0,
     note: '',
   };
-}
-
-function usePolicies(ctx: ClientContext): void {
-  awaitLocksFor(ctx, ctx.params.lockTimeoutMs);
-  ctx.usePolicies(STORAGE, [{ id: 'timeout', params: { timeoutMs: ctx.params.storageTimeoutMs } }]);
 }
 
 function terms(ctx: ClientContext): LeaseTerms {
@@ -173,7 +143,7 @@ function canStartOver({ phase }: LockClientState): boolean {
   return phase === 'reading' || phase === 'working';
 }
 
-function onWork(ctx: ClientContext, state: LockClientState): void {
+function writeOrStall(ctx: ClientContext, state: LockClientState): void {
   const { minds, stallRatio, stallMs } = ctx.params;
   if (minds && !trustsLease(state.leasing.lease, ctx.clockUs())) {
     startOver(ctx, state, 'its lock expired while it worked');
@@ -196,45 +166,52 @@ function write(ctx: ClientContext, state: LockClientState): void {
   ask(ctx, state, 'write', { object: LOCK, token, value: value + 1, basedOn: version });
 }
 
-function onTimer(ctx: ClientContext, state: LockClientState, timer: Timer): void {
-  if (timer.name === 'wakes') {
-    // The client continues where it stopped, and only then reads its clock.
-    write(ctx, state);
-    const missed = state.missed.splice(0);
-    for (const one of missed) onTimer(ctx, state, one);
-  } else if (state.phase === 'stalled') state.missed.push(timer);
-  else if (isLeaseTimer(timer)) {
-    const hasEnded = onLeaseTimer(ctx, state.leasing, terms(ctx), timer);
-    if (hasEnded && canStartOver(state)) startOver(ctx, state, 'its lock expired');
-  } else if (timer.name === 'next') begin(ctx, state);
-  else {
-    state.note = 'gave up waiting for the lock';
-    finish(ctx, state, 'timedOut');
-  }
+function keepLease(ctx: ClientContext, state: LockClientState, timer: Timer): void {
+  const hasEnded = onLeaseTimer(ctx, state.leasing, terms(ctx), timer);
+  if (hasEnded && canStartOver(state)) startOver(ctx, state, 'its lock expired');
 }
 
+function whenAwake(handle: Handler<ClientContext, LockClientState, Timer>): typeof handle {
+  return (ctx, state, timer) => {
+    if (state.phase === 'stalled') state.missed.push(timer);
+    else handle(ctx, state, timer);
+  };
+}
+
+const timers: Handlers<ClientContext, LockClientState, Timer> = {
+  ...leaseTimers(whenAwake(keepLease)),
+  next: whenAwake(begin),
+  'gives up': whenAwake((ctx, state) => {
+    state.note = 'gave up waiting for the lock';
+    finish(ctx, state, 'timedOut');
+  }),
+  wakes: (ctx, state) => {
+    // The client continues where it stopped, and only then reads its clock.
+    write(ctx, state);
+    for (const timer of state.missed.splice(0)) timers[timer.name](ctx, state, timer);
+  },
+};
+
 function onParams(ctx: ClientContext, state: LockClientState): void {
-  usePolicies(ctx);
   if (state.phase === 'stopped' && ctx.trafficFactor > 0) begin(ctx, state);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LOCK_CLIENT,
   title: 'Lock client',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   isSource: true,
   params: lockClientParams,
   metrics: {
-    ...leaseMetrics,
     waitMs: histogram('ms', 'time that an update waited for the lock', 'less'),
     stalls: counter('times', 'long pauses', 'less'),
     tooLate: counter('requests', 'requests that the storage refused because of an old token', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
-  onWork,
+  traits: [leaseHolder, timeout(STORAGE, 'storageTimeoutMs')],
+  state: createState,
+  onStart: (ctx) => ctx.setTimer('next', ctx.params.thinkMs * US_PER_MS * ctx.uniform('start') * 0.5),
+  timers,
+  works: { update: writeOrStall },
   onOutcome,
   onParams,
   actions: {
@@ -261,7 +238,6 @@ export const kind = defineNodeKind({
   roots: ['next'],
   steps: {
     events: {
-      ...LEASE_EVENTS,
       next: '{me} is ready for its next update',
       update: '{me} has computed its update',
       wakes: '{me} wakes up from its stall',

@@ -7,7 +7,7 @@ import { entriesOf } from '../../serving/insides/own-entries';
 import { lasting } from '../../serving/phrases';
 import { LOCK_CLIENT } from '../kinds';
 import { beliefsOf, forEach, leaseOf } from '../timeline';
-import type { LockClientState } from './index';
+import type { LockClientState } from './state';
 
 const WORDS = {
   holds: ['“I hold the lock”', '“mine”'],

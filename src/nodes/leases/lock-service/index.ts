@@ -2,8 +2,16 @@
  * A lock service: stores the holder of each lock, releases locks that have expired on its own clock, and gives each
  * grant a fencing token. Locks and the last token are on its disk.
  */
-import { counter, defineNodeKind, gauge, onOff, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Asked, Context, Face, Plain, Received, Timer, Work } from '../../../kernel/index';
+import {
+  counter,
+  defineNode,
+  failEverything,
+  gauge,
+  onOff,
+  US_PER_MS,
+  US_PER_S,
+} from '../../../kernel/index';
+import type { Asked, Context, Face, Timer } from '../../../kernel/index';
 import {
   acquire,
   createLockTable,
@@ -13,12 +21,12 @@ import {
   type Grant,
   type LockTable,
 } from '../../../patterns/lease/index';
-import { SERVING } from '../../serving/step-words';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
 import { stationParams } from '../../serving/station-params';
-import { busyMeter, createStation, stationMetrics, waitingCount, type Station } from '../../serving/station';
+import { busyMeter, createStation, waitingCount } from '../../serving/station';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { LOCK_SERVICE } from '../kinds';
 import type { LockMessages, LockRequest } from '../messages';
+import type { Request, LockServiceState } from './state';
 
 const lockServiceParams = {
   ...stationParams,
@@ -38,43 +46,19 @@ const lockServiceParams = {
 };
 
 type ServiceContext = Context<typeof lockServiceParams, LockMessages>;
-type Request = Asked<LockMessages>;
 
-export type LockServiceState = {
-  station: Station<Request>;
-  durable: LockTable;
-};
-
-function boot(ctx: ServiceContext): LockServiceState {
-  return start(ctx, createLockTable());
-}
-
-function start(ctx: ServiceContext, durable: LockTable): LockServiceState {
+function onStart(ctx: ServiceContext, { durable }: LockServiceState): void {
   for (const name of durable.locks.keys()) watchEnd(ctx, durable, name);
   ctx.gauge('held', durable.locks.size);
-  return { station: createStation(ctx.params.workers), durable };
-}
-
-function restart(ctx: ServiceContext, durable: Plain): LockServiceState {
-  return start(ctx, ctx.params.forgets ? createLockTable() : (durable as LockTable));
-}
-
-function onMessage(ctx: ServiceContext, state: LockServiceState, message: Received<LockMessages>): void {
-  if (message.type === 'acquire' || message.type === 'renew' || message.type === 'unlock')
-    takeIn(ctx, state.station, message);
-  else ctx.reply(message, 'failed');
 }
 
 /** A request takes effect at one moment, the end of the work. */
-function onWork(ctx: ServiceContext, state: LockServiceState, work: Work): void {
-  const message = endService(ctx, state.station, work);
-  if (message === null) return;
+function decide(ctx: ServiceContext, state: LockServiceState, message: Request): void {
   const { durable } = state;
   const answer = message.type === 'unlock' ? free(ctx, durable, message.body) : grant(ctx, durable, message);
   ctx.gauge('held', durable.locks.size);
   ctx.stateChanged();
   ctx.reply(message, 'completed', { ...answer });
-  serveNext(ctx, state.station);
 }
 
 function grant(
@@ -101,7 +85,7 @@ function watchEnd(ctx: ServiceContext, { locks }: LockTable, name: string): void
   ctx.setTimer('runs out', Math.max(0, untilUs - ctx.clockUs()), { name, owner });
 }
 
-function onTimer(ctx: ServiceContext, { durable }: LockServiceState, { data }: Timer): void {
+function expire(ctx: ServiceContext, { durable }: LockServiceState, { data }: Timer): void {
   const { name, owner } = data as { name: string; owner: string };
   if (durable.locks.get(name)?.owner !== owner) return;
   if (lockAt(durable, name, ctx.clockUs()) !== null) {
@@ -163,24 +147,27 @@ function face({ station, durable }: LockServiceState, params: ServiceContext['pa
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: LOCK_SERVICE,
   title: 'Lock service',
   glyph: 'database',
   params: lockServiceParams,
   metrics: {
-    ...stationMetrics,
     held: gauge('locks', 'locks held by clients', 'neither', 'knowledge'),
     granted: counter('locks', 'locks given to a new owner', 'more'),
     denied: counter('questions', 'requests refused because another client has the lock', 'less'),
     ranOut: counter('locks', 'locks that expired', 'less'),
   },
-  boot,
-  restart,
-  onMessage,
-  onWork,
-  onTimer,
-  onParams: onStationParams,
+  // A probe gets its answer without the load.
+  traits: [{ ...workerPool(['acquire', 'renew', 'unlock'], decide), onProbe: undefined }],
+  disk: () => createLockTable(),
+  state: ({ params }, kept): LockServiceState => ({
+    station: createStation(),
+    durable: params.forgets ? createLockTable() : kept,
+  }),
+  onStart,
+  timers: { 'runs out': expire },
+  onMessage: failEverything,
   actions: {
     expire: {
       title: 'Free all locks',
@@ -218,6 +205,6 @@ export const kind = defineNodeKind({
   }),
   steps: {
     messages: { acquire: 'request for the lock', renew: 'renewal', unlock: 'release of the lock' },
-    events: { ...SERVING, 'runs out': '{me} checks whether a lock has expired' },
+    events: { 'runs out': '{me} checks whether a lock has expired' },
   },
 });

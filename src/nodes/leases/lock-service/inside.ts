@@ -5,7 +5,7 @@ import { NO_NUMBER } from '../../serving/insides/log';
 import { roughly } from '../../serving/insides/times';
 import { LEASE_CANDIDATE, LOCK_SERVICE } from '../kinds';
 import { CASE_SEC, grantedBy, holdersIn, leaseOf, showsTokens, type Granted } from '../timeline';
-import type { LockServiceState } from './index';
+import type { LockServiceState } from './state';
 
 function nounOf(seen: Watched): string {
   return holdersIn(seen).some(({ kind }) => kind === LEASE_CANDIDATE) ? 'lease' : 'lock';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
 import { runPlan, type Ask } from '../../testing/plan';
-import type { LockServiceState } from './index';
+import type { LockServiceState } from './state';
 
 const service = (params = {}) => ({
   locks: { kind: 'lock-service', params: { serviceTimeMs: 0, serviceShape: 'constant', ...params } },

@@ -2,8 +2,8 @@
  * The job store: the jobs with their schedules, and the notes of launches, all on its disk. It takes notes only from
  * the scheduler with the highest token.
  */
-import { choice, counter, defineNodeKind, int, onOff } from '../../../kernel/index';
-import type { Asked, Context, Face, Received, Work } from '../../../kernel/index';
+import { choice, counter, defineNode, failEverything, int, onOff } from '../../../kernel/index';
+import type { Asked, Context, Face } from '../../../kernel/index';
 import {
   AUTUMN_DAY,
   clockText,
@@ -13,17 +13,15 @@ import {
   noteStep,
   offsetOf,
   SPRING_DAY,
-  type Job,
-  type JobNotes,
-  type Step,
 } from '../../../patterns/scheduling/index';
-import { SERVING } from '../../serving/step-words';
+import type { Job } from '../../../patterns/scheduling/index';
 import { counted } from '../../serving/phrases';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
-import { busyMeter, createStation, stationMetrics, type Station } from '../../serving/station';
+import { busyMeter, createStation } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { JOB_STORE } from '../kinds';
 import type { JobStoreMessages } from '../messages';
+import type { JobStoreState } from './state';
 
 const JOBS: readonly Job[] = [
   { $shared: true, name: 'alerts', every: 1 },
@@ -74,18 +72,6 @@ const storeParams = {
 
 type StoreContext = Context<typeof storeParams, JobStoreMessages>;
 
-export type JobStoreState = {
-  station: Station<Asked<JobStoreMessages>>;
-  durable: {
-    start: number;
-    highest: number;
-    notes: JobNotes[];
-    missed: number;
-    /** The newest note, with its number. Without a step it is the note *launched*. */
-    latest: { number: number; job: string; due: number; step: Step | null } | null;
-  };
-};
-
 function reportsOf({ reports, spreads }: StoreContext['params']): Job[] {
   return Array.from({ length: reports }, (_, index) => {
     const name = `report ${index + 1}`;
@@ -93,7 +79,7 @@ function reportsOf({ reports, spreads }: StoreContext['params']): Job[] {
   });
 }
 
-function boot(ctx: StoreContext): JobStoreState {
+function firstDisk(ctx: StoreContext): JobStoreState['durable'] {
   const start = instantOf(DAYS[ctx.params.night] * DAY + START);
   const notes = [...JOBS, ...reportsOf(ctx.params)].map((job) => ({
     job,
@@ -101,18 +87,10 @@ function boot(ctx: StoreContext): JobStoreState {
     isOpen: false,
     lastRun: null,
   }));
-  const durable = { start, highest: 0, notes, missed: 0, latest: null };
-  return { station: createStation(ctx.params.workers), durable };
+  return { start, highest: 0, notes, missed: 0, latest: null };
 }
 
-function onMessage(ctx: StoreContext, { station }: JobStoreState, message: Received<JobStoreMessages>): void {
-  if (['jobs', 'aboutTo', 'launched'].includes(message.type)) takeIn(ctx, station, message);
-  else ctx.reply(message, 'failed');
-}
-
-function onWork(ctx: StoreContext, { station, durable }: JobStoreState, work: Work): void {
-  const message = endService(ctx, station, work);
-  if (message === null) return;
+function answer(ctx: StoreContext, { durable }: JobStoreState, message: Asked<JobStoreMessages>): void {
   if (message.body.token < durable.highest) ctx.reply(message, 'rejected', { highest: durable.highest });
   else {
     durable.highest = message.body.token;
@@ -124,7 +102,6 @@ function onWork(ctx: StoreContext, { station, durable }: JobStoreState, work: Wo
       ctx.reply(message, 'completed');
     }
   }
-  serveNext(ctx, station);
 }
 
 function write(
@@ -174,26 +151,22 @@ function face({ station, durable }: JobStoreState, { workers }: StoreContext['pa
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: JOB_STORE,
   title: 'Job store',
   glyph: 'database',
   params: storeParams,
   metrics: {
-    ...stationMetrics,
     notes: counter('notes', 'notes written to the disk'),
     skipped: counter('due times', 'due times skipped because the last run still went', 'less'),
     missed: counter('due times', 'due times counted as missed', 'less'),
   },
   expects: { received: { jobs: 'token', aboutTo: 'step', launched: 'due' } },
-  boot,
-  restart: (ctx, durable): JobStoreState => ({
-    station: createStation(ctx.params.workers),
-    durable: durable as JobStoreState['durable'],
-  }),
-  onMessage,
-  onWork,
-  onParams: onStationParams,
+  // A probe gets its answer without the load.
+  traits: [{ ...workerPool(['jobs', 'aboutTo', 'launched'], answer), onProbe: undefined }],
+  disk: firstDisk,
+  state: (_ctx, durable): JobStoreState => ({ station: createStation(), durable }),
+  onMessage: failEverything,
   face,
   inspect: ({ durable: { highest, notes } }: JobStoreState) => ({
     highestToken: highest,
@@ -211,5 +184,4 @@ export const kind = defineNodeKind({
     missed: 'the leader cannot note a launch, so it launches nothing new',
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
-  steps: { events: SERVING },
 });

@@ -1,4 +1,4 @@
-import { changedNodes, defineInvariant, type Picture } from '../../../kernel/index';
+import { changedNodes, definePromise, type Picture } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blames, createTrail } from '../../serving/promises/support/trail';
 import type { Schedule } from '../shown';
@@ -7,7 +7,7 @@ import { drawBoard } from './support/board';
 
 const picture: Picture<Schedule, Accounts> = { name: 'schedule', draw: drawBoard };
 
-export const invariant = defineInvariant<Accounts>({
+export const invariant = definePromise<Accounts>({
   id: 'due-times-accounted',
   title: 'No due time is lost',
   explain:
@@ -21,20 +21,15 @@ export const invariant = defineInvariant<Accounts>({
     underWay: 0,
     leaders: new Map<number, string>(),
     seen: new Map<number, number>(),
-    broken: '',
     trail: createTrail(),
   }),
   check: (memo, world, only) => {
     readAccounts(memo, world, changedNodes(world, only));
-    return memo.broken === '';
   },
   blames,
-  says: ({ jobs, broken }) => {
+  holds: ({ jobs }) => {
     const { ran, skipped, replaced, missed } = totalsOf([...jobs.values()]);
-    return (
-      broken ||
-      `${counted(ran, 'run')} took effect, ${skipped + replaced} were left out by a rule, and ${missed} are counted as missed.`
-    );
+    return `${counted(ran, 'run')} took effect, ${skipped + replaced} were left out by a rule, and ${missed} are counted as missed.`;
   },
   picture,
 });

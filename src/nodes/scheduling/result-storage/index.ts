@@ -1,16 +1,16 @@
 /** The storage in which runs take effect. Every other request is a read of the newest result. */
-import { counter, defineNodeKind, gauge, histogram, onOff, US_PER_S } from '../../../kernel/index';
-import type { Asked, Context, Face, Received, Work } from '../../../kernel/index';
+import { counter, defineNode, gauge, histogram, onOff, US_PER_S } from '../../../kernel/index';
+import type { Context, Face, Received } from '../../../kernel/index';
 import { admitRead, takeWrite } from '../../../patterns/lease/index';
-import { runName, type Job } from '../../../patterns/scheduling/index';
-import { SERVING } from '../../serving/step-words';
+import { runName } from '../../../patterns/scheduling/index';
 import { counted } from '../../serving/phrases';
-import { endService, onStationParams, serveNext, takeIn } from '../../serving/serving';
-import { busyMeter, createStation, probeStation, stationMetrics, type Station } from '../../serving/station';
+import { busyMeter, createStation } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
+import { workerPool } from '../../serving/traits/worker-pool';
 import { RESULT_STORAGE } from '../kinds';
 import type { LastRun, ResultMessages, Run } from '../messages';
-import { effectsOf, objectOf, slotOf, type Results } from './results';
+import { effectsOf, objectOf, slotOf } from './results';
+import type { Outcome, ResultStorageState } from './state';
 
 const storageParams = {
   ...stationParams,
@@ -27,24 +27,6 @@ const storageParams = {
 
 type StorageContext = Context<typeof storageParams, ResultMessages>;
 
-type Outcome = 'onTime' | 'late' | 'double' | 'refused' | 'replaced';
-
-export type ResultStorageState = {
-  station: Station<Asked<ResultMessages>>;
-  /** The age of the result that the last read got. */
-  readAgeMin: number;
-  readAtUs: number;
-  durable: {
-    results: Results;
-    /** The due time of the newest result. */
-    newestUs: number;
-    effects: number;
-    doubles: number;
-    refused: number;
-    /** What has last become of a run, with its number. */
-    latest: { number: number; job: Job; due: number; fate: Outcome } | null;
-  };
-};
 type Disk = ResultStorageState['durable'];
 
 /** Some jobs are due each minute, and a run that is on time takes less than another. */
@@ -134,10 +116,8 @@ function isRun(body: unknown): body is Run {
   return typeof body === 'object' && body !== null && 'runName' in body;
 }
 
-function onWork(ctx: StorageContext, state: ResultStorageState, work: Work): void {
-  const { station, durable } = state;
-  const message = endService(ctx, station, work);
-  if (message === null) return;
+function answer(ctx: StorageContext, state: ResultStorageState, message: Received<ResultMessages>): void {
+  const { durable } = state;
   if (message.type === 'findRun')
     ctx.reply(message, 'completed', { tookEffect: find(ctx, durable, message.body) });
   else if (message.type === 'lastRun')
@@ -151,7 +131,6 @@ function onWork(ctx: StorageContext, state: ResultStorageState, work: Work): voi
     read(ctx, state);
     ctx.reply(message, 'completed');
   }
-  serveNext(ctx, station);
 }
 
 function chipOf({ durable, readAgeMin }: ResultStorageState, ignoresTokens: boolean): Face['chip'] {
@@ -162,14 +141,15 @@ function chipOf({ durable, readAgeMin }: ResultStorageState, ignoresTokens: bool
   return refused > 0 ? { text: `${counted(refused, 'run')} refused`, tone: 'warn' } : undefined;
 }
 
-export const kind = defineNodeKind({
+const pool = workerPool([], answer);
+
+export const kind = defineNode({
   kind: RESULT_STORAGE,
   data: { store: 'alone' },
   title: 'Result storage',
   glyph: 'database',
   params: storageParams,
   metrics: {
-    ...stationMetrics,
     effects: counter('runs', 'runs that took effect'),
     late: counter('runs', 'runs that were a minute late or more', 'less'),
     doubles: counter('runs', 'further effects for one due time', 'less'),
@@ -181,28 +161,21 @@ export const kind = defineNodeKind({
     delayMin: histogram('min', 'time from due time to effect', 'less'),
   },
   expects: { received: { findRun: 'runName', lastRun: 'replaces', booking: 'key' } },
-  boot: (ctx: StorageContext): ResultStorageState => ({
-    station: createStation(ctx.params.workers),
+  traits: [pool],
+  disk: () => ({ results: new Map(), newestUs: 0, effects: 0, doubles: 0, refused: 0, latest: null }),
+  state: (_ctx, durable): ResultStorageState => ({
+    station: createStation(),
     readAgeMin: 0,
     readAtUs: -US_PER_S,
-    durable: { results: new Map(), newestUs: 0, effects: 0, doubles: 0, refused: 0, latest: null },
-  }),
-  restart: (ctx, durable): ResultStorageState => ({
-    station: createStation(ctx.params.workers),
-    readAgeMin: 0,
-    readAtUs: -US_PER_S,
-    durable: durable as Disk,
+    durable,
   }),
   // The result ages also while no read comes.
   sample: ({ nowUs, gauge }, { readAtUs, durable }) => {
     if (nowUs - readAtUs >= US_PER_S) gauge('ageMin', ageMinOf(durable, nowUs));
   },
-  onMessage: (ctx: StorageContext, { station }: ResultStorageState, message: Received<ResultMessages>) => {
-    if (message.role !== 'note') takeIn(ctx, station, message);
+  onMessage: (ctx: StorageContext, state: ResultStorageState, message: Received<ResultMessages>) => {
+    if (message.role !== 'note') pool.take(ctx, state, message);
   },
-  onProbe: probeStation,
-  onWork,
-  onParams: onStationParams,
   face: (state: ResultStorageState, { workers, ignoresTokens }) => ({
     headline: {
       value: state.durable.effects,
@@ -234,5 +207,4 @@ export const kind = defineNodeKind({
       isGone && it === me ? 'runs cannot take effect, and the queue keeps them for another attempt' : null,
   },
   unaffectedBy: { skew: 'compares no clocks', drift: 'measures service time by work, not by its clock' },
-  steps: { events: SERVING },
 });

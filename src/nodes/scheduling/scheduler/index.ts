@@ -2,24 +2,22 @@
  * One of several schedulers that compete for a lease. The leader reads the job store, and launches the jobs that are
  * due. A second of its clock is a minute of the schedule.
  */
-import { counter, defineNodeKind, isAnswered, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import { counter, defineNode, ignore, isAnswered, isGood, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { Ended, Face, Timer } from '../../../kernel/index';
 import { termsOf } from '../../leases/lease-params';
 import {
-  awaitLocksFor,
   createLeasing,
   inspectLease,
-  isLeaseTimer,
+  leaseHolder,
   leaseMachines,
-  leaseMetrics,
+  leaseTimers,
   leaveLease,
   onLeaseOutcome,
   onLeaseTimer,
   seekLease,
-  type LeaseTerms,
-  LEASE_EVENTS,
 } from '../../leases/leasing';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import type { LeaseTerms } from '../../leases/leasing';
+import { timeout } from '../../serving/traits/timeout';
 import { SCHEDULER } from '../kinds';
 import type { JobStoreMessages, Run, SchedulerMessages } from '../messages';
 import { explains, whenBack, whileGone } from './absence';
@@ -27,16 +25,9 @@ import { finish, goOn, laneOf, launch, takeOver, tokenOf, type About } from './l
 import { schedulerParams } from './params';
 import { CALLS, type SchedulerContext, type SchedulerState } from './state';
 
-function boot(ctx: SchedulerContext): SchedulerState {
-  usePolicies(ctx);
+function onStart(ctx: SchedulerContext): void {
   ctx.setTimer('start', (ctx.params.startMs + ctx.params.retryMs * ctx.uniform('start')) * US_PER_MS);
   awaitMinute(ctx);
-  return { leasing: createLeasing('schedule'), start: 0, lanes: null, launches: 0 };
-}
-
-function usePolicies(ctx: SchedulerContext): void {
-  awaitLocksFor(ctx, ctx.params.lockTimeoutMs);
-  ctx.usePolicies(CALLS, [{ id: 'timeout', params: { timeoutMs: ctx.params.lockTimeoutMs } }]);
 }
 
 function termsFor({ params }: SchedulerContext): LeaseTerms {
@@ -59,16 +50,15 @@ function work(ctx: SchedulerContext, state: SchedulerState): void {
 function stepDown(ctx: SchedulerContext, state: SchedulerState, why: string): void {
   ctx.log(`stepped down: ${why}`);
   state.lanes = null;
+  stand(ctx, state);
+}
+
+function stand(ctx: SchedulerContext, state: SchedulerState): void {
   seekLease(ctx, state.leasing, termsFor(ctx));
 }
 
-function onTimer(ctx: SchedulerContext, state: SchedulerState, timer: Timer): void {
-  if (timer.name === 'start') seekLease(ctx, state.leasing, termsFor(ctx));
-  else if (timer.name === 'prepared') launch(ctx, state, timer.data as Run);
-  else if (!isLeaseTimer(timer)) {
-    awaitMinute(ctx);
-    work(ctx, state);
-  } else if (onLeaseTimer(ctx, state.leasing, termsFor(ctx), timer))
+function keepLease(ctx: SchedulerContext, state: SchedulerState, timer: Timer): void {
+  if (onLeaseTimer(ctx, state.leasing, termsFor(ctx), timer))
     stepDown(ctx, state, 'it could not renew in time');
 }
 
@@ -123,24 +113,33 @@ function face({ leasing, launches }: SchedulerState): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: SCHEDULER,
   title: 'Scheduler',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: schedulerParams,
   metrics: {
-    ...leaseMetrics,
     launches: counter('launches', 'launches that the queue confirmed'),
     launchesFailed: counter('launches', 'launches that the queue did not confirm', 'less'),
     halfLaunched: counter('runs', 'runs that a new leader found between their two notes', 'less'),
   },
   expects: { answers: { jobs: 'notes', findRun: 'tookEffect', lastRun: 'isGoing' } },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [leaseHolder, timeout(CALLS, 'lockTimeoutMs')],
+  state: (): SchedulerState => ({ leasing: createLeasing('schedule'), start: 0, lanes: null, launches: 0 }),
+  onStart,
+  timers: {
+    ...leaseTimers(keepLease),
+    start: stand,
+    minute: (ctx, state) => {
+      awaitMinute(ctx);
+      work(ctx, state);
+    },
+    prepared: (ctx, state, { data }) => {
+      launch(ctx, state, data as Run);
+    },
+  },
+  onMessage: ignore,
   onOutcome,
-  onParams: usePolicies,
   face,
   machines: ({ leasing }: SchedulerState) => leaseMachines(leasing),
   inspect: ({ leasing, lanes }: SchedulerState, _params, clockUs) => ({
@@ -176,7 +175,6 @@ export const kind = defineNodeKind({
       lastRun: 'question about the last run',
     },
     events: {
-      ...LEASE_EVENTS,
       start: '{me} begins to compete for the lease',
       minute: 'a new minute begins on the clock of {me}',
       prepared: '{me} has prepared a run',

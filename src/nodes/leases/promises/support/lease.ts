@@ -1,9 +1,9 @@
 /** Nodes that hold leases, store locks, or store data that locks protect. */
 import { diskOf, stateOf, type SeenNode } from '../../../../kernel/index';
-import type { FencedStorageState } from '../../fenced-storage/index';
+import type { FencedStorageState } from '../../fenced-storage/state';
 import { FENCED_STORAGE, LEASE_CANDIDATE, LOCK_CLIENT, LOCK_SERVICE } from '../../kinds';
 import type { Leasing } from '../../leasing';
-import type { LockServiceState } from '../../lock-service/index';
+import type { LockServiceState } from '../../lock-service/state';
 
 /** The lease of a node, or null when it has none or is down. */
 export function leasingOf(node: SeenNode): Leasing | null {

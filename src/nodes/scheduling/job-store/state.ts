@@ -1,0 +1,16 @@
+import type { Asked } from '../../../kernel/index';
+import type { JobNotes, Step } from '../../../patterns/scheduling/index';
+import type { Station } from '../../serving/station';
+import type { JobStoreMessages } from '../messages';
+
+export type JobStoreState = {
+  station: Station<Asked<JobStoreMessages>>;
+  durable: {
+    start: number;
+    highest: number;
+    notes: JobNotes[];
+    missed: number;
+    /** The newest note, with its number. Without a step it is the note *launched*. */
+    latest: { number: number; job: string; due: number; step: Step | null } | null;
+  };
+};
