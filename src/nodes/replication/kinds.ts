@@ -1,7 +1,7 @@
 /** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
 import { kindName } from '../../kernel/index';
 import type { NameServiceState } from './name-service/record';
-import type { RegionUsersState } from './region-users/index';
+import type { RegionUsersState } from './region-users/state';
 import type { RegionState } from './region/state';
 import type { ReplicaState } from './replica/state';
 

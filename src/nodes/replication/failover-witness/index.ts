@@ -2,7 +2,7 @@
  * A witness: names the primary of a group of replicas, for as long as a lease runs. When it runs out, another is chosen:
  * the replica whose log reaches furthest.
  */
-import { defineNodeKind, isAnswered, isGood, isUnanswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import { defineNode, isAnswered, isGood, isUnanswered, NO_EVENT, US_PER_MS } from '../../../kernel/index';
 import type {
   Context,
   Ended,
@@ -12,7 +12,6 @@ import type {
   NodeId,
   Received,
   SeenNode,
-  Timer,
   Tone,
 } from '../../../kernel/index';
 import { changeOf, nextMode } from '../../../patterns/machine/index';
@@ -24,7 +23,7 @@ import {
   type FailoverMode,
 } from '../../../patterns/replication/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import type { Grant, Lead, Outage, Promotion, ReplicationMessages } from '../messages';
 import { REGION } from '../kinds';
 import { asksWitness } from '../region/params';
@@ -60,9 +59,8 @@ const ASK = 'ask';
 /** Data of a call for a handover that a name service has asked for. */
 const FOR_CHECKS = 'checks';
 
-function create(ctx: WitnessContext, durable: WitnessState['durable']): WitnessState {
-  usePolicies(ctx);
-  const state: WitnessState = {
+function createState(ctx: WitnessContext, durable: WitnessState['durable']): WitnessState {
+  return {
     durable,
     mode: 'watching',
     modeSinceUs: ctx.nowUs,
@@ -77,13 +75,6 @@ function create(ctx: WitnessContext, durable: WitnessState['durable']): WitnessS
     outage: null,
     note: '',
   };
-  // It may have granted a lease just before it crashed.
-  watchLease(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: WitnessContext): void {
-  ctx.usePolicies(ASK, [{ id: 'timeout', params: { timeoutMs: ctx.params.askMs } }]);
 }
 
 /** Counts the lease from now on: the primary counts it from when it asked, and so its own ends before. */
@@ -151,11 +142,11 @@ function seconds(us: number): string {
   return `${(us / 1_000_000).toFixed(1)} s`;
 }
 
-function onTimer(ctx: WitnessContext, state: WitnessState, timer: Timer): void {
-  if (timer.name === 'again') {
-    if (state.mode === 'choosing' && state.open === 0) ask(ctx, state);
-    return;
-  }
+function askAgain(ctx: WitnessContext, state: WitnessState): void {
+  if (state.mode === 'choosing' && state.open === 0) ask(ctx, state);
+}
+
+function endLease(ctx: WitnessContext, state: WitnessState): void {
   const { primary } = state.durable;
   const automatic = ctx.params.failover === 'automatic' || primary === '';
   if (!happen(ctx, state, { type: 'leaseOver', automatic })) return;
@@ -298,18 +289,19 @@ function replace(ctx: WitnessContext, state: WitnessState, lost: string): void {
   if (isPrimary || state.mode === 'leaderless') failOver(ctx, state, 'handOver', FOR_CHECKS);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'failover-witness',
   title: 'Witness',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: witnessParams,
-  boot: (ctx) => create(ctx, { term: 1, primary: ctx.places(ctx.params.replicas)[0] }),
-  restart: (ctx, durable) => create(ctx, durable as WitnessState['durable']),
+  traits: [timeout(ASK, 'askMs')],
+  disk: (ctx) => ({ term: 1, primary: ctx.places(ctx.params.replicas)[0] }),
+  state: createState,
+  // It may have granted a lease just before it crashed.
+  onStart: watchLease,
+  timers: { lease: endLease, again: askAgain },
   onMessage,
-  onTimer,
   onOutcome,
-  onParams: usePolicies,
   actions: {
     failOver: {
       title: 'Fail over',

@@ -2,12 +2,13 @@
  * A name service with health checks. It tells users their region. When the leader fails its checks, it asks for a
  * failover, and names the new leader as soon as that takes writes.
  */
-import { counter, defineNodeKind, int, isAnswered, ref, US_PER_MS } from '../../../kernel/index';
+import { counter, defineNode, int, isAnswered, ref, US_PER_MS } from '../../../kernel/index';
 import type { Context, Ended, Face, Received } from '../../../kernel/index';
 import { createServerHealth, probeEnded, type HealthRules } from '../../../patterns/health/index';
 import { addressFor } from '../../../patterns/regions/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { NAME_SERVICE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { RegionStatus, ReplicationMessages } from '../messages';
@@ -79,20 +80,20 @@ const ONLY_CHECKS: Omit<HealthRules, 'unhealthyThreshold' | 'healthyThreshold'> 
   slowStartFloor: 0,
 };
 
-function start(ctx: NamesContext, durable: NameServiceState['durable']): NameServiceState {
+function createState(ctx: NamesContext, durable: NameServiceState['durable']): NameServiceState {
   const state: NameServiceState = { durable, regions: new Map() };
   for (const id of ctx.places(ctx.params.regions)) {
     const checkers = Array.from({ length: ctx.params.checkers }, () => createServerHealth(ctx.nowUs));
     // A standby gets no users before it has said that it has servers.
     state.regions.set(id, { checkers, readiness: 'pilotLight' });
   }
-  usePolicies(ctx);
-  ctx.setTimer(CHECK, 0);
   return state;
 }
 
-function usePolicies(ctx: NamesContext): void {
-  ctx.usePolicies(CHECK, [{ id: 'timeout', params: { timeoutMs: ctx.params.checkTimeoutMs } }]);
+function check(ctx: NamesContext, state: NameServiceState): void {
+  for (const [id, { checkers }] of state.regions)
+    for (const data of checkers.keys())
+      ctx.call(id, 'regionCheck', null, { policies: CHECK, control: true, data });
 }
 
 function hear(ctx: NamesContext, state: NameServiceState, id: string, status: RegionStatus): void {
@@ -169,28 +170,21 @@ function face(state: NameServiceState): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: NAME_SERVICE,
   title: 'Name service',
   glyph: 'balancer',
-  policies: [timeoutPolicy],
   params,
   metrics: {
     lookups: counter('lookups', 'questions of users for their region'),
     alarms: counter('times', 'times that a region became unhealthy', 'less'),
     switches: counter('times', 'times that another region was named as the leader', 'less'),
   },
-  boot: (ctx: NamesContext) => start(ctx, { leader: ctx.places(ctx.params.regions).at(0) ?? '', term: 1 }),
-  restart: (ctx, durable) => start(ctx, durable as NameServiceState['durable']),
+  traits: [timeout(CHECK, 'checkTimeoutMs'), every(CHECK, 'checkEveryMs', check, { firstUs: () => 0 })],
+  disk: (ctx) => ({ leader: ctx.places(ctx.params.regions).at(0) ?? '', term: 1 }),
+  state: createState,
   onMessage,
-  onTimer: (ctx, state, timer) => {
-    for (const [id, { checkers }] of state.regions)
-      for (const data of checkers.keys())
-        ctx.call(id, 'regionCheck', null, { policies: CHECK, control: true, data });
-    ctx.repeatTimer(timer, ctx.params.checkEveryMs * US_PER_MS);
-  },
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: (state) => ({
     ...state.durable,
@@ -199,6 +193,5 @@ export const kind = defineNodeKind({
   noteMeaning: () => 'news',
   tells: { neededOnly: 'when users must move to another region. Until then they keep their last address' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: [CHECK],
   steps: { messages: MESSAGE_NAMES, events: { check: '{me} checks the health of the regions' } },
 });

@@ -1,7 +1,7 @@
 /** Users who ask a name service for their region, and keep the answer for its time to live. They send in turn. */
 import {
   counter,
-  defineNodeKind,
+  defineNode,
   histogram,
   int,
   isAnswered,
@@ -12,13 +12,14 @@ import {
   US_PER_MS,
   US_PER_S,
 } from '../../../kernel/index';
-import type { Context, Ended, EventHandle, Face, Timer } from '../../../kernel/index';
+import type { Context, Ended, Face, Timer } from '../../../kernel/index';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
 import { ASKING } from '../../serving/step-words';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { sourceParams } from '../../serving/traffic-source/params';
+import { timeout } from '../../serving/traits/timeout';
 import { REGION_USERS } from '../kinds';
 import type { ReplicationMessages } from '../messages';
+import type { RegionUsersState } from './state';
 
 const USERS = { unit: 'users', max: 200, restarts: true } as const;
 
@@ -55,26 +56,14 @@ const params = {
 
 type UsersContext = Context<typeof params, ReplicationMessages>;
 
-export type RegionUsersState = {
-  /** The region of each user; empty before the first answer. */
-  addresses: string[];
-  /** The user who sends the next request. */
-  turn: number;
-  arrival: EventHandle;
-};
-
 const TIMEOUT_MS = 1500;
 const CALLS = 'calls';
 /** Users come within this time after the start. */
 const COMING_US = 100 * US_PER_MS;
 
-function boot(ctx: UsersContext): RegionUsersState {
-  const addresses = Array.from({ length: ctx.params.users }, () => '');
-  const state: RegionUsersState = { addresses, turn: 0, arrival: NO_EVENT };
-  ctx.usePolicies(CALLS, [{ id: 'timeout', params: { timeoutMs: TIMEOUT_MS } }]);
-  for (const user of addresses.keys()) ctx.setTimer('lookup', 1 + ctx.below('coming', COMING_US), user);
+function onStart(ctx: UsersContext, state: RegionUsersState): void {
+  for (const user of state.addresses.keys()) ctx.setTimer('lookup', 1 + ctx.below('coming', COMING_US), user);
   planArrival(ctx, state);
-  return state;
 }
 
 function gapUs({ params, trafficFactor }: UsersContext): number {
@@ -88,14 +77,15 @@ function planArrival(ctx: UsersContext, state: RegionUsersState): void {
     us > 3600 * US_PER_S ? NO_EVENT : ctx.setTimer('arrival', Math.ceil(us * ctx.uniform('phase')));
 }
 
-function onTimer(ctx: UsersContext, state: RegionUsersState, timer: Timer): void {
-  const { names, near, keys, writeRatio } = ctx.params;
-  if (timer.name === 'lookup') {
-    const user = Number(timer.data);
-    if (names !== '')
-      ctx.call(names, 'resolve', { user, near }, { policies: CALLS, control: true, data: user });
-    return;
-  }
+function lookUp(ctx: UsersContext, _state: RegionUsersState, timer: Timer): void {
+  const { names, near } = ctx.params;
+  const user = Number(timer.data);
+  if (names !== '')
+    ctx.call(names, 'resolve', { user, near }, { policies: CALLS, control: true, data: user });
+}
+
+function ask(ctx: UsersContext, state: RegionUsersState, timer: Timer): void {
+  const { keys, writeRatio } = ctx.params;
   state.arrival = ctx.repeatTimer(timer, gapUs(ctx));
   const to = state.addresses[state.turn];
   state.turn = (state.turn + 1) % state.addresses.length;
@@ -154,11 +144,10 @@ function face(state: RegionUsersState): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: REGION_USERS,
   title: 'Users',
   glyph: 'clients',
-  policies: [timeoutPolicy],
   isSource: true,
   data: READS_AND_WRITES,
   params,
@@ -169,9 +158,14 @@ export const kind = defineNodeKind({
     writesAcknowledged: counter('writes', 'writes acknowledged to a client', 'more'),
     writeMs: histogram('ms', 'time until a user has the acknowledgement of a write', 'less'),
   },
-  boot,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [timeout(CALLS, TIMEOUT_MS)],
+  state: (ctx): RegionUsersState => ({
+    addresses: Array.from({ length: ctx.params.users }, () => ''),
+    turn: 0,
+    arrival: NO_EVENT,
+  }),
+  onStart,
+  timers: { lookup: lookUp, arrival: ask },
   onOutcome,
   onParams: planArrival,
   face,

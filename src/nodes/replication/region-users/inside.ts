@@ -7,7 +7,7 @@ import { NO_NUMBER } from '../../serving/insides/log';
 import { lasting } from '../../serving/phrases';
 import { REGION_USERS } from '../kinds';
 import { usersAt } from './addresses';
-import type { RegionUsersState } from './index';
+import type { RegionUsersState } from './state';
 
 type Users = Seen<RegionUsersState, { regions: string; names: string }>;
 

@@ -2,33 +2,27 @@
  * A region as one node: servers, a replica of the database, and backups. The region whose replica is the primary leads.
  * Where all regions take writes, each is the primary of its own database, and `writing.ts` joins them.
  */
-import { defineNodeKind, isAnswered, isGood, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, NoteMeaning, Received, Timer, Work } from '../../../kernel/index';
+import { defineNode, isAnswered, isGood, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { Ended, Handlers, Named, NoteMeaning, Received } from '../../../kernel/index';
 import { createCopy } from '../../../patterns/consistency/index';
 import { backUp } from '../../../patterns/regions/index';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { createStation } from '../../serving/station';
+import { within } from '../../serving/traits/timeout';
 import { REGION } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import { stampOf, type ClientRequest, type RegionStatus, type ReplicationMessages } from '../messages';
-import { shipAll, shipEveryUs } from '../replica/copying';
+import { shipAll, shipEveryUs } from '../replica/shipping';
 import { inspect, log, machines, member, replicaRunMetrics } from '../replica/face';
 import { REPLICA_EVENTS } from '../replica/handlers';
 import { extendLease, hearOf, noteRenewal, renew, takeOver, WITNESS } from '../replica/leading';
-import { refuse } from '../replica/serving';
-import {
-  become,
-  createState,
-  emptyDisk,
-  othersOf,
-  type ReplicaDisk,
-  type ReplicaState,
-} from '../replica/state';
+import { refuse, settle } from '../replica/serving';
+import { become, createState, emptyDisk, othersOf } from '../replica/state';
 import { actions, countDeleted, showRows } from './deleting';
 import { face, regionMetrics, tells } from './face';
 import { accept, askDatabase, finish, FORWARD, GROWING, resize, scale, SERVING } from './front';
 import { asksWitness, hasPrimary, regionParams } from './params';
-import type { RegionContext, RegionDisk, RegionState } from './state';
+import type { RegionContext, RegionState } from './state';
 import { acknowledge, COMMIT_WAIT, confirm, exchange, EXCHANGING, onExchangeTimer } from './writing';
 import * as database from '../replica/handlers';
 
@@ -39,33 +33,38 @@ const SILENCE_US = 2 * US_PER_S;
 /** The lease that a region gives itself when there is no witness. */
 const OWN_LEASE_US = 3600 * US_PER_S;
 
-function startDatabase(ctx: RegionContext, kept: ReplicaDisk | null): ReplicaState {
-  if (hasPrimary(ctx.params)) return kept ? database.restart(ctx, kept) : database.boot(ctx);
-  ctx.setTimer(EXCHANGING, shipEveryUs(ctx));
-  return createState(ctx, kept ?? { ...emptyDisk(), primary: ctx.id }, 'primary');
+function firstDisk(ctx: RegionContext): RegionState['durable'] {
+  const disk = hasPrimary(ctx.params) ? database.firstDisk(ctx) : { ...emptyDisk(), primary: ctx.id };
+  return { ...disk, backups: [], copy: createCopy(), dropped: 0 };
 }
 
-function start(ctx: RegionContext, kept: RegionState['durable'] | null): RegionState {
-  const replica = startDatabase(ctx, kept);
-  const { backups, copy, dropped }: RegionDisk = kept ?? { backups: [], copy: createCopy(), dropped: 0 };
-  const state: RegionState = {
-    ...replica,
-    durable: { ...replica.durable, backups, copy, dropped },
+function createRegion(ctx: RegionContext, durable: RegionState['durable'], isRestart: boolean): RegionState {
+  return {
+    ...(hasPrimary(ctx.params)
+      ? database.stateAtStart(ctx, durable, isRestart)
+      : createState(ctx, durable, 'primary')),
+    durable,
     peers: new Map(),
     held: [],
-    front: createStation(0),
+    front: createStation(),
     servers: 0,
     growing: NO_EVENT,
     heardAtUs: ctx.nowUs,
     reported: '',
     deleted: 0,
   };
-  ctx.usePolicies(FORWARD, [{ id: 'timeout', params: { timeoutMs: FORWARD_TIMEOUT_MS } }]);
+}
+
+function onStart(ctx: RegionContext, state: RegionState): void {
+  if (hasPrimary(ctx.params)) {
+    ctx.usePolicies(WITNESS, within(database.witnessTimeoutMs(ctx.params)));
+    database.onStart(ctx, state);
+  } else ctx.setTimer(EXCHANGING, shipEveryUs(ctx));
+  ctx.usePolicies(FORWARD, within(FORWARD_TIMEOUT_MS));
   ctx.setTimer('backup', ctx.params.backupEveryMs * US_PER_MS);
   resize(ctx, state);
   countDeleted(state);
   follow(ctx, state);
-  return state;
 }
 
 function statusOf({ params }: RegionContext, { durable, role }: RegionState): RegionStatus {
@@ -110,35 +109,48 @@ function onMessage(ctx: RegionContext, state: RegionState, message: Received<Rep
   follow(ctx, state);
 }
 
-function onWork(ctx: RegionContext, state: RegionState, work: Work): void {
-  if (work.name === SERVING) finish(ctx, state, Number(work.data));
-  else database.onWork(ctx, state, work);
-  // A synchronous write does not wait for the next shipment.
-  if (work.name === 'write' && ctx.params.waitsFor === 'all') shipAll(ctx, state);
-  follow(ctx, state);
+/** The same handlers, each with what a region does after an event. */
+function followed(handlers: Handlers<RegionContext, RegionState, Named>): typeof handlers {
+  const all = { ...handlers };
+  for (const [name, handle] of Object.entries(handlers))
+    all[name] = (ctx, state, event) => {
+      handle(ctx, state, event);
+      // A synchronous write does not wait for the next shipment.
+      if (name === 'write' && ctx.params.waitsFor === 'all') shipAll(ctx, state);
+      follow(ctx, state);
+    };
+  return all;
 }
 
-function onTimer(ctx: RegionContext, state: RegionState, timer: Timer): void {
-  const { durable } = state;
-  const { keepsBackups, backupEveryMs, hasWitness, witness, renewEveryMs } = ctx.params;
-  if (timer.name === GROWING) resize(ctx, state);
-  else if (timer.name === COMMIT_WAIT) acknowledge(ctx, state);
-  else if (timer.name === EXCHANGING) {
+const works = followed({
+  ...database.works,
+  [SERVING]: (ctx, state, { data }) => {
+    finish(ctx, state, Number(data));
+  },
+});
+
+const timers = followed({
+  ...database.timers,
+  [GROWING]: resize,
+  [COMMIT_WAIT]: acknowledge,
+  [EXCHANGING]: (ctx, state, timer) => {
     countDeleted(state);
     onExchangeTimer(ctx, state, timer);
-  } else if (timer.name === 'backup') {
+  },
+  backup: (ctx, { durable }, timer) => {
+    const { keepsBackups, backupEveryMs } = ctx.params;
     durable.backups = keepsBackups ? [...durable.backups, backUp(durable.store)].slice(-BACKUPS_KEPT) : [];
     ctx.repeatTimer(timer, backupEveryMs * US_PER_MS);
-  } else if (timer.name !== 'renew') database.onTimer(ctx, state, timer);
-  else {
+  },
+  renew: (ctx, state, timer) => {
+    const { hasWitness, witness, renewEveryMs } = ctx.params;
     countDeleted(state);
     if (!hasWitness) decideAlone(ctx, state);
     else if (state.role !== 'replica') renew(ctx, state);
     else if (witness !== '') ctx.call(witness, 'who', null, { policies: WITNESS, control: true });
     ctx.repeatTimer(timer, renewEveryMs * US_PER_MS);
-  }
-  follow(ctx, state);
-}
+  },
+});
 
 /** Without a witness, a region cannot tell a region that is down from a link that is cut. */
 function decideAlone(ctx: RegionContext, state: RegionState): void {
@@ -176,25 +188,29 @@ function noteMeaning(note: Received<ReplicationMessages>): NoteMeaning {
   return note.type === 'regionStatus' || note.type === 'regionLost' ? 'news' : database.noteMeaning(note);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: REGION,
   data: { store: 'together' },
   title: 'Region',
   glyph: 'database',
-  policies: [timeoutPolicy],
   params: regionParams,
   metrics: regionMetrics,
   runMetrics: replicaRunMetrics,
   sample: showRows,
-  boot: (ctx: RegionContext) => start(ctx, null),
-  restart: (ctx, kept) => start(ctx, kept as RegionState['durable']),
+  policies: [timeoutPolicy],
+  // A probe gets its answer without the load.
+  traits: [{ ...database.pool, onProbe: undefined, works: followed({ ...database.pool.works }) }],
+  disk: firstDisk,
+  state: createRegion,
+  onStart,
+  timers,
+  works,
   expects: { received: { read: 'key', write: 'key' }, answers: { who: 'term' } },
   onMessage,
-  onTimer,
-  onWork,
   onOutcome,
   onParams: (ctx, state) => {
-    database.onParams(ctx, state);
+    ctx.usePolicies(WITNESS, within(database.witnessTimeoutMs(ctx.params)));
+    settle(ctx, state);
     follow(ctx, state);
   },
   onMembers: (ctx, state) => {

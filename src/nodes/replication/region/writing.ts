@@ -4,7 +4,7 @@ import { beyond, type Write } from '../../../patterns/consistency/index';
 import { merge, safeAtUs, stamped } from '../../../patterns/regions/index';
 import { applyNext, write as append } from '../../../patterns/replication/index';
 import type { ReplicationMessages, StampedAnswer } from '../messages';
-import { shipEveryUs } from '../replica/copying';
+import { shipEveryUs } from '../replica/shipping';
 import { othersOf, say } from '../replica/state';
 import type { Peer, RegionContext, RegionState } from './state';
 

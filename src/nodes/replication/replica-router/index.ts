@@ -4,7 +4,7 @@
  */
 import {
   counter,
-  defineNodeKind,
+  defineNode,
   gauge,
   isAnswered,
   isGood,
@@ -12,7 +12,7 @@ import {
   US_PER_MS,
 } from '../../../kernel/index';
 import type { Context, Face, Status } from '../../../kernel/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import type { DatabaseEnd, Lead, ReadBody, ReplicaAnswer, RoutedRequest, RouterMessages } from '../messages';
 import { replicaRouterParams } from './params';
 
@@ -51,8 +51,7 @@ const DATABASE = 'database';
 /** The largest number of databases that are asked for one request. */
 const TRIES = 3;
 
-function boot(ctx: RouterContext): ReplicaRouterState {
-  usePolicies(ctx);
+function createState(ctx: RouterContext): ReplicaRouterState {
   return {
     lead: { term: 0, primary: ctx.places(ctx.params.replicas)[0] },
     written: new Map(),
@@ -62,10 +61,6 @@ function boot(ctx: RouterContext): ReplicaRouterState {
     isAsking: false,
     note: '',
   };
-}
-
-function usePolicies(ctx: RouterContext): void {
-  ctx.usePolicies(DATABASE, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
 }
 
 function onMessage(ctx: RouterContext, state: ReplicaRouterState, message: RoutedRequest): void {
@@ -205,11 +200,10 @@ function face({ lead, note: problem }: ReplicaRouterState): Face {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'replica-router',
   title: 'Application server',
   glyph: 'service',
-  policies: [timeoutPolicy],
   params: replicaRouterParams,
   metrics: {
     inFlight: gauge('requests', 'requests that wait for a database', 'less', 'memory'),
@@ -225,10 +219,10 @@ export const kind = defineNodeKind({
       'less',
     ),
   },
-  boot,
+  traits: [timeout(DATABASE, 'timeoutMs')],
+  state: createState,
   onMessage,
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect: ({ lead, avoided, open, note: problem }: ReplicaRouterState) => ({
     primary: lead.primary,

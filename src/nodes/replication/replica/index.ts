@@ -2,25 +2,27 @@
  * A replica of a database. The primary takes writes and sends its log. The others copy the log and answer reads.
  * A witness appoints the primary, and gives it a lease.
  */
-import { defineNodeKind } from '../../../kernel/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { probeStation } from '../../serving/station';
+import { defineNode } from '../../../kernel/index';
+import { timeout } from '../../serving/traits/timeout';
 import { REPLICA } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import { face, inspect, log, machines, member, replicaMetrics, replicaRunMetrics } from './face';
 import {
-  boot,
+  firstDisk,
   noteMeaning,
   onMembers,
   onMessage,
-  onParams,
-  onTimer,
-  onWork,
-  restart,
+  onStart,
+  pool,
   REPLICA_EVENTS,
+  stateAtStart,
+  timers,
+  witnessTimeoutMs,
+  works,
 } from './handlers';
-import { noteRenewal } from './leading';
+import { noteRenewal, WITNESS } from './leading';
 import { replicaParams } from './params';
+import { settle } from './serving';
 
 export type {
   Grant,
@@ -35,23 +37,23 @@ export type {
 } from '../messages';
 export type { ReplicaDisk, ReplicaState } from './state';
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: REPLICA,
   data: { store: 'together' },
   title: 'Replicated database',
   glyph: 'database',
-  policies: [timeoutPolicy],
   params: replicaParams,
   metrics: replicaMetrics,
   runMetrics: replicaRunMetrics,
-  boot,
-  restart,
+  traits: [timeout(WITNESS, witnessTimeoutMs), pool],
+  disk: firstDisk,
+  state: stateAtStart,
+  onStart,
+  timers,
+  works,
   onMessage,
-  onProbe: probeStation,
-  onTimer,
-  onWork,
   onOutcome: noteRenewal,
-  onParams,
+  onParams: settle,
   onMembers,
   face,
   tells: {

@@ -1,8 +1,8 @@
 /** The primary: its lease, its promotion, and the end of its term. */
 import { isAnswered, US_PER_MS, type Asked, type Ended } from '../../../kernel/index';
-import { createProgress, entryAt, lastIndex, positionOf } from '../../../patterns/replication/index';
-import type { Lead, Outage, Promotion, Renewal, ReplicationMessages, WitnessRequest } from '../messages';
-import { shipAll } from './copying';
+import { createProgress, lastIndex, positionOf } from '../../../patterns/replication/index';
+import type { Lead, Promotion, Renewal, ReplicationMessages, WitnessRequest } from '../messages';
+import { shipAll } from './shipping';
 import { countLostAtPromotion } from './losses';
 import { failWaiting, refuse, settle } from './serving';
 import { become, othersOf, say, type ReplicaContext, type ReplicaState } from './state';
@@ -10,12 +10,6 @@ import { become, othersOf, say, type ReplicaContext, type ReplicaState } from '.
 /** The name of the work before a new primary takes writes, and the key of the policies for calls to the witness. */
 export const WARMING_UP = 'warmUp';
 export const WITNESS = 'witness';
-
-/** Tells whether the primary may acknowledge writes. */
-export function holdsLease(ctx: ReplicaContext, { leaseUntilUs }: ReplicaState): boolean {
-  const { witness, ignoresLease } = ctx.params;
-  return witness === '' || ignoresLease || ctx.clockUs() < leaseUntilUs;
-}
 
 /** Extends the lease until a time of the primary's own clock. */
 export function extendLease(ctx: ReplicaContext, state: ReplicaState, untilUs: number): void {
@@ -161,23 +155,4 @@ export function openWhenReady(ctx: ReplicaContext, state: ReplicaState): void {
   become(ctx, state, { type: 'caughtUp' });
   say(ctx, state, `Accepts writes from ${lastIndex(store) + 1} on`);
   shipAll(ctx, state);
-}
-
-/** The first write of the new term is acknowledged. The outage began with the last write before it. */
-export function noteResumed(ctx: ReplicaContext, state: ReplicaState): void {
-  const { promotion, durable, begins } = state;
-  if (promotion === null) return;
-  state.promotion = null;
-  const before = entryAt(durable.store, begins);
-  if (before === undefined) return;
-  const outage: Outage = {
-    detectionUs: promotion.lostAtUs - before.version,
-    promotionUs: promotion.toldAtUs - promotion.lostAtUs,
-    warmUpUs: ctx.nowUs - promotion.toldAtUs,
-  };
-  state.outage = outage;
-  ctx.observe('detectionMs', outage.detectionUs / US_PER_MS);
-  ctx.observe('promotionMs', outage.promotionUs / US_PER_MS);
-  ctx.observe('warmUpMs', outage.warmUpUs / US_PER_MS);
-  ctx.observe('outageMs', (ctx.nowUs - before.version) / US_PER_MS);
 }

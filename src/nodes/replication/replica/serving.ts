@@ -9,9 +9,8 @@ import {
   write,
   type Entry,
 } from '../../../patterns/replication/index';
-import type { Lead, ReplicaAnswer, ReplicationMessages } from '../messages';
-import { ship, showUnsent } from './copying';
-import { holdsLease, noteResumed } from './leading';
+import type { Lead, Outage, ReplicaAnswer, ReplicationMessages } from '../messages';
+import { ship, showUnsent } from './shipping';
 import { countLostAtAnswer } from './losses';
 import type { ReplicaContext, ReplicaState } from './state';
 
@@ -139,4 +138,29 @@ export function giveUpWaiting(ctx: ReplicaContext, state: ReplicaState): void {
 export function failWaiting(ctx: ReplicaContext, state: ReplicaState): void {
   for (const { message } of state.waiting.splice(0)) refuse(ctx, state, message, 'failed');
   ctx.gauge('waiting', 0);
+}
+
+/** Tells whether the primary may acknowledge writes. */
+function holdsLease(ctx: ReplicaContext, { leaseUntilUs }: ReplicaState): boolean {
+  const { witness, ignoresLease } = ctx.params;
+  return witness === '' || ignoresLease || ctx.clockUs() < leaseUntilUs;
+}
+
+/** The first write of the new term is acknowledged. The outage began with the last write before it. */
+function noteResumed(ctx: ReplicaContext, state: ReplicaState): void {
+  const { promotion, durable, begins } = state;
+  if (promotion === null) return;
+  state.promotion = null;
+  const before = entryAt(durable.store, begins);
+  if (before === undefined) return;
+  const outage: Outage = {
+    detectionUs: promotion.lostAtUs - before.version,
+    promotionUs: promotion.toldAtUs - promotion.lostAtUs,
+    warmUpUs: ctx.nowUs - promotion.toldAtUs,
+  };
+  state.outage = outage;
+  ctx.observe('detectionMs', outage.detectionUs / US_PER_MS);
+  ctx.observe('promotionMs', outage.promotionUs / US_PER_MS);
+  ctx.observe('warmUpMs', outage.warmUpUs / US_PER_MS);
+  ctx.observe('outageMs', (ctx.nowUs - before.version) / US_PER_MS);
 }

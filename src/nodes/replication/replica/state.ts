@@ -71,7 +71,7 @@ export function createState(ctx: ReplicaContext, durable: ReplicaDisk, role: Rol
     role,
     roleSinceUs: ctx.nowUs,
     lastChange: null,
-    station: createStation(ctx.params.workers),
+    station: createStation(),
     leaseUntilUs: 0,
     leaseTimer: NO_EVENT,
     begins: lastIndex(durable.store),

@@ -35,7 +35,7 @@ interface PoolOptions<C, R extends Message> {
   spans?: (ctx: C, job: Job<R>) => void;
 }
 
-interface WorkerPool<C extends Server, S extends Pooled> extends Trait<C, S> {
+export interface WorkerPool<C extends Server, S extends Pooled> extends Trait<C, S> {
   /** Gives the pool a request that the kind has looked at first. When there is no room, the request is rejected. */
   take: (ctx: C, state: S, request: RequestOf<S>) => void;
   /** The same, but the kind answers itself when there is no room. @returns whether there was room */
