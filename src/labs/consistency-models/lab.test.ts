@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
-import type { PeerReplicaState } from '../../nodes/consistency/peer-replica/index';
-import type { RoamingClientState } from '../../nodes/consistency/roaming-client/index';
+import type { PeerReplicaState } from '../../nodes/consistency/peer-replica/state';
+import type { RoamingClientState } from '../../nodes/consistency/roaming-client/state';
 import { GUARANTEES, PROMISES, promises, type Guarantee, type Model } from '../../patterns/consistency/index';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';

@@ -2,9 +2,10 @@
  * Users of a client. Each has a session, thinks, starts one operation, and waits for its end before it thinks again.
  */
 import { int, isUnanswered, real, US_PER_MS } from '../../kernel/index';
-import type { CallEnd, Context, ParamsOf } from '../../kernel/index';
+import type { CallEnd, Context, ParamsOf, Trait } from '../../kernel/index';
 import { closeOperation, type ClientHistory, type ClientOperation } from './client-history';
 import { shapeParam, timeUs } from './distribution-params';
+import { ASKING } from './step-words';
 
 export const sessionParams = {
   sessions: int({
@@ -74,25 +75,44 @@ export type Sessions = {
   heldBack: number[];
 };
 
+/** The node is a source of traffic. `begin` starts the operation of a session that has finished thinking. */
+export function clientSessions<C extends SessionContext, S extends Sessions>(
+  begin: (ctx: C, state: S, place: number) => void,
+): Trait<C, S> {
+  return {
+    isSource: true,
+    groups: { Traffic: Object.keys(sessionParams) },
+    roots: ['think'],
+    events: { think: ASKING.think },
+    onStart: openSessions,
+    onParams: (ctx, state) => {
+      startSessions(ctx, state);
+      if (ctx.trafficFactor > 0) for (const place of state.heldBack.splice(0)) think(ctx, state, place);
+    },
+    timers: {
+      think: (ctx, state, { data }) => {
+        if (!isHeldBack(ctx, state, Number(data))) begin(ctx, state, Number(data));
+      },
+    },
+  };
+}
+
+/** The outcome of an operation that was open at a crash is unknown, because no answer can arrive any more. */
+function openSessions(ctx: SessionContext, state: Sessions): void {
+  const { durable } = state;
+  for (const place of durable.open.keys()) closeOperation(durable, place, 'unknown', ctx.nowUs);
+  durable.open = [null];
+  state.sessions.push(openSession(state, ctx.id));
+  startSessions(ctx, state);
+}
+
 /** A new session. */
 export function openSession({ durable }: Sessions, client: string): Session {
   return { id: `${client}/${++durable.sessionsMade}`, serial: 0, attempts: 0 };
 }
 
-/** Ends all operations that were open at a crash. Their outcome is unknown, because no answer can arrive any more. */
-export function closeAll({ durable }: Sessions, nowUs: number): void {
-  for (let place = 0; place < durable.open.length; place++) closeOperation(durable, place, 'unknown', nowUs);
-}
-
-/** Creates all sessions when a client starts. */
-export function openSessions(ctx: SessionContext, state: Sessions): void {
-  state.durable.open = [null];
-  state.sessions.push(openSession(state, ctx.id));
-  startSessions(ctx, state);
-}
-
 /** Starts as many sessions as the parameter says. Surplus sessions stop after their current operation. */
-export function startSessions(ctx: SessionContext, state: Sessions): void {
+function startSessions(ctx: SessionContext, state: Sessions): void {
   while (state.sessions.length <= ctx.params.sessions) {
     state.sessions.push(openSession(state, ctx.id));
     state.durable.open.push(null);
@@ -117,16 +137,10 @@ export function think(ctx: SessionContext, state: Sessions, place: number): void
 }
 
 /** Tells whether a session must wait: there is no traffic, or there are too many sessions. */
-export function isHeldBack(ctx: SessionContext, { heldBack }: Sessions, place: number): boolean {
+function isHeldBack(ctx: SessionContext, { heldBack }: Sessions, place: number): boolean {
   if (ctx.trafficFactor !== 0 && place <= ctx.params.sessions) return false;
   heldBack.push(place);
   return true;
-}
-
-/** A parameter has changed, or the traffic continues. */
-export function resumeSessions(ctx: SessionContext, state: Sessions): void {
-  startSessions(ctx, state);
-  if (ctx.trafficFactor > 0) for (const place of state.heldBack.splice(0)) think(ctx, state, place);
 }
 
 /**

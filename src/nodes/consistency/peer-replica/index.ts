@@ -2,44 +2,17 @@
  * A replica that accepts writes itself and asks the others for theirs. A request names the writes that must be
  * present, and waits until they are. The copy and its order are in `patterns/consistency`.
  */
-import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Message, Plain, Received, Timer } from '../../../kernel/index';
-import {
-  accept,
-  beyond,
-  covers,
-  createCopy,
-  heardOf,
-  receive,
-  type Copy,
-  type Held,
-} from '../../../patterns/consistency/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Message, Plain, Received } from '../../../kernel/index';
+import { accept, beyond, covers, createCopy, heardOf, receive } from '../../../patterns/consistency/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { PEER_REPLICA } from '../kinds';
 import type { ClientRequest, ConsistencyMessages } from '../messages';
 import { peerReplicaParams } from './params';
+import type { PeerReplicaState } from './state';
 
 type ReplicaContext = Context<typeof peerReplicaParams, ConsistencyMessages>;
-
-export type PeerReplicaState = {
-  durable: {
-    copy: Copy;
-    /** False for a replica that joined later and has not had an answer from any other replica. */
-    caughtUp: boolean;
-  };
-  held: Held;
-  waiting: ClientRequest[];
-  /** For each replica, the time of the last successful question, by the replica's own clock and in true time. */
-  asked: Map<string, { clockUs: number; trueUs: number }>;
-};
-
-function start(ctx: ReplicaContext, durable: PeerReplicaState['durable']): PeerReplicaState {
-  ctx.usePolicies(PULL, [{ id: 'timeout', params: { timeoutMs: PULL_TIMEOUT_MS } }]);
-  const state: PeerReplicaState = { durable, held: new Map(), waiting: [], asked: new Map() };
-  // Replicas begin at different times, so that they do not all send their questions at once.
-  ctx.setTimer('pull', Math.round(ctx.params.pullEveryMs * US_PER_MS * ctx.uniform('phase')));
-  return state;
-}
 
 const PULL = 'pull';
 /** Longer than the delay of any link. Further questions are sent before this timeout. */
@@ -55,8 +28,12 @@ function pull(ctx: ReplicaContext, { durable, held }: PeerReplicaState, from: st
   ctx.call(from, 'pull', { heard: heardOf(durable.copy, held) }, { policies: PULL, control: true, data });
 }
 
-function onTimer(ctx: ReplicaContext, state: PeerReplicaState, timer: Timer): void {
-  ctx.repeatTimer(timer, ctx.params.pullEveryMs * US_PER_MS);
+/** Replicas begin at different times, so that they do not all send their questions at once. */
+function firstUs(ctx: ReplicaContext): number {
+  return Math.round(ctx.params.pullEveryMs * US_PER_MS * ctx.uniform('phase'));
+}
+
+function pullAll(ctx: ReplicaContext, state: PeerReplicaState): void {
   for (const other of othersOf(ctx)) pull(ctx, state, other);
 }
 
@@ -193,11 +170,10 @@ function inspect({ durable, held, waiting }: PeerReplicaState): Plain {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: PEER_REPLICA,
   title: 'Replica',
   glyph: 'database',
-  policies: [timeoutPolicy],
   params: peerReplicaParams,
   metrics: {
     served: counter('requests', 'reads and writes served', 'more'),
@@ -205,12 +181,15 @@ export const kind = defineNodeKind({
     taken: counter('writes', 'writes received from other replicas'),
     waiting: gauge('requests', 'requests that wait for missing writes', 'less', 'memory'),
   },
-  boot: (ctx) => start(ctx, { copy: createCopy(), caughtUp: ctx.nowUs === 0 || othersOf(ctx).length === 0 }),
-  restart: (ctx, durable) => start(ctx, durable as PeerReplicaState['durable']),
+  traits: [
+    timeout(PULL, PULL_TIMEOUT_MS),
+    every('pull', 'pullEveryMs', pullAll, { firstUs, setsFirst: true, isRoot: false }),
+  ],
+  disk: (ctx) => ({ copy: createCopy(), caughtUp: ctx.nowUs === 0 || othersOf(ctx).length === 0 }),
+  state: (_ctx, durable): PeerReplicaState => ({ durable, held: new Map(), waiting: [], asked: new Map() }),
   expects: { received: { read: 'needs', write: 'needs', pull: 'heard' }, answers: { pull: 'writes' } },
   onMessage,
   onCancel,
-  onTimer,
   onOutcome,
   onMembers: serveWaiting,
   actions: {
@@ -218,7 +197,7 @@ export const kind = defineNodeKind({
       title: 'Fetch writes now',
       help: 'Asks all other replicas for writes that this one lacks.',
       run: (ctx: ReplicaContext, state: PeerReplicaState) => {
-        for (const other of othersOf(ctx)) pull(ctx, state, other);
+        pullAll(ctx, state);
         return null;
       },
     },

@@ -1,7 +1,7 @@
 import { definePromise, diskOf, stateOf, type SeenNode } from '../../../kernel/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { PEER_REPLICA } from '../kinds';
-import type { PeerReplicaState } from '../peer-replica/index';
+import type { PeerReplicaState } from '../peer-replica/state';
 
 interface Memo {
   /** For each replica, the stamp of its own last write, and the time since which it is the last. */

@@ -2,7 +2,7 @@ import { changedNodes, definePromise, diskOf, logItem } from '../../../kernel/in
 import { promises, type Model } from '../../../patterns/consistency/index';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
 import { ROAMING_CLIENT } from '../kinds';
-import type { RoamingClientState } from '../roaming-client/index';
+import type { RoamingClientState } from '../roaming-client/state';
 
 interface Memo {
   checked: number;

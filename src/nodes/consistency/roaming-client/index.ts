@@ -2,8 +2,8 @@
  * Clients whose sessions use different replicas, with guarantees that must hold anyway. The client stores the answers
  * to all sessions and checks them against every guarantee.
  */
-import { counter, defineNodeKind, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, Picture, Plain, Timer } from '../../../kernel/index';
+import { counter, defineNode, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended, Face, Picture, Plain } from '../../../kernel/index';
 import {
   createToken,
   forgetOthers,
@@ -13,46 +13,28 @@ import {
   remember,
   type Token,
 } from '../../../patterns/consistency/index';
-import {
-  closeOperation,
-  createClientHistory,
-  inspectHistory,
-  type ClientHistory,
-  type ClientOperation,
-} from '../../serving/client-history';
+import { closeOperation, createClientHistory, inspectHistory } from '../../serving/client-history';
+import type { ClientOperation } from '../../serving/client-history';
 import {
   beginOperation,
   byHand,
-  closeAll,
+  clientSessions,
   endBadly,
-  isHeldBack,
   keyNamed,
-  openSessions,
-  resumeSessions,
   think,
   thoseWhoAnswer,
-  type Sessions,
 } from '../../serving/client-sessions';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
-import { ASKING } from '../../serving/step-words';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
+import { timeout } from '../../serving/traits/timeout';
 import type { ClientMessages, ReplicaAnswer, ReplicaAsk } from '../messages';
 import type { Anomalies } from '../shown';
 import { ROAMING_CLIENT } from '../kinds';
 import { roamingClientParams } from './params';
-import { createFindings, noteTold, shownGuarantees, type Findings } from './told';
+import { createFindings, noteTold, shownGuarantees } from './told';
+import type { RoamingClientState } from './state';
 
 type ClientContext = Context<typeof roamingClientParams, ClientMessages>;
-
-export type RoamingClientState = Sessions & {
-  durable: ClientHistory & { findings: Findings };
-  /** For each session, by its number: its token, and the last replica that it asked. */
-  tokens: Map<number, Token>;
-  replicas: Map<number, string>;
-  /** Replicas that did not answer, and the time until which they are not asked. */
-  avoided: Map<string, number>;
-};
 
 /** The data that the kernel returns at the end of a call. */
 type Pending = {
@@ -60,31 +42,13 @@ type Pending = {
   readonly serial: number;
 };
 
-function createClient(durable: RoamingClientState['durable']): RoamingClientState {
+function createClient(_ctx: ClientContext, durable: RoamingClientState['durable']): RoamingClientState {
   return { durable, sessions: [], heldBack: [], tokens: new Map(), replicas: new Map(), avoided: new Map() };
-}
-
-function start(ctx: ClientContext, state: RoamingClientState): RoamingClientState {
-  usePolicies(ctx);
-  openSessions(ctx, state);
-  return state;
-}
-
-function restart(ctx: ClientContext, durable: Plain): RoamingClientState {
-  const state = createClient(durable as RoamingClientState['durable']);
-  closeAll(state, ctx.nowUs);
-  return start(ctx, state);
 }
 
 const ASK = 'ask';
 
-function usePolicies(ctx: ClientContext): void {
-  ctx.usePolicies(ASK, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-}
-
-function onTimer(ctx: ClientContext, state: RoamingClientState, timer: Timer): void {
-  const place = Number(timer.data);
-  if (isHeldBack(ctx, state, place)) return;
+function beginNext(ctx: ClientContext, state: RoamingClientState, place: number): void {
   begin(ctx, state, place, ctx.uniform('kinds') < ctx.params.writeRatio ? 'write' : 'read');
 }
 
@@ -244,12 +208,10 @@ const picture: Picture<Anomalies, Pick<RoamingClientState, 'durable'>, ClientCon
   }),
 };
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: ROAMING_CLIENT,
   title: 'Roaming clients',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   keepsHistory: true,
   data: READS_AND_WRITES,
   params: roamingClientParams,
@@ -278,16 +240,11 @@ export const kind = defineNodeKind({
     ),
     brokenPromises: counter('operations', 'operations that violate the model', 'less'),
   },
-  boot: (ctx) => start(ctx, createClient({ ...createClientHistory(), findings: createFindings() })),
-  restart,
+  traits: [timeout(ASK, 'timeoutMs'), clientSessions(beginNext)],
+  disk: () => ({ ...createClientHistory(), findings: createFindings() }),
+  state: createClient,
   expects: { answers: { read: 'had', write: 'had' } },
-  onMessage: () => undefined,
-  onTimer,
   onOutcome,
-  onParams: (ctx, state) => {
-    usePolicies(ctx);
-    resumeSessions(ctx, state);
-  },
   actions: {
     write: byHand(asks('write'), 'Write', 'Writes a key once.'),
     read: byHand(asks('read'), 'Read', 'Reads a key once.'),
@@ -296,6 +253,4 @@ export const kind = defineNodeKind({
   inspect,
   pictures: [picture],
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['think'],
-  steps: { events: ASKING },
 });

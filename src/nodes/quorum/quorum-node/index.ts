@@ -2,9 +2,9 @@
  * A node of a quorum store: replica of the keys that the ring assigns to it, and coordinator of the requests of its
  * clients. Its disk, including hints, survives a crash. Versions, tallies and hints are in `patterns/quorum`.
  */
-import { counter, defineNodeKind, gauge, histogram, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Plain, Received, Timer } from '../../../kernel/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { counter, defineNode, gauge, histogram, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Handlers, Received, Timer } from '../../../kernel/index';
+import { timeout } from '../../serving/traits/timeout';
 import { QUORUM_NODE } from '../kinds';
 import type { QuorumMessages } from '../messages';
 import { beginCompare, onCompare, onCompareEnd, onExchange, onExchangeEnd } from './anti-entropy';
@@ -23,31 +23,19 @@ import { beginWrite, noteOwnCopy, onPutEnd } from './writing';
 export type { ClientAnswer, ClientBody } from '../messages';
 export type { QuorumNodeState } from './state';
 
-function boot(ctx: QuorumContext): QuorumNodeState {
-  return start(ctx, emptyDisk(ctx.members(ctx.params.group)));
-}
-
-function restart(ctx: QuorumContext, durable: Plain): QuorumNodeState {
-  const kept = durable as QuorumNodeState['durable'];
-  if (!ctx.params.losesDisk) return start(ctx, kept);
+function createState(ctx: QuorumContext, kept: QuorumNodeState['durable']): QuorumNodeState {
+  if (!ctx.params.losesDisk) return createNode(kept);
   // The members, the received messages and the number of versions come from a separate file, which the loss of the
   // disk does not affect.
-  return start(ctx, { ...emptyDisk(kept.members), issuer: kept.issuer, heard: kept.heard });
+  return createNode({ ...emptyDisk(kept.members), issuer: kept.issuer, heard: kept.heard });
 }
 
-function start(ctx: QuorumContext, durable: QuorumNodeState['durable']): QuorumNodeState {
-  const state = createNode(durable);
-  usePolicies(ctx);
+function onStart(ctx: QuorumContext, state: QuorumNodeState): void {
   showCounts(ctx, state);
   setTimers(ctx, state);
   watchSplits(ctx, state);
   findConflicts(ctx, state);
   planToForget(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: QuorumContext): void {
-  ctx.usePolicies(REPLICA, [{ id: 'timeout', params: { timeoutMs: ctx.params.replicaTimeoutMs } }]);
 }
 
 /** Nodes begin at different times, so that their regular work does not happen at the same time. */
@@ -61,19 +49,22 @@ function setTimers(ctx: QuorumContext, state: QuorumNodeState): void {
   if (antiEntropyMs > 0) state.compareTimer = ctx.setTimer('compare', first(antiEntropyMs));
 }
 
-function onTimer(ctx: QuorumContext, state: QuorumNodeState, timer: Timer): void {
-  if (timer.name === 'handOff') {
+const timers: Handlers<QuorumContext, QuorumNodeState, Timer> = {
+  handOff: (ctx, state, timer) => {
     state.handOffTimer = ctx.repeatTimer(timer, ctx.params.handoffEveryMs * US_PER_MS);
     handOver(ctx, state);
-  } else if (timer.name === 'compare') {
+  },
+  compare: (ctx, state, timer) => {
     state.compareTimer = ctx.repeatTimer(timer, ctx.params.antiEntropyMs * US_PER_MS);
     beginCompare(ctx, state);
-  } else if (timer.name === 'beat') {
+  },
+  beat: (ctx, state, timer) => {
     if (state.split !== null) state.split.beatTimer = ctx.repeatTimer(timer, ctx.params.beatMs * US_PER_MS);
     beat(ctx, state);
-  } else if (timer.name === 'settle') settle(ctx, state);
-  else if (timer.name === 'forget') forgetDeletes(ctx, state);
-}
+  },
+  settle,
+  forget: forgetDeletes,
+};
 
 function onMessage(ctx: QuorumContext, state: QuorumNodeState, message: Received<QuorumMessages>): void {
   trust(state, message.from);
@@ -137,7 +128,7 @@ function onOutcome(ctx: QuorumContext, state: QuorumNodeState, end: Ended<Quorum
 }
 
 /** Data are on the disk. Answers the request that waits for them. */
-function onWork(ctx: QuorumContext, state: QuorumNodeState): void {
+function noteWritten(ctx: QuorumContext, state: QuorumNodeState): void {
   const job = endOfWrite(ctx, state);
   settleNext(ctx, state);
   planToForget(ctx, state);
@@ -149,11 +140,10 @@ function onWork(ctx: QuorumContext, state: QuorumNodeState): void {
   else noteOwnRepair(ctx, state, operation);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: QUORUM_NODE,
   title: 'Quorum node',
   glyph: 'database',
-  policies: [timeoutPolicy],
   params: quorumNodeParams,
   metrics: {
     coordinated: counter('requests', 'reads and writes coordinated by this node', 'more'),
@@ -189,8 +179,12 @@ export const kind = defineNodeKind({
     diskQueue: gauge('writes', 'writes that wait for the disk', 'less', 'memory'),
     lagMs: histogram('ms', 'time from sending a write until it is on the disk of this node', 'less'),
   },
-  boot,
-  restart,
+  traits: [timeout(REPLICA, 'replicaTimeoutMs')],
+  disk: (ctx) => emptyDisk(ctx.members(ctx.params.group)),
+  state: createState,
+  onStart,
+  timers,
+  works: { disk: noteWritten },
   expects: {
     received: {
       get: 'versions',
@@ -203,11 +197,8 @@ export const kind = defineNodeKind({
     answers: { get: 'versions', compare: 'differ', exchange: 'entries' },
   },
   onMessage,
-  onTimer,
-  onWork,
   onOutcome,
   onParams: (ctx, state) => {
-    usePolicies(ctx);
     setTimers(ctx, state);
     watchSplits(ctx, state);
     findConflicts(ctx, state);

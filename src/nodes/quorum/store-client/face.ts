@@ -1,7 +1,7 @@
 /** The display of a client of a store. */
 import { logItem, type Face, type ParamsOf, type Plain } from '../../../kernel/index';
 import { inspectHistory, type ClientHistory, type ClientOutcome } from '../../serving/client-history';
-import type { StoreClientState } from './index';
+import type { StoreClientState } from './state';
 import type { storeClientParams } from './params';
 
 export function face(

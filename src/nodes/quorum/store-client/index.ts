@@ -3,8 +3,8 @@
  * continues. All operations are recorded as a history for the promises about clients. Requests are never repeated,
  * because a write that is sent twice could take effect twice.
  */
-import { counter, defineNodeKind, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Plain, Timer } from '../../../kernel/index';
+import { counter, defineNode, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Ended } from '../../../kernel/index';
 import {
   contextOf,
   includes,
@@ -17,20 +17,15 @@ import { closeOperation, createClientHistory, type ClientOperation } from '../..
 import {
   beginOperation,
   byHand,
-  closeAll,
+  clientSessions,
   endBadly,
-  isHeldBack,
   keyNamed,
-  openSessions,
-  resumeSessions,
   think,
   thoseWhoAnswer,
-  type Sessions,
 } from '../../serving/client-sessions';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
-import { ASKING } from '../../serving/step-words';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { askable } from '../../serving/routing';
+import { timeout } from '../../serving/traits/timeout';
 import type { ClientAnswer, ClientBody, ClientMessages } from '../messages';
 import { STORE_CLIENT } from '../kinds';
 import { face, inspect } from './face';
@@ -38,31 +33,9 @@ import { allHistories, countWrongAnswers, observedOf, storeAsked } from './obser
 import { storeClientParams } from './params';
 import { goOnByScript, purposeIn } from './script';
 import { isStale, newestKnown, noteWritten, type Known } from './staleness';
+import type { Seen, StoreClientState } from './state';
 
 type StoreContext = Context<typeof storeClientParams, ClientMessages>;
-
-/** The versions of a key that a session has seen, and its own last write among them. */
-type Seen = {
-  versions: readonly Version[];
-  own: Version | null;
-};
-
-export type StoreClientState = Sessions & {
-  /** By number of the session, then by key. */
-  seen: Map<number, Map<number, Seen>>;
-  /**
-   * For each session, the node that coordinated its last write, and the time until which the session uses this node.
-   */
-  pins: Map<number, { node: string; untilUs: number }>;
-  /** Nodes that did not answer, and the time until which they are avoided. */
-  avoided: Map<string, number>;
-  /** The last call of each session that follows a script. */
-  calls: Map<number, number>;
-  /** For each key, the newest write that was acknowledged to any session. */
-  known: Map<number, Known>;
-  /** The store that it asks. */
-  store: string;
-};
 
 /** The data that the kernel returns at the end of a call. */
 type Pending = {
@@ -73,9 +46,9 @@ type Pending = {
   readonly confirmed: Known | null;
 };
 
-function createClient(): StoreClientState {
+function createClient(ctx: StoreContext, durable: StoreClientState['durable']): StoreClientState {
   return {
-    durable: createClientHistory(),
+    durable,
     sessions: [],
     heldBack: [],
     seen: new Map(),
@@ -83,38 +56,13 @@ function createClient(): StoreClientState {
     avoided: new Map(),
     calls: new Map(),
     known: new Map(),
-    store: '',
+    store: storeAsked(ctx, ctx.params.to),
   };
-}
-
-function boot(ctx: StoreContext): StoreClientState {
-  return start(ctx, createClient());
-}
-
-function restart(ctx: StoreContext, durable: Plain): StoreClientState {
-  const state = createClient();
-  state.durable = durable as StoreClientState['durable'];
-  closeAll(state, ctx.nowUs);
-  return start(ctx, state);
-}
-
-function start(ctx: StoreContext, state: StoreClientState): StoreClientState {
-  usePolicies(ctx);
-  state.store = storeAsked(ctx, ctx.params.to);
-  countWrongAnswers(ctx, state.store, state.durable.history);
-  openSessions(ctx, state);
-  return state;
 }
 
 const ASK = 'ask';
 
-function usePolicies(ctx: StoreContext): void {
-  ctx.usePolicies(ASK, [{ id: 'timeout', params: { timeoutMs: ctx.params.timeoutMs } }]);
-}
-
-function onTimer(ctx: StoreContext, state: StoreClientState, timer: Timer): void {
-  const place = Number(timer.data);
-  if (isHeldBack(ctx, state, place)) return;
+function beginNext(ctx: StoreContext, state: StoreClientState, place: number): void {
   if (ctx.params.script > 0) goOnByScript(ctx, state, place);
   begin(ctx, state, place, kindBy(ctx.uniform(purposeIn(ctx, 'kinds', place)), ctx.params));
 }
@@ -265,12 +213,10 @@ function freely({ script }: StoreContext['params']): boolean {
   return script === 0;
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: STORE_CLIENT,
   title: 'Store client',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   keepsHistory: true,
   data: READS_AND_WRITES,
   params: storeClientParams,
@@ -304,17 +250,17 @@ export const kind = defineNodeKind({
     ownWritesMissed: counter('reads', 'reads that missed the last write of their own session', 'less'),
     siblingReads: counter('reads', 'reads that returned more than one version', 'less'),
   },
-  boot,
-  restart,
-  expects: { answers: { read: 'versions', write: 'versions', delete: 'versions' } },
-  onMessage: () => undefined,
-  onTimer,
-  onOutcome,
-  onParams: (ctx, state) => {
-    usePolicies(ctx);
-    state.store = storeAsked(ctx, ctx.params.to);
-    resumeSessions(ctx, state);
+  traits: [timeout(ASK, 'timeoutMs'), clientSessions(beginNext)],
+  disk: createClientHistory,
+  state: createClient,
+  onStart: (ctx, { store, durable }) => {
+    countWrongAnswers(ctx, store, durable.history);
   },
+  onParams: (ctx, state) => {
+    state.store = storeAsked(ctx, ctx.params.to);
+  },
+  expects: { answers: { read: 'versions', write: 'versions', delete: 'versions' } },
+  onOutcome,
   actions: {
     write: { ...byHand(asks('write'), 'Write', 'Writes a key once.'), offered: freely },
     read: { ...byHand(asks('read'), 'Read', 'Reads a key once.'), offered: freely },
@@ -323,6 +269,4 @@ export const kind = defineNodeKind({
   face,
   inspect,
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['think'],
-  steps: { events: ASKING },
 });

@@ -4,7 +4,7 @@
 import { US_PER_MS, type Context } from '../../../kernel/index';
 import { scripted } from '../../serving/client-sessions';
 import { timeUs } from '../../serving/distribution-params';
-import type { StoreClientState } from './index';
+import type { StoreClientState } from './state';
 import type { storeClientParams } from './params';
 
 type StoreContext = Context<typeof storeClientParams>;

@@ -2,25 +2,16 @@
  * A client of any cluster with a leader. Each of its sessions thinks, sends a command, and repeats it until a
  * leader answers. All operations are recorded as a history for the promises about clients.
  */
-import { counter, defineNodeKind, isClosed, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Face, Picture, Plain, Timer } from '../../../kernel/index';
+import { counter, defineNode, isClosed, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Face, Picture, Plain } from '../../../kernel/index';
 import type { Operation } from '../../../patterns/raft/index';
-import { closeOperation, inspectHistory } from '../../serving/client-history';
+import { closeOperation, createClientHistory, inspectHistory } from '../../serving/client-history';
 import { commandLetter, type CommandAnswer } from '../../serving/commands';
-import {
-  beginOperation,
-  byHand,
-  closeAll,
-  isHeldBack,
-  openSession,
-  openSessions,
-  resumeSessions,
-  think,
-} from '../../serving/client-sessions';
+import { beginOperation, byHand, clientSessions, openSession, think } from '../../serving/client-sessions';
 import { timeUs } from '../../serving/distribution-params';
 import { READS_AND_WRITES } from '../../serving/reads-and-writes';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { OwnServer } from '../../serving/shown';
+import { timeout } from '../../serving/traits/timeout';
 import type { RaftMessages } from '../messages';
 import { RAFT_CLIENT } from '../kinds';
 import { raftClientParams } from './params';
@@ -28,32 +19,8 @@ import { createClient, type ClientContext, type ClientState } from './state';
 
 export type { ClientState } from './state';
 
-function boot(ctx: ClientContext): ClientState {
-  return start(ctx, createClient());
-}
-
-function restart(ctx: ClientContext, durable: Plain): ClientState {
-  const state = createClient();
-  state.durable = durable as ClientState['durable'];
-  closeAll(state, ctx.nowUs);
-  return start(ctx, state);
-}
-
-function start(ctx: ClientContext, state: ClientState): ClientState {
-  state.leader = ctx.params.firstServer;
-  usePolicies(ctx);
-  openSessions(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: ClientContext): void {
-  ctx.usePolicies('attempt', [{ id: 'timeout', params: { timeoutMs: ctx.params.attemptTimeoutMs } }]);
-}
-
-function onTimer(ctx: ClientContext, state: ClientState, timer: Timer): void {
-  const place = Number(timer.data);
-  if (timer.name === 'retry') attempt(ctx, state, place);
-  else if (!isHeldBack(ctx, state, place)) begin(ctx, state, place, drawKind(ctx));
+function beginNext(ctx: ClientContext, state: ClientState, place: number): void {
+  begin(ctx, state, place, drawKind(ctx));
 }
 
 function drawKind(ctx: ClientContext): Operation['kind'] {
@@ -170,11 +137,6 @@ function giveUp(ctx: ClientContext, state: ClientState, place: number): void {
   think(ctx, state, place);
 }
 
-function onParams(ctx: ClientContext, state: ClientState): void {
-  usePolicies(ctx);
-  resumeSessions(ctx, state);
-}
-
 function face(state: ClientState): Face {
   const { open, history } = state.durable;
   return {
@@ -207,12 +169,10 @@ function asks(kind: Operation['kind']) {
   };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: RAFT_CLIENT,
   title: 'Client of a cluster',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   keepsHistory: true,
   data: READS_AND_WRITES,
   params: raftClientParams,
@@ -222,12 +182,15 @@ export const kind = defineNodeKind({
     retries: counter('attempts', 'repeated attempts', 'less'),
     refusedSwaps: counter('operations', 'compare-and-set operations that found a different value'),
   },
-  boot,
-  restart,
-  onMessage: () => undefined,
-  onTimer,
+  traits: [timeout('attempt', 'attemptTimeoutMs'), clientSessions(beginNext)],
+  disk: createClientHistory,
+  state: createClient,
+  timers: {
+    retry: (ctx, state, { data }) => {
+      attempt(ctx, state, Number(data));
+    },
+  },
   onOutcome,
-  onParams,
   actions: {
     write: byHand(asks('write'), 'Write', 'Writes a key once.'),
     read: byHand(asks('read'), 'Read', 'Reads a key once.'),
@@ -245,5 +208,4 @@ export const kind = defineNodeKind({
     events: { think: '{me} begins its next operation', retry: '{me} tries its operation again' },
     letter: commandLetter,
   },
-  roots: ['think'],
 });

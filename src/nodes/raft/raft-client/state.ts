@@ -1,6 +1,5 @@
 /** The state of a client of a Raft cluster: its sessions, and the history of their operations. */
 import type { Context } from '../../../kernel/index';
-import { createClientHistory } from '../../serving/client-history';
 import type { Sessions } from '../../serving/client-sessions';
 import type { RaftMessages } from '../messages';
 import type { raftClientParams } from './params';
@@ -16,13 +15,6 @@ export type ClientState = Sessions & {
   seenIndex: number;
 };
 
-export function createClient(): ClientState {
-  return {
-    durable: createClientHistory(),
-    sessions: [],
-    heldBack: [],
-    leader: '',
-    seen: new Map(),
-    seenIndex: 0,
-  };
+export function createClient({ params }: ClientContext, durable: ClientState['durable']): ClientState {
+  return { durable, sessions: [], heldBack: [], leader: params.firstServer, seen: new Map(), seenIndex: 0 };
 }

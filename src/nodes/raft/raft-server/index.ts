@@ -2,8 +2,8 @@
  * A server of a Raft cluster. Term, vote, log and snapshot are on its disk and survive a crash; all else is volatile.
  * The protocol itself is in `patterns/raft`.
  */
-import { counter, defineNodeKind, gauge, NO_EVENT } from '../../../kernel/index';
-import type { NoteMeaning, Plain, Received, Timer } from '../../../kernel/index';
+import { counter, defineNode, gauge, NO_EVENT } from '../../../kernel/index';
+import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
 import { createServer, emptyDisk, votersOf, type Durable } from '../../../patterns/raft/index';
 import { COMMAND_FIELDS, commitLatencyMs, redirects, serverMessages } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
@@ -22,19 +22,13 @@ import { election } from './votes';
 export type { RaftNodeState } from './state';
 
 /** A server that starts with the run is one of the first members. A later one waits until it is added. */
-function boot(ctx: RaftContext): RaftNodeState {
-  if (ctx.nowUs > 0) return start(ctx, emptyDisk([]));
-  return start(ctx, firstDisk(ctx.members(ctx.params.group), ctx.params.firstLog));
+function firstDiskOf(ctx: RaftContext): Durable {
+  return ctx.nowUs > 0 ? emptyDisk([]) : firstDisk(ctx.members(ctx.params.group), ctx.params.firstLog);
 }
 
-function restart(ctx: RaftContext, durable: Plain): RaftNodeState {
-  const kept = durable as Durable;
-  if (!ctx.params.losesDisk) return start(ctx, kept);
+function createState(ctx: RaftContext, kept: Durable, isRestart: boolean): RaftNodeState {
   // The members come from a separate file, which the loss of the disk does not affect.
-  return start(ctx, emptyDisk(votersOf(kept.snapshot.config)));
-}
-
-function start(ctx: RaftContext, durable: Durable): RaftNodeState {
+  const durable = isRestart && ctx.params.losesDisk ? emptyDisk(votersOf(kept.snapshot.config)) : kept;
   // The fields are added one by one. A search boots thousands of servers per second, and spreading the object would
   // cost more.
   const state = createServer(ctx.id, raftSettings(ctx.params), durable) as RaftNodeState;
@@ -44,11 +38,15 @@ function start(ctx: RaftContext, durable: Durable): RaftNodeState {
   state.asked = new Map();
   state.askedCount = 0;
   state.lastChange = null;
+  return state;
+}
+
+function onStart(ctx: RaftContext, state: RaftNodeState): void {
+  const { durable } = state;
   happen(ctx, state, { type: 'start' });
   ctx.gauge('term', durable.term);
   ctx.gauge('commitIndex', state.commitIndex);
   ctx.gauge('logEntries', durable.log.length);
-  return state;
 }
 
 function onMessage(ctx: RaftContext, state: RaftNodeState, message: Received<RaftMessages>): void {
@@ -76,16 +74,17 @@ function meaningOf(note: Received<RaftMessages>): NoteMeaning {
   }
 }
 
-function onTimer(ctx: RaftContext, state: RaftNodeState, timer: Timer): void {
-  if (timer.name === 'election' || timer.name === 'heartbeat')
-    happen(ctx, state, { type: timer.name }, timer);
+function fires(type: 'election' | 'heartbeat'): Handler<RaftContext, RaftNodeState, Timer> {
+  return (ctx, state, timer) => {
+    happen(ctx, state, { type }, timer);
+  };
 }
 
 function onParams(ctx: RaftContext, state: RaftNodeState): void {
   state.settings = raftSettings(ctx.params);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: RAFT_SERVER,
   title: 'Raft server',
   glyph: 'server',
@@ -112,12 +111,13 @@ export const kind = defineNodeKind({
     snapshotsSent: counter('snapshots', 'snapshots sent to followers', 'less'),
   },
   runMetrics: { conflicts, commitLatencyMs, serverMessages },
-  boot,
-  restart,
+  disk: firstDiskOf,
+  state: createState,
+  onStart,
+  timers: { election: fires('election'), heartbeat: fires('heartbeat') },
+  works: { disk: onDisk },
   expects: { received: COMMAND_FIELDS },
   onMessage,
-  onTimer,
-  onWork: onDisk,
   onParams,
   actions,
   face,

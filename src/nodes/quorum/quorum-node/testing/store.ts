@@ -10,7 +10,7 @@ import { mesh, MS, nodeIn, plannedKind } from '../../../../kernel/testing/tiny';
 import { createRecorder } from '../../../../kernel/trace';
 import { versionsIn, type Version } from '../../../../patterns/quorum/index';
 import { nodeKinds, policyKinds } from '../../../index';
-import type { StoreClientState } from '../../store-client/index';
+import type { StoreClientState } from '../../store-client/state';
 import type { ClientAnswer, ClientBody, QuorumNodeState } from '../index';
 
 type Values = Readonly<Record<string, ParamValue>>;

@@ -1,0 +1,14 @@
+import type { Copy, Held } from '../../../patterns/consistency/index';
+import type { ClientRequest } from '../messages';
+
+export type PeerReplicaState = {
+  durable: {
+    copy: Copy;
+    /** False for a replica that joined later and has not had an answer from any other replica. */
+    caughtUp: boolean;
+  };
+  held: Held;
+  waiting: ClientRequest[];
+  /** For each replica, the time of the last successful question, by the replica's own clock and in true time. */
+  asked: Map<string, { clockUs: number; trueUs: number }>;
+};
