@@ -1,4 +1,4 @@
-import { defineInvariant, type SeenWorld } from '../../../kernel/index';
+import { definePromise, type SeenWorld } from '../../../kernel/index';
 import { positionsOf, standingAt } from '../../../patterns/sharding/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { plannerIn, hasOwnershipChanged, shardsIn, type ShardOnDisk } from './support/shards';
@@ -13,23 +13,22 @@ interface Memo {
 }
 
 /** The purpose of epochs: of two shards that once had a key, one knows that it has it no more. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'one-owner-a-key',
   title: 'One owner per key',
   explain:
     'At every moment at most one shard serves a key, the one of the newest epoch. While no keys move, exactly one does.',
   on: ['deliver', 'work', 'node'],
-  init: () => ({ seen: [], isSettled: false, version: 0, broken: '', trail: createTrail() }),
+  init: () => ({ seen: [], isSettled: false, version: 0, trail: createTrail() }),
   check: (memo, world, only) => {
-    if (memo.broken !== '') return false;
+    if (memo.broken !== '') return;
     if (hasOwnershipChanged(memo.seen, world, only)) {
       if (only >= 0) mark(memo.trail, world, world.nodes[only].id);
       memo.broken = judge(memo, world);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ version, broken }) => (broken === '' ? `Every key has one owner by map ${version}.` : broken),
+  holds: ({ version }) => `Every key has one owner by map ${version}.`,
 });
 
 /** @returns what is wrong, or nothing */

@@ -1,4 +1,4 @@
-import { defineInvariant, type SeenWorld } from '../../../kernel/index';
+import { definePromise, type SeenWorld } from '../../../kernel/index';
 import { ownerOf, versionOf } from '../../../patterns/sharding/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
@@ -16,7 +16,7 @@ interface Memo {
 }
 
 /** Moving keys must not lose an acknowledged write. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'owner-has-acknowledged-writes',
   title: 'The owner has all acknowledged writes',
   explain:
@@ -27,7 +27,6 @@ export const invariant = defineInvariant<Memo>({
     newest: new Map<number, number>(),
     fresh: [],
     seen: [],
-    broken: '',
     trail: createTrail(),
   }),
   observe: (memo, entry, world) => {
@@ -40,17 +39,15 @@ export const invariant = defineInvariant<Memo>({
     }
   },
   check: (memo, world, only) => {
-    if (memo.broken !== '') return false;
+    if (memo.broken !== '') return;
     const hasChanged = hasOwnershipChanged(memo.seen, world, only);
     if (hasChanged && only >= 0) mark(memo.trail, world, world.nodes[only].id);
     if (hasChanged) memo.broken = lookFor(memo, world, memo.newest.keys());
     else if (memo.fresh.length > 0) memo.broken = lookFor(memo, world, memo.fresh);
     if (memo.fresh.length > 0) memo.fresh = [];
-    return memo.broken === '';
   },
   blames,
-  says: ({ acknowledged, broken }) =>
-    broken === '' ? `Writes acknowledged: ${acknowledged}. Their owners have them all.` : broken,
+  holds: ({ acknowledged }) => `Writes acknowledged: ${acknowledged}. Their owners have them all.`,
 });
 
 /** @returns what is lost of the writes of some keys, in words, or nothing */

@@ -2,10 +2,10 @@
  * A planner of shards keeps the map of keys and their owners. It moves keys from one shard to another while both serve.
  * It stores each decision on its disk before it tells a shard, and repeats each request until a shard answers.
  */
-import { defineNodeKind, isAnswered, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { Ended, Plain, Received, Timer } from '../../../kernel/index';
+import { defineNode, isAnswered, US_PER_S, type Ended, type Received } from '../../../kernel/index';
 import { keepsOrder, type MoveAsk } from '../../../patterns/sharding/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
+import { every } from '../../serving/traits/every';
 import { SHARD_PLANNER } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import type { MoveMessages, ShardLoad, ShardMessages } from '../messages';
@@ -13,31 +13,13 @@ import { plannerMetrics, face, inspect, machines, picture } from './face';
 import { goOn, noteStep, STEP } from './moving';
 import { plannerParams } from './params';
 import { byLoad, isHere, letGo } from './plan';
-import { createState, firstState, type PlannerContext, type PlannerState } from './state';
+import { createState, firstDisk, type PlannerContext, type PlannerState } from './state';
 
 export type { PlannerState } from './state';
 
-function boot(ctx: PlannerContext): PlannerState {
-  return start(ctx, firstState(ctx));
-}
-
-function restart(ctx: PlannerContext, durable: Plain): PlannerState {
-  const state = start(ctx, createState(ctx, durable as PlannerState['durable']));
-  noteNewcomers(ctx, state);
-  goOn(ctx, state);
-  return state;
-}
-
-function start(ctx: PlannerContext, state: PlannerState): PlannerState {
-  usePolicies(ctx);
+function tellAll(ctx: PlannerContext, state: PlannerState): void {
   ctx.gauge('behind', state.durable.move?.behind ?? 0);
   for (const id of ctx.members(ctx.params.shards)) tell(ctx, state, id);
-  ctx.setTimer('poll', ctx.params.pollMs * US_PER_MS);
-  return state;
-}
-
-function usePolicies(ctx: PlannerContext): void {
-  ctx.usePolicies(STEP, [{ id: 'timeout', params: { timeoutMs: ctx.params.stepTimeoutMs } }]);
 }
 
 /** Sends the map to a shard. The two shards of a move get the map as a step of the move. */
@@ -48,20 +30,15 @@ function tell(ctx: PlannerContext, { durable }: PlannerState, id: string): void 
   ctx.call(id, 'map', ask, { policies: STEP, control: true });
 }
 
-function onTimer(ctx: PlannerContext, state: PlannerState, timer: Timer): void {
-  if (timer.name === 'again') {
-    state.isAsking = false;
-    goOn(ctx, state);
-    return;
-  }
-  if (timer.name === 'letGo') {
-    letGo(ctx, state);
-    return;
-  }
+function tryAgain(ctx: PlannerContext, state: PlannerState): void {
+  state.isAsking = false;
+  goOn(ctx, state);
+}
+
+function poll(ctx: PlannerContext): void {
   for (const id of ctx.members(ctx.params.shards)) {
     ctx.call(id, 'load', null, { policies: STEP, control: true, data: { load: id } });
   }
-  ctx.repeatTimer(timer, ctx.params.pollMs * US_PER_MS);
 }
 
 function onOutcome(ctx: PlannerContext, state: PlannerState, end: Ended<ShardMessages>): void {
@@ -147,20 +124,24 @@ function onMembers(ctx: PlannerContext, state: PlannerState): void {
   goOn(ctx, state);
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: SHARD_PLANNER,
   title: 'Shard planner',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: plannerParams,
   metrics: plannerMetrics,
-  boot,
-  restart,
+  traits: [timeout(STEP, 'stepTimeoutMs'), { onStart: tellAll }, every('poll', 'pollMs', poll)],
+  disk: firstDisk,
+  state: createState,
+  onStart: (ctx, state, isRestart) => {
+    if (!isRestart) return;
+    noteNewcomers(ctx, state);
+    goOn(ctx, state);
+  },
+  timers: { again: tryAgain, letGo },
   expects: { answers: { copy: 'rows', changes: 'rows' } },
   onMessage,
-  onTimer,
   onOutcome,
-  onParams: usePolicies,
   onMembers,
   actions: {
     split: {
@@ -182,7 +163,6 @@ export const kind = defineNodeKind({
   machines,
   tells: { neededOnly: 'when keys move' },
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['poll'],
   steps: {
     messages: MESSAGE_NAMES,
     events: {

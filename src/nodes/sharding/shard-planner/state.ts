@@ -56,11 +56,10 @@ export function createState(ctx: PlannerContext, durable: PlannerState['durable'
   };
 }
 
-export function firstState(ctx: PlannerContext): PlannerState {
+export function firstDisk(ctx: PlannerContext): PlannerState['durable'] {
   const shards = ctx.members(ctx.params.shards).slice();
   const map = firstMap(ctx.params, shards);
-  const none = { retiring: [], wishes: [], move: null, turn: 0, moves: 0 };
-  return createState(ctx, { map, shards, ...none });
+  return { map, shards, retiring: [], wishes: [], move: null, turn: 0, moves: 0 };
 }
 
 export function rulesOf({ params }: PlannerContext): MoveRules {

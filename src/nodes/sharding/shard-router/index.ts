@@ -2,9 +2,9 @@
  * A router in front of shards. Its map says which shard owns which keys, and the router sends each request to the
  * owners of its keys. A shard that refuses a request sends the newer map.
  */
-import { counter, defineNodeKind, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type { Face, Plain, Timer } from '../../../kernel/index';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Face, Plain } from '../../../kernel/index';
+import { timeout } from '../../serving/traits/timeout';
 import type { RouterEnd } from '../messages';
 import { shardRouterParams } from './params';
 import { askForMap, hearOfMap, noteAnswer, sendOut, SHARD, take } from './requests';
@@ -12,31 +12,9 @@ import type { RouterContext, RouterState } from './state';
 
 export type { RouterState as ShardRouterState } from './state';
 
-function boot(ctx: RouterContext): RouterState {
-  const state: RouterState = {
-    map: null,
-    jobs: new Map(),
-    lastJob: 0,
-    waiting: [],
-    isAsking: false,
-    note: '',
-  };
-  usePolicies(ctx);
-  begin(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: RouterContext): void {
-  ctx.usePolicies(SHARD, [{ id: 'timeout', params: { timeoutMs: ctx.params.shardTimeoutMs } }]);
-}
-
-function onTimer(ctx: RouterContext, state: RouterState, timer: Timer): void {
-  if (timer.name === 'again') sendOut(ctx, state, Number(timer.data));
-  else if (state.map === null) begin(ctx, state);
-}
-
 /** Asks for a map until a shard knows one. */
 function begin(ctx: RouterContext, state: RouterState): void {
+  if (state.map !== null) return;
   askForMap(ctx, state);
   if (!state.isAsking) ctx.setTimer('begin', ctx.params.retryMs * US_PER_MS);
 }
@@ -76,11 +54,10 @@ function inspect({ map, jobs, waiting, note }: RouterState): Plain {
   return { epoch: map?.version ?? 0, underWay: jobs.size, waitingForAMap: waiting.length, lastProblem: note };
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: 'shard-router',
   title: 'Shard router',
   glyph: 'balancer',
-  policies: [timeoutPolicy],
   params: shardRouterParams,
   metrics: {
     inFlight: gauge('requests', 'requests that wait for a shard', 'less', 'memory'),
@@ -90,7 +67,22 @@ export const kind = defineNodeKind({
     halfWrites: counter('requests', 'writes that only some of their shards completed', 'less'),
     shardsAScan: histogram('shards', 'number of shards asked for one range of keys', 'less'),
   },
-  boot,
+  traits: [timeout(SHARD, 'shardTimeoutMs')],
+  state: (): RouterState => ({
+    map: null,
+    jobs: new Map(),
+    lastJob: 0,
+    waiting: [],
+    isAsking: false,
+    note: '',
+  }),
+  onStart: begin,
+  timers: {
+    begin,
+    again: (ctx, state, { data }) => {
+      sendOut(ctx, state, Number(data));
+    },
+  },
   expects: {
     answers: { read: 'rows', write: 'rows', scan: 'rows', whoHasWhat: 'map' },
     refusals: { read: 'map', write: 'map', scan: 'map' },
@@ -99,9 +91,7 @@ export const kind = defineNodeKind({
     if (message.type === 'read' || message.type === 'write') take(ctx, state, message);
     else if (message.role !== 'note') ctx.reply(message, 'failed');
   },
-  onTimer,
   onOutcome,
-  onParams: usePolicies,
   face,
   inspect,
   pictures: [{ name: 'shard-map', role: 'router', draw: () => ({ role: 'router' }) }],

@@ -2,22 +2,13 @@
  * A shard stores rows behind workers and a queue. It serves the keys that it owns by its newest map, also while they
  * move to another shard. It refuses requests for other keys, and sends its map with the refusal.
  */
-import { counter, defineNodeKind, gauge, US_PER_MS } from '../../../kernel/index';
-import type { Message, Received, Work } from '../../../kernel/index';
-import { createStore, keepsOrder, type ShardStore } from '../../../patterns/sharding/index';
-import { timeUs } from '../../serving/distribution-params';
+import { counter, defineNode, gauge, US_PER_MS, type Received } from '../../../kernel/index';
+import { createStore, keepsOrder } from '../../../patterns/sharding/index';
 import { STORING } from '../../serving/step-words';
-import {
-  admit,
-  release,
-  resizeStation,
-  stationMetrics,
-  takeWaiting,
-  probeStation,
-} from '../../serving/station';
+import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
 import { SHARD } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
-import type { KeyRequest, MoveRequest, ShardMessages } from '../messages';
+import type { MoveRequest, ShardMessages } from '../messages';
 import { face, inspect, picture } from './face';
 import { doAsAsked, loadOf, rowsOfWork } from './handover';
 import { shardParams } from './params';
@@ -35,7 +26,7 @@ function onMessage(ctx: ShardContext, state: ShardState, message: Received<Shard
   if (isAboutKeys(message)) {
     // A request for foreign keys is refused at once, without a worker.
     if (standingOfAll(ctx, state.durable, message) === 'foreign') refuse(ctx, state, message);
-    else takeIn(ctx, state, message);
+    else pool.take(ctx, state, message);
   } else if (message.type === 'load') ctx.reply(message, 'completed', loadOf(state));
   else if (message.type === 'whoHasWhat') ctx.reply(message, 'completed', refusalOf(state));
   else if (message.type === 'map' || message.type === 'reopen') doAsAsked(ctx, state, message);
@@ -45,37 +36,7 @@ function onMessage(ctx: ShardContext, state: ShardState, message: Received<Shard
   } else ctx.reply(message, 'failed');
 }
 
-function takeIn(ctx: ShardContext, state: ShardState, message: KeyRequest): void {
-  const fits = admit(ctx, state.station, message, ctx.params.queueCapacity, ({ message: one }, worker) => {
-    serve(ctx, one, worker);
-  });
-  if (!fits) ctx.reply(message, 'rejected');
-}
-
-function serve(ctx: ShardContext, message: Message, worker: number): void {
-  const { serviceTimeMs, serviceShape, serviceCv } = ctx.params;
-  ctx.work(message.type, ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv)), worker);
-}
-
-function onWork(ctx: ShardContext, state: ShardState, work: Work): void {
-  if (work.name === COPYING) {
-    doAsAsked(ctx, state, work.data as MoveRequest);
-    return;
-  }
-  const job = release(state.station, Number(work.data), ctx.params.workers);
-  if (job === null) return;
-  const { message } = job;
-  ctx.span(message.type, job.startedAtUs, message);
-  answer(ctx, state, message);
-  goOn(ctx, state);
-}
-
-/** Idle workers take the waiting requests. */
-function goOn(ctx: ShardContext, state: ShardState): void {
-  takeWaiting(ctx, state.station, ({ message }, worker) => {
-    serve(ctx, message, worker);
-  });
-}
+const pool = workerPool([], answer, { work: ['read', 'write', 'scan'], spans: spanCalled() });
 
 /** The reason why a shard cannot be split when keys are placed by their hash. */
 const SPREAD = 'With hashing, keys are spread over all shards. Add a shard instead.';
@@ -90,28 +51,27 @@ function wish(type: 'split' | 'retire') {
 
 const hasPlanner = ({ planner }: ShardContext['params']): boolean => planner !== '';
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: SHARD,
   data: { store: 'together' },
   title: 'Shard',
   glyph: 'database',
   params: shardParams,
   metrics: {
-    ...stationMetrics,
     writes: counter('rows', 'rows written for clients'),
     refused: counter('requests', 'requests for keys that this shard does not have', 'less'),
     held: gauge('requests', 'requests that wait for a switch', 'less', 'memory'),
   },
-  boot: (ctx) => createState(ctx, createStore()),
-  restart: (ctx, durable) => createState(ctx, durable as ShardStore),
+  traits: [pool],
+  disk: createStore,
+  state: createState,
+  works: {
+    [COPYING]: (ctx, state, { data }) => {
+      doAsAsked(ctx, state, data as MoveRequest);
+    },
+  },
   expects: { received: { read: 'keys', write: 'keys', scan: 'from', map: 'type' } },
   onMessage,
-  onProbe: probeStation,
-  onWork,
-  onParams: (ctx, state) => {
-    resizeStation(state.station, ctx.params.workers);
-    goOn(ctx, state);
-  },
   actions: {
     split: {
       title: 'Split',

@@ -29,7 +29,7 @@ export type ShardState = {
 
 export function createState(ctx: ShardContext, durable: ShardStore): ShardState {
   const state: ShardState = {
-    station: createStation(ctx.params.workers),
+    station: createStation(),
     held: [],
     served: 0,
     recentKeys: new Int32Array(REMEMBERED),
