@@ -1,4 +1,4 @@
-import { changedNodes, defineInvariant } from '../../../kernel/index';
+import { changedNodes, definePromise } from '../../../kernel/index';
 import { worthOf } from '../../../patterns/saga/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { diskOf } from './support/saga';
@@ -10,13 +10,13 @@ interface Memo {
 }
 
 /** The guarantee of idempotent participants. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'money-and-stock',
   title: 'Money and stock are conserved',
   explain:
     'At every participant: amount at the start = available + reserved for running sagas + taken. A command that arrives twice changes the amounts once.',
   on: ['work', 'node'],
-  init: () => ({ held: new Map<string, number>(), broken: '', trail: createTrail() }),
+  init: () => ({ held: new Map<string, number>(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const node of changedNodes(world, only)) {
       const disk = diskOf(node);
@@ -31,11 +31,9 @@ export const invariant = defineInvariant<Memo>({
         blame(memo.trail, world, order);
       }
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ held, broken }) => {
-    if (broken !== '') return broken;
+  holds: ({ held }) => {
     const parts = [...held].map(([id, amount]) => `${id} holds ${amount}`);
     return parts.length === 0 ? 'Nothing is held yet.' : `Nothing is missing; ${parts.join(', ')}.`;
   },

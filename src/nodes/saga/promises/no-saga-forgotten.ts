@@ -1,4 +1,4 @@
-import { defineInvariant, US_PER_MS, type SeenWorld, type Work } from '../../../kernel/index';
+import { definePromise, US_PER_MS, type SeenWorld, type Work } from '../../../kernel/index';
 import type { Books, Holding } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
 import { blames, blameTimes, createTrail, type Trail } from '../../serving/promises/support/trail';
@@ -20,7 +20,7 @@ interface Memo {
 }
 
 /** The guarantee of a durable log, and of an outbox: after every crash, a node continues the saga. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'no-saga-forgotten',
   title: 'No saga is forgotten',
   explain:
@@ -31,7 +31,6 @@ export const invariant = defineInvariant<Memo>({
     open: 0,
     watched: new Set<number>(),
     ended: new Map<number, number>(),
-    broken: '',
     trail: createTrail(),
   }),
   observe: ({ watched }, { kind, node, subject }, world) => {
@@ -44,15 +43,13 @@ export const invariant = defineInvariant<Memo>({
       node.params.role === 'orders' ? (diskOf(node)?.books ?? []) : [],
     );
     memo.open = books.reduce((sum, { held }) => sum + held.size, 0);
-    if (memo.broken !== '') return false;
+    if (memo.broken !== '') return;
     noteChanged(memo, world, books, only < 0);
     const judge = judgeIn(world, memo.quietSinceUs);
     if (hasForgotten(memo, books, judge)) memo.broken = firstProblem(memo, books, judge);
-    return memo.broken === '';
   },
   blames,
-  says: ({ open, broken }) =>
-    broken === '' ? `${counted(open, 'order is', 'orders are')} open, each in somebody’s hands.` : broken,
+  holds: ({ open }) => `${counted(open, 'order is', 'orders are')} open, each in somebody’s hands.`,
 });
 
 /** @param all whether any order may have changed */

@@ -2,8 +2,8 @@
  * An orchestrator of sagas. It sends requests to one participant after the other, and writes each result to its log
  * before the next step. After a crash it continues from the log.
  */
-import { createLog, defineNodeKind, isGood, US_PER_MS } from '../../../kernel/index';
-import type { AppendLog, CallEnd, NoteFacts, Plain, Received, Timer, Work } from '../../../kernel/index';
+import { createLog, defineNode, isGood, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, NoteFacts, Received, Timer } from '../../../kernel/index';
 import {
   asksOf,
   happen,
@@ -16,7 +16,7 @@ import {
   type SagaEventType,
 } from '../../../patterns/saga/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { timeout } from '../../serving/traits/timeout';
 import type { Order, SagaMessages, Told } from '../messages';
 import { orderOf, waitUs } from '../ordering';
 import { SAGA_ORCHESTRATOR } from '../kinds';
@@ -42,18 +42,8 @@ const STEP = 'step';
 /** The data of a call to a participant. */
 type AskData = { saga: number; step: number; undo: boolean };
 
-function boot(ctx: OrchestratorContext): OrchestratorState {
-  usePolicies(ctx);
-  const state = createState(ctx.params.memoryOnly ? null : createLog());
-  showSagas(ctx, state);
-  return state;
-}
-
 /** Continues from the log after a restart: the last request of each saga is repeated. */
-function restart(ctx: OrchestratorContext, durable: Plain): OrchestratorState {
-  usePolicies(ctx);
-  const { log } = durable as { log: AppendLog<SagaEntry> };
-  const state = createState(log);
+function resume(ctx: OrchestratorContext, state: OrchestratorState): void {
   const resumed = [...state.sagas.values()].filter(
     (saga) => saga.mode !== 'needsPerson' && !isAbandoned(ctx.params, saga),
   );
@@ -66,11 +56,6 @@ function restart(ctx: OrchestratorContext, durable: Plain): OrchestratorState {
     ask(ctx, state, saga);
   }
   showSagas(ctx, state);
-  return state;
-}
-
-function usePolicies(ctx: OrchestratorContext): void {
-  ctx.usePolicies(STEP, [{ id: 'timeout', params: { timeoutMs: ctx.params.stepTimeoutMs } }]);
 }
 
 function say(ctx: OrchestratorContext, state: OrchestratorState, text: string, facts?: NoteFacts): void {
@@ -123,10 +108,6 @@ function write(
   };
   if (ctx.params.memoryOnly) written(ctx, state, entry);
   else ctx.work('logging', ctx.params.logTimeMs * US_PER_MS, entry);
-}
-
-function onWork(ctx: OrchestratorContext, state: OrchestratorState, work: Work): void {
-  written(ctx, state, work.data as SagaEntry);
 }
 
 function written(ctx: OrchestratorContext, state: OrchestratorState, entry: SagaEntry): void {
@@ -269,7 +250,7 @@ function mayTryAgain(
   return true;
 }
 
-function onTimer(ctx: OrchestratorContext, { sagas }: OrchestratorState, timer: Timer): void {
+function sendAgain(ctx: OrchestratorContext, { sagas }: OrchestratorState, timer: Timer): void {
   const { saga: id, step, undo } = timer.data as AskData;
   const saga = sagas.get(id);
   if (saga === undefined) return;
@@ -277,20 +258,24 @@ function onTimer(ctx: OrchestratorContext, { sagas }: OrchestratorState, timer: 
   send(ctx, saga, { step, undo });
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: SAGA_ORCHESTRATOR,
   title: 'Orchestrator',
   glyph: 'server',
-  policies: [timeoutPolicy],
   params: orchestratorParams,
   metrics: orchestratorMetrics,
-  boot,
-  restart,
+  traits: [timeout(STEP, 'stepTimeoutMs')],
+  disk: ({ params }) => (params.memoryOnly ? undefined : { log: createLog<SagaEntry>() }),
+  state: (_ctx, durable) => createState(durable?.log ?? null),
+  onStart: resume,
+  timers: { again: sendAgain },
+  works: {
+    logging: (ctx, state, { data }) => {
+      written(ctx, state, data as SagaEntry);
+    },
+  },
   onMessage,
-  onWork,
   onOutcome,
-  onTimer,
-  onParams: usePolicies,
   actions: {
     retry: {
       title: 'Retry by hand',

@@ -11,11 +11,7 @@ import { showBooks, type Outbound, type ParticipantContext, type ParticipantStat
 import { sayResent, sayUndelivered } from './steps';
 
 /** Key of the policies of events. */
-const EVENT = 'event';
-
-export function useEventPolicies(ctx: ParticipantContext): void {
-  ctx.usePolicies(EVENT, [{ id: 'timeout', params: { timeoutMs: ctx.params.eventTimeoutMs } }]);
-}
+export const EVENT = 'event';
 
 /** Adds an event to the outbox, and sends it. */
 export function tell(ctx: ParticipantContext, state: ParticipantState, news: SagaNews, order: Order): void {

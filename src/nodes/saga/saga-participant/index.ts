@@ -2,8 +2,7 @@
  * A participant of sagas with accounts for orders, money, goods or parcels. It does and undoes its steps on request
  * of an orchestrator (commands), or after another participant has done or undone its own step (events).
  */
-import { defineNodeKind, murmur3 } from '../../../kernel/index';
-import type { Asked, NodeId, Plain, Received, Timer, Work } from '../../../kernel/index';
+import { defineNode, murmur3, type Asked, type NodeId, type Received } from '../../../kernel/index';
 import {
   isDirty,
   newsAfter,
@@ -13,40 +12,18 @@ import {
   type Command,
   type Performed,
 } from '../../../patterns/saga/index';
-import { timeUs } from '../../serving/distribution-params';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
-import { admit, release, resizeStation, takeWaiting } from '../../serving/station';
+import { createStation } from '../../serving/station';
+import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
+import { timeout } from '../../serving/traits/timeout';
 import type { OrderRequest, SagaMessages, Told } from '../messages';
 import { orderOf } from '../ordering';
 import { SAGA_PARTICIPANT } from '../kinds';
 import { withoutService } from '../absence';
-import {
-  observeEnd,
-  onEventEnd,
-  sayNews,
-  sendAgain,
-  sendAll,
-  sendParked,
-  tell,
-  useEventPolicies,
-} from './events';
+import { observeEnd, onEventEnd, sayNews, sendAgain, sendAll, sendParked, tell, EVENT } from './events';
 import { face, inspect, participantMetrics, picture } from './face';
 import { participantParams } from './params';
-import { createState, showBooks, withDurable, type ParticipantContext, type ParticipantState } from './state';
+import { firstDisk, showBooks, type ParticipantContext, type ParticipantState } from './state';
 import { sayArrived, sayBooked, sayFails, sayRead, steps } from './steps';
-
-function boot(ctx: ParticipantContext): ParticipantState {
-  useEventPolicies(ctx);
-  return createState(ctx);
-}
-
-function restart(ctx: ParticipantContext, durable: Plain): ParticipantState {
-  useEventPolicies(ctx);
-  const state = withDurable(ctx, durable as ParticipantState['durable']);
-  sendAll(ctx, state);
-  showBooks(ctx, state);
-  return state;
-}
 
 function onMessage(ctx: ParticipantContext, state: ParticipantState, message: Received<SagaMessages>): void {
   const known = message.type === 'command' || message.type === 'event';
@@ -55,38 +32,20 @@ function onMessage(ctx: ParticipantContext, state: ParticipantState, message: Re
     if (message.role !== 'note') ctx.reply(message, 'failed');
     return;
   }
-  const { station } = state;
-  const fits = admit(ctx, station, message, ctx.params.queueCapacity, (_, worker) => {
-    serve(ctx, worker);
-  });
+  const fits = pool.offer(ctx, state, message);
   if (ctx.isHeard) ctx.step(sayArrived, { message, fits });
   // A refusal would mean that the order is rejected, but it has not even been checked.
   if (!fits) ctx.reply(message, 'failed');
 }
 
-function serve(ctx: ParticipantContext, worker: number): void {
-  const { serviceTimeMs, serviceShape, serviceCv } = ctx.params;
-  ctx.work('step', ctx.sample('service', timeUs(serviceTimeMs, serviceShape, serviceCv)), worker);
-}
+const pool = workerPool([], serve, { work: 'step', spans: spanCalled() });
 
 /** Every effect happens at one moment, the end of the work. */
-function onWork(ctx: ParticipantContext, state: ParticipantState, work: Work): void {
-  const job = release(state.station, Number(work.data), ctx.params.workers);
-  if (job === null) return;
-  const { message } = job;
-  ctx.span(message.type, job.startedAtUs, message);
+function serve(ctx: ParticipantContext, state: ParticipantState, message: Asked<SagaMessages>): void {
   if (message.type === 'read') read(ctx, state, message);
   else if (message.type === 'write') begin(ctx, state, message);
   else carryOut(ctx, state, message);
   showBooks(ctx, state);
-  goOn(ctx, state);
-}
-
-/** Gives waiting requests to idle workers. */
-function goOn(ctx: ParticipantContext, state: ParticipantState): void {
-  takeWaiting(ctx, state.station, (_, worker) => {
-    serve(ctx, worker);
-  });
 }
 
 /** Answers with the state of a customer's last order. */
@@ -207,31 +166,29 @@ function note(
   ctx.log(state.note, { detail: true });
 }
 
-function onTimer(ctx: ParticipantContext, state: ParticipantState, timer: Timer): void {
-  sendAgain(ctx, state, Number(timer.data));
-}
-
-function onParams(ctx: ParticipantContext, state: ParticipantState): void {
-  useEventPolicies(ctx);
-  resizeStation(state.station, ctx.params.workers);
-  goOn(ctx, state);
-}
-
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: SAGA_PARTICIPANT,
   title: 'Participant',
   glyph: 'database',
-  policies: [timeoutPolicy],
   params: participantParams,
   metrics: participantMetrics,
-  boot,
-  restart,
+  // A probe gets its answer without the load.
+  traits: [timeout(EVENT, 'eventTimeoutMs'), { ...pool, onProbe: undefined }],
+  disk: firstDisk,
+  state: (_ctx, durable): ParticipantState => ({ station: createStation(), latest: null, note: '', durable }),
+  onStart: (ctx, state, isRestart) => {
+    if (!isRestart) return;
+    sendAll(ctx, state);
+    showBooks(ctx, state);
+  },
+  timers: {
+    again: (ctx, state, { data }) => {
+      sendAgain(ctx, state, Number(data));
+    },
+  },
   expects: { received: { command: 'order', event: 'order' } },
   onMessage,
-  onWork,
   onOutcome: onEventEnd,
-  onTimer,
-  onParams,
   actions: {
     retry: {
       title: 'Retry by hand',

@@ -1,7 +1,7 @@
 /** The state of a participant: its accounts and its unsent events, both on its disk. */
 import type { Asked, Context, Shared } from '../../../kernel/index';
 import { createBooks, type Books, type SagaNews } from '../../../patterns/saga/index';
-import { createStation, type Station } from '../../serving/station';
+import type { Station } from '../../serving/station';
 import type { Order, SagaMessages } from '../messages';
 import type { participantParams } from './params';
 
@@ -44,20 +44,8 @@ export type ParticipantState = {
 };
 
 /** A participant at its first start. */
-export function createState(ctx: ParticipantContext): ParticipantState {
-  const { accounts, each } = ctx.params;
-  return withDurable(ctx, {
-    books: createBooks(accounts, each),
-    outbox: new Map(),
-    parked: [],
-    lastEvent: 0,
-    dirtyReads: 0,
-  });
-}
-
-/** A participant with the data of its disk. */
-export function withDurable(ctx: ParticipantContext, durable: ParticipantState['durable']): ParticipantState {
-  return { station: createStation(ctx.params.workers), latest: null, note: '', durable };
+export function firstDisk({ params: { accounts, each } }: ParticipantContext): ParticipantState['durable'] {
+  return { books: createBooks(accounts, each), outbox: new Map(), parked: [], lastEvent: 0, dirtyReads: 0 };
 }
 
 /** Updates the gauges of the accounts. */
