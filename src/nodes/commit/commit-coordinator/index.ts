@@ -2,8 +2,8 @@
  * A coordinator of transactions: asks all participants to prepare, and makes one decision for all of them. The
  * protocol itself is in `patterns/two-phase-commit`.
  */
-import { appendToLog, defineNodeKind, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { NoteFacts, Plain, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
+import { appendToLog, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { NoteFacts, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
 import {
   answerOfUnknown,
   beginCoordination,
@@ -39,17 +39,9 @@ import { coordinatorParams, crashPoints } from './params';
 import type { CoordinatorContext, CoordinatorState, OpenTransaction } from './state';
 import { sayBack, sayBegun, sayReaction, sayRecovered, sayUnknown } from './steps';
 
-function boot(): CoordinatorState {
-  return stateWith({ ...emptyCommitDisk(), lastNumber: 0, begun: new Map() });
-}
-
-function stateWith(durable: CoordinatorState['durable']): CoordinatorState {
-  return { durable, lazy: [], open: new Map(), followed: followNothing(), note: '' };
-}
-
 /** Sends the decisions in the log again. Transactions without a decision in the log are aborted. */
-function restart(ctx: CoordinatorContext, durable: Plain): CoordinatorState {
-  const state = stateWith(durable as CoordinatorState['durable']);
+function recover(ctx: CoordinatorContext, state: CoordinatorState, isRestart: boolean): void {
+  if (!isRestart) return;
   rearm(state, ctx.params.crashAt);
   ctx.step(sayBack, null);
   for (const { transaction: id, record, terms } of lastEntries(state.durable).values()) {
@@ -60,11 +52,10 @@ function restart(ctx: CoordinatorContext, durable: Plain): CoordinatorState {
     const { effects } = recovered;
     const alive = after(ctx, state, one, effects);
     ctx.step(sayRecovered, { ctx, one, effects, alive });
-    if (!alive) return state;
+    if (!alive) return;
   }
   say(ctx, state, `Back, with ${state.open.size} to tell from the log`);
   showOpen(ctx, state);
-  return state;
 }
 
 function rulesOf(ctx: CoordinatorContext, terms: CommitTerms): CommitRules & Shared {
@@ -265,36 +256,44 @@ function whyAborted(ctx: CoordinatorContext, { coordination, rules }: OpenTransa
   return silent === 0 ? 'the participants had already aborted it' : `no vote from ${those(silent)}`;
 }
 
-function onWork(ctx: CoordinatorContext, state: CoordinatorState, work: Work): void {
+function noteLogged(ctx: CoordinatorContext, state: CoordinatorState, work: Work): void {
   const entry = work.data as LogEntry;
   onWritten(state, entry);
   const one = state.open.get(entry.transaction);
   if (one !== undefined) happen(ctx, state, one, { type: 'written' });
 }
 
-function onTimer(ctx: CoordinatorContext, state: CoordinatorState, timer: Timer): void {
-  if (timer.name === 'flush') {
-    flush(state);
-    return;
-  }
+function losePatience(ctx: CoordinatorContext, state: CoordinatorState, timer: Timer): void {
   const one = state.open.get(Number(timer.data));
   if (one === undefined) return;
   one.patience = NO_EVENT;
   happen(ctx, state, one, { type: 'timeout' });
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: COMMIT_COORDINATOR,
   title: 'Coordinator',
   glyph: 'server',
   params: coordinatorParams,
   metrics: coordinatorMetrics,
-  boot,
-  restart,
+  disk: () => ({ ...emptyCommitDisk(), lastNumber: 0, begun: new Map() }),
+  state: (_ctx, durable): CoordinatorState => ({
+    durable,
+    lazy: [],
+    open: new Map(),
+    followed: followNothing(),
+    note: '',
+  }),
+  onStart: recover,
+  timers: {
+    patience: losePatience,
+    flush: (_ctx, state) => {
+      flush(state);
+    },
+  },
+  works: { log: noteLogged },
   comesBackAfterUs: ({ backAfterSec }) => backAfterSec * US_PER_S,
   onMessage,
-  onWork,
-  onTimer,
   onParams: (ctx, state) => {
     rearm(state, ctx.params.crashAt);
   },

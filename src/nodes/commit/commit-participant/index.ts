@@ -2,8 +2,8 @@
  * A participant of transactions: a database that does its part under a lock, votes, and follows the decision. It also
  * has requests of its own clients, which need the same locks. The protocol itself is in `patterns/two-phase-commit`.
  */
-import { appendToLog, defineNodeKind, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
-import type { NoteFacts, Plain, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
+import { appendToLog, defineNode, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import type { NoteFacts, Received, Shared, Timer, Told, Work } from '../../../kernel/index';
 import {
   beginnerOf,
   COORDINATOR,
@@ -53,16 +53,12 @@ import { sayAnswer, sayGranted, sayMet, sayReaction } from './steps';
 
 const UNKNOWN: CommitTerms & Shared = { $shared: true, row: -1, threePhase: false, presumesAbort: true };
 
-function boot(): ParticipantState {
-  return stateWith({ ...emptyCommitDisk(), begun: 0 });
-}
-
 /**
  * After a restart, the participant still holds the locks of transactions for which it has voted yes. It asks for
  * their decisions at once.
  */
-function restart(ctx: ParticipantContext, durable: Plain): ParticipantState {
-  const state = stateWith(durable as ParticipantState['durable']);
+function recover(ctx: ParticipantContext, state: ParticipantState, isRestart: boolean): void {
+  if (!isRestart) return;
   rearm(state, ctx.params.crashAt);
   for (const { transaction: id, record, terms } of lastEntries(state.durable).values()) {
     const participation = recoverParticipation(record, rulesOf(ctx, terms));
@@ -78,7 +74,6 @@ function restart(ctx: ParticipantContext, durable: Plain): ParticipantState {
   if (doubts.length > 0) say(ctx, state, `Back, and in doubt about ${doubts.map(nameOf).join(', ')}`);
   for (const part of doubts) happen(ctx, state, part, { type: 'timeout' });
   showCounts(ctx, state);
-  return state;
 }
 
 function nameOf({ id }: { id: number }): string {
@@ -274,18 +269,19 @@ function giveBack(ctx: ParticipantContext, state: ParticipantState, part: Part):
   release(ctx, state, part.terms.row, part.id);
 }
 
-function onWork(ctx: ParticipantContext, state: ParticipantState, work: Work): void {
-  if (work.name === 'log') {
-    const entry = work.data as LogEntry;
-    onWritten(state, entry);
-    const part = state.parts.get(entry.transaction);
-    if (part !== undefined) happen(ctx, state, part, { type: 'written' });
-  } else {
-    const who = Number(work.data);
-    const part = state.parts.get(who);
-    if (part === undefined) seeOff(ctx, state, who, true);
-    else vote(ctx, state, part);
-  }
+function noteLogged(ctx: ParticipantContext, state: ParticipantState, work: Work): void {
+  const entry = work.data as LogEntry;
+  onWritten(state, entry);
+  const part = state.parts.get(entry.transaction);
+  if (part !== undefined) happen(ctx, state, part, { type: 'written' });
+  showCounts(ctx, state);
+}
+
+function noteWorked(ctx: ParticipantContext, state: ParticipantState, work: Work): void {
+  const who = Number(work.data);
+  const part = state.parts.get(who);
+  if (part === undefined) seeOff(ctx, state, who, true);
+  else vote(ctx, state, part);
   showCounts(ctx, state);
 }
 
@@ -300,12 +296,9 @@ function vote(ctx: ParticipantContext, state: ParticipantState, part: Part): voi
   happen(ctx, state, part, { type: 'worked', canCommit: !refuses });
 }
 
-function onTimer(ctx: ParticipantContext, state: ParticipantState, timer: Timer): void {
-  const who = Number(timer.data);
-  const part = state.parts.get(who);
-  if (timer.name === 'flush') flush(state);
-  else if (timer.name === 'lock') giveUpWaiting(ctx, state, who, part);
-  else if (part !== undefined) {
+function losePatience(ctx: ParticipantContext, state: ParticipantState, { data }: Timer): void {
+  const part = state.parts.get(Number(data));
+  if (part !== undefined) {
     part.patience = NO_EVENT;
     if (isTired(ctx, part)) decideAlone(ctx, state, part);
     else happen(ctx, state, part, { type: 'timeout' });
@@ -313,12 +306,9 @@ function onTimer(ctx: ParticipantContext, state: ParticipantState, timer: Timer)
   showCounts(ctx, state);
 }
 
-function giveUpWaiting(
-  ctx: ParticipantContext,
-  state: ParticipantState,
-  who: number,
-  part: Part | undefined,
-): void {
+function giveUpWaiting(ctx: ParticipantContext, state: ParticipantState, { data }: Timer): void {
+  const who = Number(data);
+  const part = state.parts.get(who);
   ctx.count('lockTimeouts');
   if (part === undefined) seeOff(ctx, state, who, false);
   else {
@@ -327,6 +317,7 @@ function giveUpWaiting(
     });
     happen(ctx, state, part, { type: 'worked', canCommit: false });
   }
+  showCounts(ctx, state);
 }
 
 function isTired({ params, nowUs }: ParticipantContext, { doubtSinceUs }: Part): boolean {
@@ -343,18 +334,26 @@ function blockedParts({ parts }: ParticipantState): Part[] {
   return [...parts.values()].filter(({ participation, asked }) => asked > 0 && isInDoubt(participation));
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: COMMIT_PARTICIPANT,
   title: 'Participant',
   glyph: 'database',
   params: participantParams,
   metrics: participantMetrics,
-  boot,
-  restart,
+  disk: () => ({ ...emptyCommitDisk(), begun: 0 }),
+  state: (_ctx, durable) => stateWith(durable),
+  onStart: recover,
+  timers: {
+    lock: giveUpWaiting,
+    patience: losePatience,
+    flush: (ctx, state) => {
+      flush(state);
+      showCounts(ctx, state);
+    },
+  },
+  works: { log: noteLogged, part: noteWorked },
   comesBackAfterUs: ({ backAfterSec }) => backAfterSec * US_PER_S,
   onMessage,
-  onWork,
-  onTimer,
   onParams: (ctx, state) => {
     rearm(state, ctx.params.crashAt);
   },
