@@ -2,8 +2,8 @@
  * A member of a group that gossips. It passes each request of a client to a member that it does not believe dead. Only
  * its incarnation survives a crash. The protocol itself is in `patterns/gossip`.
  */
-import { defineNodeKind, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
-import type { Ended, Message, NoteMeaning, Plain, Received, Timer, Told } from '../../../kernel/index';
+import { defineNode, isGood, isUnanswered, US_PER_MS } from '../../../kernel/index';
+import type { Ended, Message, NoteMeaning, Received, Timer, Told } from '../../../kernel/index';
 import {
   createMember,
   exchange,
@@ -17,8 +17,8 @@ import {
   takeAny,
   type GossipTimer,
 } from '../../../patterns/gossip/index';
-import { policy as timeout } from '../../serving/policies/timeout/index';
 import { admit, createStation, release, takeWaiting } from '../../serving/station';
+import { timeout } from '../../serving/traits/timeout';
 import { GOSSIP_MEMBER } from '../kinds';
 import type { GossipMessages } from '../messages';
 import { step } from './effects';
@@ -33,31 +33,21 @@ const INBOX = 32;
 /** Members begin to count their periods at a random number below this one. */
 const PERIODS_APART = 6_000;
 
-/** A member with an empty disk takes its incarnation from the time, so it is above any earlier one of its name. */
-function boot(ctx: MemberContext): MemberState {
-  return start(ctx, FIRST_INCARNATION + Math.floor(ctx.nowUs / US_PER_MS), ctx.nowUs === 0);
-}
-
-function restart(ctx: MemberContext, durable: Plain): MemberState {
-  const { incarnation } = durable as MemberState['durable'];
-  return start(ctx, ctx.params.keepsIncarnation ? incarnation + 1 : 0, false);
-}
-
-function start(ctx: MemberContext, incarnation: number, isFounder: boolean): MemberState {
+function createState(ctx: MemberContext, kept: MemberState['durable'], isRestart: boolean): MemberState {
+  const next = ctx.params.keepsIncarnation ? kept.incarnation + 1 : 0;
+  const incarnation = isRestart ? next : kept.incarnation;
+  const isFounder = !isRestart && ctx.nowUs === 0;
   const gossips = (id: string): boolean => id !== ctx.id && ctx.kindOf(id) === GOSSIP_MEMBER;
   const addresses = ctx.places(ctx.params.group).filter(gossips);
   const seeds = ctx.members(ctx.params.group).filter(gossips);
   const periods = ctx.below('phase', PERIODS_APART);
   const member = createMember(ctx.id, incarnation, seeds, isFounder ? seeds : [], periods);
-  const state: MemberState = { ...member, addresses, inbox: createStation(1), last: null, flipsBit: false };
-  useTimeout(ctx);
-  ctx.setTimer('period', ctx.uniform('phase') * ctx.params.periodMs * US_PER_MS);
-  if (state.isJoining) step(ctx, state, exchange);
-  return state;
+  return { ...member, addresses, inbox: createStation(1), last: null, flipsBit: false };
 }
 
-function useTimeout(ctx: MemberContext): void {
-  ctx.usePolicies('serve', [{ id: 'timeout', params: { timeoutMs: ctx.params.requestTimeoutMs } }]);
+function onStart(ctx: MemberContext, state: MemberState): void {
+  ctx.setTimer('period', ctx.uniform('phase') * ctx.params.periodMs * US_PER_MS);
+  if (state.isJoining) step(ctx, state, exchange);
 }
 
 /** Tells whether a message is gossip. Scenarios may connect any nodes. */
@@ -77,7 +67,7 @@ function onMessage(ctx: MemberContext, state: MemberState, message: Received<Gos
   if (!admit(ctx, state.inbox, message, INBOX, beginWork(ctx)) && !isNote) ctx.reply(message, 'rejected');
 }
 
-function onWork(ctx: MemberContext, state: MemberState): void {
+function read(ctx: MemberContext, state: MemberState): void {
   const message = release(state.inbox, 0, 1)?.message;
   takeWaiting(ctx, state.inbox, beginWork(ctx));
   if (!message) return;
@@ -97,34 +87,39 @@ function onOutcome(ctx: MemberContext, _state: MemberState, end: Ended<GossipMes
   ctx.reply(end.data as Message, isGood(end.status) ? 'completed' : 'failed');
 }
 
-function onTimer(ctx: MemberContext, state: MemberState, timer: Timer): void {
-  if (timer.name === 'period') ctx.repeatTimer(timer, step(ctx, state, onPeriod) * US_PER_MS);
-  else {
-    step(ctx, state, (turn) => {
-      onGossipTimer(turn, timer.data as GossipTimer);
-    });
-  }
+function wake(ctx: MemberContext, state: MemberState, { data }: Timer): void {
+  step(ctx, state, (turn) => {
+    onGossipTimer(turn, data as GossipTimer);
+  });
 }
 
 function noteMeaning(note: Received<GossipMessages>): NoteMeaning {
   return isGossip(note) && 'probe' in note.body && note.body.news.length === 1 ? 'beat' : 'news';
 }
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: GOSSIP_MEMBER,
   title: 'Gossip member',
   glyph: 'server',
-  policies: [timeout],
   params: memberParams,
   metrics,
   runMetrics,
-  boot,
-  restart,
+  traits: [timeout('serve', 'requestTimeoutMs')],
+  // A member with an empty disk takes its incarnation from the time, so it is above any earlier one of its name.
+  disk: ({ nowUs }) => ({ incarnation: FIRST_INCARNATION + Math.floor(nowUs / US_PER_MS) }),
+  state: createState,
+  onStart,
+  timers: {
+    period: (ctx, state, timer) => ctx.repeatTimer(timer, step(ctx, state, onPeriod) * US_PER_MS),
+    probe: wake,
+    suspicion: wake,
+    nack: wake,
+    news: wake,
+    forget: wake,
+  },
+  works: { message: read },
   onMessage,
-  onWork,
   onOutcome,
-  onTimer,
-  onParams: useTimeout,
   actions: {
     startRumour: {
       title: 'Start a rumour',

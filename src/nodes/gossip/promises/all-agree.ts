@@ -1,4 +1,4 @@
-import { defineInvariant, takesDown, US_PER_S, type SeenWorld } from '../../../kernel/index';
+import { definePromise, takesDown, US_PER_S, type SeenWorld } from '../../../kernel/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import { wrongEntries } from '../group';
 import { GOSSIP_MEMBER } from '../kinds';
@@ -23,30 +23,29 @@ function isDisturbed({ clips, nodes, links }: SeenWorld): boolean {
   );
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'all-agree',
   title: 'A minute after the last fault all agree',
   explain: 'When nothing has gone wrong for a minute, every list says correctly who runs and who does not.',
   on: ['input', 'node', 'mode', 'timer'],
-  init: () => ({ dueUs: SETTLES_US, broken: '', trail: createTrail() }),
+  init: () => ({ dueUs: SETTLES_US, trail: createTrail() }),
   observe: (memo, entry, world) => {
     if (entry.kind === 'input' || entry.kind === 'node') memo.dueUs = entry.atUs + SETTLES_US;
     const changed = listChangeIn(entry, world);
     if (changed?.change.to === 'dead') mark(memo.trail, world, changed.pair);
   },
   check: (memo, world) => {
-    if (world.nowUs < memo.dueUs || memo.broken !== '') return memo.broken === '';
+    if (world.nowUs < memo.dueUs || memo.broken !== '') return;
     memo.dueUs = world.nowUs + EVERY_US;
     const wrong = isDisturbed(world) ? [] : wrongEntries(world.nodes);
-    if (wrong.length === 0) return true;
+    if (wrong.length === 0) return;
     const [{ observer, about, runs }] = wrong;
     const first = runs
       ? `${about} runs, but is not alive for ${observer}`
       : `${about} is gone, but is not dead for ${observer}`;
     memo.broken = `A minute after the last fault, ${first}. Wrong entries in all lists: ${wrong.length}.`;
     blame(memo.trail, world, pairOf(observer, about));
-    return false;
   },
   blames,
-  says: ({ broken }) => broken || 'The lists have agreed after every quiet minute.',
+  holds: () => 'The lists have agreed after every quiet minute.',
 });

@@ -1,4 +1,4 @@
-import { changedNodes, defineInvariant, diskOf } from '../../../kernel/index';
+import { changedNodes, definePromise, diskOf } from '../../../kernel/index';
 import { GOSSIP_MEMBER } from '../kinds';
 import { listChangeIn } from './support/changes';
 
@@ -8,14 +8,14 @@ interface Memo {
   broken: string;
 }
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'only-owner-raises',
   title: 'Only its owner raises an incarnation',
   explain:
     'No list has a higher incarnation of a member than that member has given itself. It could not refute an accusation with such a number.',
   // A member logs each refutation.
   on: ['mode', 'node', 'log'],
-  init: () => ({ highest: new Map(), broken: '' }),
+  init: () => ({ highest: new Map() }),
   observe: (memo, entry, world) => {
     const changed = listChangeIn(entry, world);
     if (!changed) return;
@@ -24,12 +24,11 @@ export const invariant = defineInvariant<Memo>({
     if (incarnation <= own) return;
     memo.broken ||= `The list of ${observer} has incarnation ${incarnation} of ${about}, which itself has only reached ${own}.`;
   },
-  check: ({ highest, broken }, world, only) => {
+  check: ({ highest }, world, only) => {
     for (const node of changedNodes(world, only)) {
       const disk = diskOf(node, GOSSIP_MEMBER);
       if (disk) highest.set(node.id, Math.max(disk.incarnation, highest.get(node.id) ?? 0));
     }
-    return broken === '';
   },
-  says: ({ broken }) => broken || 'Every incarnation in a list comes from its owner.',
+  holds: () => 'Every incarnation in a list comes from its owner.',
 });
