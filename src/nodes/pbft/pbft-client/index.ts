@@ -1,75 +1,23 @@
 /** A client of a PBFT cluster. It asks the primary, after a timeout everybody, and believes f + 1 equal replies. */
-import { counter, defineNodeKind, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type {
-  Context,
-  EventHandle,
-  Face,
-  Picture,
-  Received,
-  Shared,
-  Status,
-  Timer,
-} from '../../../kernel/index';
-import {
-  countReply,
-  primaryOf,
-  repliesNeeded,
-  type Replies,
-  type Reply,
-  type Request,
-} from '../../../patterns/pbft/index';
+import { counter, defineNode, gauge, isAnswered, US_PER_MS } from '../../../kernel/index';
+import type { Context, Face, Picture, Received, Status, Timer } from '../../../kernel/index';
+import { countReply, primaryOf, repliesNeeded, type Reply, type Request } from '../../../patterns/pbft/index';
 import { counted } from '../../serving/phrases';
-import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import type { Answers } from '../../serving/shown';
-import { beginAsking, callUsers, endAsking, goOn, type Users } from '../../serving/traits/users';
+import { beginAsking, endAsking, goOn, noUsers, users } from '../../serving/traits/users';
+import { timeout } from '../../serving/traits/timeout';
 import { PBFT_CLIENT } from '../kinds';
 import type { PbftMessages } from '../messages';
 import { caseOf, requestText } from '../words';
 import { params } from './params';
 import { sayAsked, sayGaveUp, sayReply, sayRetry, steps } from './steps';
+import type { Open, ClientState } from './state';
 
 type ClientContext = Context<typeof params, PbftMessages>;
-
-type Open = { request: Request; user: number; startedAtUs: number; timer: EventHandle; replies: Replies };
-
-/** The end of a request. The sum is null when the client has given up. */
-type Ending = Shared & {
-  readonly request: Request;
-  readonly startedAtUs: number;
-  readonly sum: number | null;
-  readonly from: readonly string[];
-};
-
-export type ClientState = Users & {
-  durable: { replicas: string[] };
-  view: number;
-  /** By the id of the request. */
-  open: Map<number, Open>;
-  last: Ending | null;
-};
 
 /** The user of the action. It does not think. */
 const BY_HAND = -1;
 const LARGEST_AMOUNT = 9;
-
-function start(ctx: ClientContext, durable: ClientState['durable']): ClientState {
-  const state: ClientState = {
-    durable,
-    view: 0,
-    open: new Map(),
-    last: null,
-    users: 0,
-    heldBack: [],
-    waiting: 0,
-  };
-  onParams(ctx, state);
-  return state;
-}
-
-function onParams(ctx: ClientContext, state: ClientState): void {
-  ctx.usePolicies('primary', [{ id: 'timeout', params: { timeoutMs: ctx.params.giveUpAfterMs } }]);
-  callUsers(ctx, state);
-}
 
 function ask(ctx: ClientContext, state: ClientState, user: number): void {
   const id = beginAsking(ctx, state);
@@ -92,11 +40,12 @@ function ask(ctx: ClientContext, state: ClientState, user: number): void {
   ctx.call(primary, 'request', { type: 'request', signed: request }, options);
 }
 
-function onTimer(ctx: ClientContext, state: ClientState, timer: Timer): void {
-  if (timer.name === 'think') {
-    ask(ctx, state, Number(timer.data));
-    return;
-  }
+/** A user who has finished thinking asks, also when the traffic has stopped since. */
+function askAnyway(ctx: ClientContext, state: ClientState, { data }: Timer): void {
+  ask(ctx, state, Number(data));
+}
+
+function askAll(ctx: ClientContext, state: ClientState, timer: Timer): void {
   const open = state.open.get(Number(timer.data));
   if (!open) return;
   if (ctx.nowUs - open.startedAtUs >= ctx.params.giveUpAfterMs * US_PER_MS) {
@@ -194,12 +143,10 @@ const answers: Picture<
 
 const REQUESTS_LISTED = 8;
 
-export const kind = defineNodeKind({
+export const kind = defineNode({
   kind: PBFT_CLIENT,
   title: 'PBFT client',
   glyph: 'clients',
-  policies: [timeoutPolicy],
-  isSource: true,
   params,
   metrics: {
     answered: counter('requests', 'requests with a believed reply', 'more'),
@@ -208,17 +155,17 @@ export const kind = defineNodeKind({
     sent: counter('messages', 'messages that it has sent', 'less'),
     inFlight: gauge('requests', 'requests without an answer', 'less', 'memory'),
   },
-  boot: (ctx: ClientContext) => start(ctx, { replicas: [...ctx.members(ctx.params.to)] }),
-  restart: (ctx, durable) => start(ctx, durable as ClientState['durable']),
+  traits: [timeout('primary', 'giveUpAfterMs'), { ...users(ask), timers: { think: askAnyway } }],
+  disk: (ctx) => ({ replicas: [...ctx.members(ctx.params.to)] }),
+  state: (_ctx, durable): ClientState => ({ ...noUsers(), durable, view: 0, open: new Map(), last: null }),
+  timers: { timeout: askAll },
   expects: { received: { reply: 'result' }, answers: { request: 'result' } },
   onMessage: (ctx, state, message: Received<PbftMessages>) => {
     if (message.type === 'reply') onReply(ctx, state, message.from, message.body);
   },
-  onTimer,
   onOutcome: (ctx, state, ended) => {
     if (isAnswered(ended)) onReply(ctx, state, ended.to, ended.answer);
   },
-  onParams,
   actions: {
     ask: {
       title: 'Send a request',
@@ -252,5 +199,4 @@ export const kind = defineNodeKind({
   steps,
   noteMeaning: () => 'news',
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
-  roots: ['think'],
 });

@@ -1,6 +1,6 @@
 /** A replica of a PBFT cluster, which keeps a sum. The protocol itself is in `patterns/pbft`. */
-import { counter, defineNodeKind, gauge, NO_EVENT } from '../../../kernel/index';
-import type { NoteMeaning, Received } from '../../../kernel/index';
+import { counter, defineNode, gauge, NO_EVENT } from '../../../kernel/index';
+import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
 import { createReplica, emptyDisk, type Durable, type TimerName } from '../../../patterns/pbft/index';
 import { PBFT_REPLICA } from '../kinds';
 import type { PbftMessages } from '../messages';
@@ -20,17 +20,19 @@ const MEANINGS: Readonly<Partial<Record<string, NoteMeaning>>> = {
   'view-change': 'refusal',
 };
 
-function start(ctx: ReplicaContext, durable: Durable, type: 'start' | 'restart'): ReplicaState {
+function createState(ctx: ReplicaContext, durable: Durable): ReplicaState {
   const idle = () => ({ timer: NO_EVENT, spanUs: 0 });
-  const state: ReplicaState = Object.assign(createReplica(ctx.id, settingsOf(ctx.params), durable), {
+  return Object.assign(createReplica(ctx.id, settingsOf(ctx.params), durable), {
     calls: new Map(),
     timers: { view: idle(), status: idle(), slow: idle() },
     roleStep: { sinceUs: ctx.nowUs, last: null },
     phaseStep: { seq: durable.store.seq + 1, sinceUs: ctx.nowUs, last: null },
     news: [],
   });
-  happen(ctx, state, { type });
-  return state;
+}
+
+function onStart(ctx: ReplicaContext, state: ReplicaState, isRestart: boolean): void {
+  happen(ctx, state, { type: isRestart ? 'restart' : 'start' });
 }
 
 function onMessage(ctx: ReplicaContext, state: ReplicaState, message: Received<PbftMessages>): void {
@@ -48,7 +50,13 @@ function onMessage(ctx: ReplicaContext, state: ReplicaState, message: Received<P
     happen(ctx, state, { type: 'message', from: message.from, message: message.body });
 }
 
-export const kind = defineNodeKind({
+function fires(name: TimerName): Handler<ReplicaContext, ReplicaState, Timer> {
+  return (ctx, state, timer) => {
+    happen(ctx, state, { type: 'timer', timer: name }, timer);
+  };
+}
+
+export const kind = defineNode({
   kind: PBFT_REPLICA,
   title: 'PBFT replica',
   glyph: 'server',
@@ -71,14 +79,12 @@ export const kind = defineNodeKind({
     falseReplies: counter('replies', 'false replies that replicas have sent', 'less'),
   },
   // A replica that comes later may have signed before, so it is no member.
-  boot: (ctx: ReplicaContext) =>
-    start(ctx, emptyDisk(ctx.nowUs > 0 ? [] : ctx.members(ctx.params.group)), 'start'),
-  restart: (ctx, durable) => start(ctx, durable as Durable, 'restart'),
+  disk: (ctx) => emptyDisk(ctx.nowUs > 0 ? [] : ctx.members(ctx.params.group)),
+  state: createState,
+  onStart,
+  timers: { view: fires('view'), status: fires('status'), slow: fires('slow') },
   expects: { received: FIELDS },
   onMessage,
-  onTimer: (ctx, state, timer) => {
-    happen(ctx, state, { type: 'timer', timer: timer.name as TimerName }, timer);
-  },
   onParams: (ctx, state) => {
     state.settings = settingsOf(ctx.params);
   },
