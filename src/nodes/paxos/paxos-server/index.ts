@@ -2,8 +2,8 @@
  * A server of a Multi-Paxos cluster. It answers the same clients as a Raft server. The protocol itself is in
  * `patterns/paxos`.
  */
-import { counter, defineNodeKind, gauge, NO_EVENT } from '../../../kernel/index';
-import type { NoteMeaning, Received } from '../../../kernel/index';
+import { counter, defineNode, gauge, NO_EVENT } from '../../../kernel/index';
+import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
 import { createServer, emptyDisk, type Durable, type PaxosMessage } from '../../../patterns/paxos/index';
 import {
   COMMAND_FIELDS,
@@ -38,8 +38,8 @@ const MEANINGS: Readonly<Record<PaxosMessage['type'], NoteMeaning>> = {
   chosen: 'answer',
 };
 
-function start(ctx: PaxosContext, durable: Durable): PaxosNodeState {
-  const state: PaxosNodeState = Object.assign(createServer(ctx.id, settingsOf(ctx.params), durable), {
+function createState(ctx: PaxosContext, durable: Durable): PaxosNodeState {
+  return Object.assign(createServer(ctx.id, settingsOf(ctx.params), durable), {
     asked: new Map(),
     askedCount: 0,
     timers: { patience: { timer: NO_EVENT, spanUs: 0 }, heartbeat: { timer: NO_EVENT, spanUs: 0 } },
@@ -49,8 +49,10 @@ function start(ctx: PaxosContext, durable: Durable): PaxosNodeState {
     news: [],
     takenOver: null,
   });
+}
+
+function onStart(ctx: PaxosContext, state: PaxosNodeState): void {
   happen(ctx, state, { type: 'start' });
-  return state;
 }
 
 function onMessage(ctx: PaxosContext, state: PaxosNodeState, message: Received<PaxosMessages>): void {
@@ -61,7 +63,13 @@ function onMessage(ctx: PaxosContext, state: PaxosNodeState, message: Received<P
   else if (message.role !== 'note') ctx.reply(message, 'failed');
 }
 
-export const kind = defineNodeKind({
+function fires(type: 'patience' | 'heartbeat'): Handler<PaxosContext, PaxosNodeState, Timer> {
+  return (ctx, state, timer) => {
+    happen(ctx, state, { type }, timer);
+  };
+}
+
+export const kind = defineNode({
   kind: PAXOS_SERVER,
   title: 'Paxos server',
   glyph: 'server',
@@ -77,24 +85,25 @@ export const kind = defineNodeKind({
     conflicts,
     commitLatencyMs,
     serverMessages,
-    ballotsStarted: { ...counter('ballots', 'ballots that servers have started'), better: 'less' },
+    ballotsStarted: counter('ballots', 'ballots that servers have started', 'less'),
     valuesTakenOver: counter('values', 'values that a new leader had to propose again'),
     wishesChosen: counter('values', 'values proposed by hand that were chosen'),
     wishesLost: counter('values', 'values proposed by hand whose slot got another value'),
   },
   // A server that comes later may have promised and voted before, so it is no member.
-  boot: (ctx: PaxosContext) => start(ctx, emptyDisk(ctx.nowUs > 0 ? [] : ctx.members(ctx.params.group))),
-  restart: (ctx, durable) => start(ctx, durable as Durable),
+  disk: (ctx) => emptyDisk(ctx.nowUs > 0 ? [] : ctx.members(ctx.params.group)),
+  state: createState,
+  onStart,
+  timers: { patience: fires('patience'), heartbeat: fires('heartbeat') },
+  works: {
+    disk: (ctx, state) => {
+      onWritten(ctx, state.disk, (effect) => {
+        carryOut(ctx, state, effect);
+      });
+    },
+  },
   expects: { received: COMMAND_FIELDS },
   onMessage,
-  onTimer: (ctx, state, timer) => {
-    happen(ctx, state, { type: timer.name === 'heartbeat' ? 'heartbeat' : 'patience' }, timer);
-  },
-  onWork: (ctx, state) => {
-    onWritten(ctx, state.disk, (effect) => {
-      carryOut(ctx, state, effect);
-    });
-  },
   onParams: (ctx, state) => {
     state.settings = settingsOf(ctx.params);
   },

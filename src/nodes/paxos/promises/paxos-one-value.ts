@@ -1,4 +1,4 @@
-import { defineInvariant, type Picture, type SeenWorld } from '../../../kernel/index';
+import { definePromise, type Picture, type SeenWorld } from '../../../kernel/index';
 import type { Vote } from '../../../patterns/paxos/index';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
 import type { Board } from '../../serving/shown';
@@ -34,12 +34,12 @@ const picture: Picture<Board, Memo> = {
 };
 
 /** This holds because each later ballot hears of a chosen value from at least one of its voters, and takes it over. */
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'paxos-one-value',
   title: 'One value is chosen for each slot',
   explain: 'All ballots that get a quorum of votes for a slot have the same value.',
   on: ['state'],
-  init: () => ({ clusters: new Map<string, Ballots>(), broken: '', trail: createTrail() }),
+  init: () => ({ clusters: new Map<string, Ballots>(), trail: createTrail() }),
   check: (memo, world, only) => {
     for (const [group, server] of serversIn(world, only)) {
       const ballots = memo.clusters.get(group) ?? createBallots(server);
@@ -51,12 +51,11 @@ export const invariant = defineInvariant<Memo>({
           onChosen(memo, ballots, news.vote, world);
       }
     }
-    return memo.broken === '';
   },
   blames,
   picture,
-  says: ({ clusters, broken }) => {
+  holds: ({ clusters }) => {
     const count = [...clusters.values()].reduce((sum, { tally }) => sum + tally.chosen.length, 0);
-    return broken === '' ? `Slots with a chosen value: ${count}. Each has one.` : broken;
+    return `Slots with a chosen value: ${count}. Each has one.`;
   },
 });
