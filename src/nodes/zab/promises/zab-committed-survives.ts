@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import { blame, blames } from '../../serving/promises/support/trail';
 import {
   changedServers,
@@ -9,7 +9,7 @@ import {
   type Deliveries,
 } from './support/deliveries';
 
-export const invariant = defineInvariant<Deliveries & { checked: Map<string, number> }>({
+export const invariant = definePromise<Deliveries & { checked: Map<string, number> }>({
   id: 'zab-committed-survives',
   title: 'Committed changes survive',
   explain: 'Every new leader has all changes that any server has applied in earlier epochs.',
@@ -26,8 +26,7 @@ export const invariant = defineInvariant<Deliveries & { checked: Map<string, num
       memo.broken ||= `The committed ${named(lost)} is lost: ${id} leads epoch ${memory.currentEpoch} without it.`;
       blame(memo.trail, world, lost.zxid);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) => broken || `Changes committed: ${committed.length}. None is lost.`,
+  holds: ({ committed }) => `Changes committed: ${committed.length}. None is lost.`,
 });

@@ -1,4 +1,4 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import { epochOf } from '../../../patterns/zab/index';
 import { blame, blames, mark } from '../../serving/promises/support/trail';
 import {
@@ -13,7 +13,7 @@ import {
 /** The newest epoch whose leader has made a proposal. */
 type Memo = Deliveries & { epoch: number };
 
-export const invariant = defineInvariant<Memo>({
+export const invariant = definePromise<Memo>({
   id: 'zab-primary-integrity',
   title: 'A leader catches up first',
   explain:
@@ -37,8 +37,7 @@ export const invariant = defineInvariant<Memo>({
       memo.broken ||= `${id} made a proposal in epoch ${leading.epoch} without having applied ${named(missed)}.`;
       blame(memo.trail, world, missed.zxid);
     }
-    return memo.broken === '';
   },
   blames,
-  says: ({ broken }) => broken || 'Every leader had applied all earlier changes before its first proposal.',
+  holds: () => 'Every leader had applied all earlier changes before its first proposal.',
 });

@@ -1,9 +1,9 @@
-import { defineInvariant } from '../../../kernel/index';
+import { definePromise } from '../../../kernel/index';
 import { changeAt, counterOf, epochOf } from '../../../patterns/zab/index';
 import { blame, blames } from '../../serving/promises/support/trail';
 import { followDeliveries, named, noDeliveries, type Deliveries } from './support/deliveries';
 
-export const invariant = defineInvariant<Deliveries>({
+export const invariant = definePromise<Deliveries>({
   id: 'zab-primary-order',
   title: 'Changes keep their leader’s order',
   explain:
@@ -20,8 +20,7 @@ export const invariant = defineInvariant<Deliveries>({
       memo.broken ||= `${id} applied ${named(change)} ${isGap ? 'without' : 'after'} ${named(other)}.`;
       blame(memo.trail, world, other.zxid);
     });
-    return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) => broken || `Changes applied: ${committed.length}, without a gap.`,
+  holds: ({ committed }) => `Changes applied: ${committed.length}, without a gap.`,
 });

@@ -1,8 +1,8 @@
-import { defineInvariant, logItem } from '../../../kernel/index';
+import { definePromise, logItem } from '../../../kernel/index';
 import { blame, blames } from '../../serving/promises/support/trail';
 import { followDeliveries, named, noDeliveries, type Deliveries } from './support/deliveries';
 
-export const invariant = defineInvariant<Deliveries>({
+export const invariant = definePromise<Deliveries>({
   id: 'zab-total-order',
   title: 'All servers apply the same changes',
   explain: 'Total order: at each position of the log, all servers apply the same change.',
@@ -15,8 +15,7 @@ export const invariant = defineInvariant<Deliveries>({
       memo.broken ||= `${id} applied ${named(change)} where another server applied ${named(first)}.`;
       blame(memo.trail, world, first.zxid);
     });
-    return memo.broken === '';
   },
   blames,
-  says: ({ committed, broken }) => broken || `Changes applied: ${committed.length}, in one order.`,
+  holds: ({ committed }) => `Changes applied: ${committed.length}, in one order.`,
 });

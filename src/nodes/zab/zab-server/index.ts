@@ -1,7 +1,7 @@
 /** A server of a Zab cluster, as in ZooKeeper. The protocol itself is in `patterns/zab`. */
-import { counter, defineNodeKind, gauge, histogram, NO_EVENT } from '../../../kernel/index';
-import type { NoteMeaning, Received } from '../../../kernel/index';
-import { createServer, emptyDisk, type Durable } from '../../../patterns/zab/index';
+import { counter, defineNode, gauge, histogram, NO_EVENT } from '../../../kernel/index';
+import type { Handler, NoteMeaning, Received, Timer } from '../../../kernel/index';
+import { createServer, emptyDisk, type Durable, type TimerName } from '../../../patterns/zab/index';
 import { COMMAND_FIELDS, keepCommand, serverMessages } from '../../serving/commands';
 import { conflicts } from '../../serving/conflicts';
 import { ZAB_SERVER } from '../kinds';
@@ -14,8 +14,8 @@ import type { ZabContext, ZabNodeState } from './state';
 import { tells } from './tells';
 import { election } from './votes';
 
-function start(ctx: ZabContext, durable: Durable): ZabNodeState {
-  const state: ZabNodeState = Object.assign(createServer(ctx.id, zabSettings(ctx.params), durable), {
+function createState(ctx: ZabContext, durable: Durable): ZabNodeState {
+  return Object.assign(createServer(ctx.id, zabSettings(ctx.params), durable), {
     timer: NO_EVENT,
     timerName: 'tick' as const,
     timerUs: 0,
@@ -25,9 +25,11 @@ function start(ctx: ZabContext, durable: Durable): ZabNodeState {
     sinceUs: ctx.nowUs,
     lastChange: null,
   });
+}
+
+function onStart(ctx: ZabContext, state: ZabNodeState): void {
   happen(ctx, state, { type: 'start' });
   ctx.gauge('delivered', state.delivered);
-  return state;
 }
 
 function onMessage(ctx: ZabContext, state: ZabNodeState, message: Received<ZabMessages>): void {
@@ -45,7 +47,13 @@ function noteMeaning({ type }: Received<ZabMessages>): NoteMeaning {
   return type.startsWith('ack') ? 'answer' : 'news';
 }
 
-export const kind = defineNodeKind({
+function fires(type: TimerName): Handler<ZabContext, ZabNodeState, Timer> {
+  return (ctx, state, timer) => {
+    happen(ctx, state, { type }, timer);
+  };
+}
+
+export const kind = defineNode({
   kind: ZAB_SERVER,
   title: 'Zab server',
   glyph: 'server',
@@ -65,17 +73,17 @@ export const kind = defineNodeKind({
   },
   runMetrics: { conflicts, serverMessages },
   // The members are set up once. A server that comes later is none of them.
-  boot: (ctx: ZabContext) => start(ctx, emptyDisk(ctx.nowUs > 0 ? [] : ctx.members(ctx.params.group))),
-  restart: (ctx, durable) => start(ctx, durable as Durable),
+  disk: (ctx) => emptyDisk(ctx.nowUs > 0 ? [] : ctx.members(ctx.params.group)),
+  state: createState,
+  onStart,
+  timers: { tick: fires('tick'), silence: fires('silence'), settle: fires('settle') },
+  works: {
+    disk: (ctx, state) => {
+      happen(ctx, state, { type: 'written' });
+    },
+  },
   expects: { received: COMMAND_FIELDS },
   onMessage,
-  onTimer: (ctx, state, timer) => {
-    const { name } = timer;
-    if (name === 'tick' || name === 'silence' || name === 'settle') happen(ctx, state, { type: name }, timer);
-  },
-  onWork: (ctx, state) => {
-    happen(ctx, state, { type: 'written' });
-  },
   onKill: (ctx, state) => {
     happen(ctx, state, { type: 'killed' });
   },
