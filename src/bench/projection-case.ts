@@ -1,6 +1,6 @@
 /** A read model is rebuilt from 1,000,000 events, with charts, trace and checkpoints as in the playground. */
 import { nodeOf } from '../kernel/world';
-import type { ReadModelState } from '../nodes/events/read-model/index';
+import type { ReadModelState } from '../nodes/events/read-model/state';
 import { createLog } from '../run/history/log';
 import { Session } from '../run/session';
 import { builtIn } from '../scenario/parts';

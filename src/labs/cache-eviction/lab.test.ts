@@ -1,7 +1,7 @@
 /** Results that this lab must show, with exact numbers. The tests of every lab come first. */
 import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
-import type { ShadowState } from '../../nodes/caching/shadow-caches/index';
+import type { ShadowState } from '../../nodes/caching/shadow-caches/state';
 import { drawKeyList } from '../../nodes/caching/key-lists/key-list';
 import { KeyRace } from '../../nodes/caching/key-lists/key-race';
 import type { Session } from '../../run/session';

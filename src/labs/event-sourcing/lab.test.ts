@@ -4,7 +4,7 @@ import { standings } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
 import type { EventStoreState } from '../../nodes/events/event-store/index';
-import type { ProjectionState } from '../../nodes/events/projection/index';
+import type { ProjectionState } from '../../nodes/events/projection/state';
 import { createAccount, readStream, replay } from '../../patterns/event-sourcing/index';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';

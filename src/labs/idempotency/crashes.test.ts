@@ -10,7 +10,7 @@ import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { counted } from '../../kernel/testing/conservation';
 import { createRecorder, type Recorder } from '../../kernel/trace';
 import { nodeOf } from '../../kernel/world';
-import type { AccountLedgerState } from '../../nodes/payments/account-ledger/index';
+import type { AccountLedgerState } from '../../nodes/payments/account-ledger/state';
 import { buildModel, type KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';

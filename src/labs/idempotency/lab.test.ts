@@ -5,7 +5,7 @@ import type { Message } from '../../kernel/message';
 import { counted } from '../../kernel/testing/conservation';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
-import type { AccountLedgerState } from '../../nodes/payments/account-ledger/index';
+import type { AccountLedgerState } from '../../nodes/payments/account-ledger/state';
 import type { PaymentAnswer } from '../../nodes/payments/messages';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';

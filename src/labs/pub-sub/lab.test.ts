@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { standings } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import { nodeOf } from '../../kernel/world';
-import type { SubscriberState } from '../../nodes/pub-sub/subscriber/index';
+import type { SubscriberState } from '../../nodes/pub-sub/subscriber/state';
 import type { Session } from '../../run/session';
 import { viewOf } from '../../run/measuring/view';
 import { testLab } from '../testing/every-lab';

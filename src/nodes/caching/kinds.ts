@@ -3,7 +3,7 @@ import { kindName } from '../../kernel/index';
 import type { ApplicationState } from './application/state';
 import type { CacheNodeState } from './cache/state';
 import type { CacheLevelState } from './cache-level/state';
-import type { ShadowState } from './shadow-caches/index';
+import type { ShadowState } from './shadow-caches/state';
 
 export const APPLICATION = kindName<ApplicationState>('application');
 export const CACHE = kindName<CacheNodeState>('cache');

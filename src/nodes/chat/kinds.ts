@@ -3,9 +3,9 @@ import { kindName } from '../../kernel/index';
 import type { CrowdState } from './chat-crowd/state';
 import type { DevicesState } from './chat-devices/state';
 import type { GatewayState } from './chat-gateway/state';
-import type { HistoryState } from './chat-history/index';
-import type { NotifierState } from './chat-notifier/index';
-import type { RoomServerState } from './room-server/index';
+import type { HistoryState } from './chat-history/state';
+import type { NotifierState } from './chat-notifier/state';
+import type { RoomServerState } from './room-server/state';
 
 export const CHAT_CROWD = kindName<CrowdState>('chat-crowd');
 export const CHAT_DEVICES = kindName<DevicesState>('chat-devices');

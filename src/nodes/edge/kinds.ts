@@ -1,9 +1,9 @@
 /** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
 import { kindName } from '../../kernel/index';
 import type { GatewayState } from './api-gateway/state';
-import type { AuditState } from './audit-log/index';
-import type { AuthState } from './auth-service/index';
-import type { EngineState } from './policy-engine/index';
+import type { AuditState } from './audit-log/state';
+import type { AuthState } from './auth-service/state';
+import type { EngineState } from './policy-engine/state';
 import type { ClientState } from './token-client/state';
 
 export const API_GATEWAY = kindName<GatewayState>('api-gateway');

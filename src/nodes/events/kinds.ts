@@ -1,10 +1,10 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
 import { kindName } from '../../kernel/index';
 import type { AggregateServiceState } from './aggregate-service/state';
-import type { EventBusState } from './event-bus/index';
+import type { EventBusState } from './event-bus/state';
 import type { EventStoreState } from './event-store/show';
-import type { ProjectionState } from './projection/index';
-import type { ReadModelState } from './read-model/index';
+import type { ProjectionState } from './projection/state';
+import type { ReadModelState } from './read-model/state';
 
 export const AGGREGATE_SERVICE = kindName<AggregateServiceState>('aggregate-service');
 export const EVENT_BUS = kindName<EventBusState>('event-bus');

@@ -1,7 +1,7 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
 import { kindName } from '../../kernel/index';
-import type { OutboxDatabaseState } from './outbox-database/index';
-import type { PublishingState } from './publishing-service/index';
+import type { OutboxDatabaseState } from './outbox-database/state';
+import type { PublishingState } from './publishing-service/state';
 import type { RelayState } from './relay/state';
 
 export const OUTBOX_DATABASE = kindName<OutboxDatabaseState>('outbox-database');

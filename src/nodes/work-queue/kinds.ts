@@ -1,6 +1,6 @@
 /** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
 import { kindName } from '../../kernel/index';
-import type { LedgerState } from './ledger/index';
+import type { LedgerState } from './ledger/state';
 import type { QueueState } from './queue/state';
 
 export const LEDGER = kindName<LedgerState>('ledger');

@@ -7,10 +7,9 @@ import type { Context, Face, MetricSpec, Picture, Received } from '../../../kern
 import {
   createRace,
   doubtProphecies,
-  raceOn,
   RACE_POLICIES,
+  raceOn,
   resizeRace,
-  type Race,
 } from '../../../patterns/cache/index';
 import { counted } from '../../serving/phrases';
 import { SHADOW_CACHES } from '../kinds';
@@ -20,21 +19,9 @@ import type { Race as RaceShown } from '../shown';
 import { readWrongly } from './mistakes';
 import { shadowParams } from './params';
 import { drawRace, RUNNERS } from './view';
+import type { ShadowState } from './state';
 
 type ShadowContext = Context<typeof shadowParams, CacheMessages>;
-
-export type ShadowState = {
-  /** Null until the first read. */
-  race: Race | null;
-  /** The capacity and the eviction policy of the real cache. */
-  capacity: number;
-  policy: string;
-  /** The last keys, the newest last. */
-  latest: number[];
-  /** Hit ratios of the last reads, in the order of the runners. */
-  ratios: number[];
-  readAtUs: number;
-};
 
 /** The number of reads that the view shows. */
 const READS_SHOWN = 31;

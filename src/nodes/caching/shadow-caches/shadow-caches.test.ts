@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { at } from '../../../kernel/testing/tiny';
 import { runPlan, type Ask, type Nodes } from '../../testing/plan';
 import type { RacePicture } from '../shown';
-import { picture, type ShadowState } from './index';
+import { picture } from './index';
+import type { ShadowState } from './state';
 
 const nodes: Nodes = {
   cache: { kind: 'cache', params: { shadows: 'shadows', capacity: 2, policy: 'sieve', ttlMs: 0 } },

@@ -4,6 +4,7 @@ import type { Asked, Context, Received, Work } from '../../../kernel/index';
 import { append, createRoomLog, restAfter, takeRoom, type RoomLog } from '../../../patterns/chat/index';
 import { CHAT_HISTORY } from '../kinds';
 import type { ChatMessages } from '../messages';
+import type { HistoryState } from './state';
 
 const params = {
   writeMs: real({
@@ -23,7 +24,6 @@ const params = {
 };
 
 type HistoryContext = Context<typeof params, ChatMessages>;
-export type HistoryState = { durable: Map<number, RoomLog> };
 
 function logOf({ durable }: HistoryState, room: number): RoomLog {
   const log = durable.get(room) ?? createRoomLog();

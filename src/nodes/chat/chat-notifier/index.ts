@@ -8,6 +8,7 @@ import { canRead } from '../../../patterns/chat/index';
 import { every } from '../../serving/traits/every';
 import { CHAT_NOTIFIER } from '../kinds';
 import type { ChatMessages } from '../messages';
+import type { NotifierState } from './state';
 
 const params = {
   events: ref({ title: 'Events', help: 'The queue from which it takes events.' }),
@@ -28,12 +29,6 @@ const params = {
 };
 
 type NotifierContext = Context<typeof params, ChatMessages>;
-export type NotifierState = {
-  online: Map<number, { room: number; atUs: number }>;
-  hasReadLast: boolean;
-  /** At the last message it knew of nobody who is online. */
-  isBlind: boolean;
-};
 /** A message in `room`, or the device `key` that is online in the room `value`. */
 type Event = { room?: number; schema?: number; key?: number; value?: number };
 

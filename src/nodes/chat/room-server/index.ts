@@ -1,7 +1,7 @@
 /** A room server numbers the messages of its rooms. It stores each one, and only then tells the gateways. */
 import { choice, counter, defineNode, isAnswered, isGood, ref } from '../../../kernel/index';
-import type { Absence, Asked, Context, Ended, Received } from '../../../kernel/index';
-import { advance, eventOf, isRepeat, type Line, type Tenure } from '../../../patterns/chat/index';
+import type { Absence, Context, Ended, Received } from '../../../kernel/index';
+import { advance, eventOf, isRepeat, type Line } from '../../../patterns/chat/index';
 import { listed } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import { ROOM_SERVER } from '../kinds';
@@ -9,6 +9,7 @@ import { MESSAGE_NAMES } from '../message-names';
 import type { ChatMessages } from '../messages';
 import { roomsAt } from '../routes';
 import { TIMEOUTS_MS } from '../timeouts';
+import type { RoomServerState, Room } from './state';
 
 const params = {
   history: ref({ title: 'History', help: 'The store of the rooms.' }),
@@ -28,9 +29,6 @@ const params = {
 
 type ServerContext = Context<typeof params, ChatMessages>;
 
-/** While messages wait, one call to the history is under way. `tenure` is null until the room is taken. */
-type Room = { tenure: Tenure | null; waiting: Asked<ChatMessages, 'number'>[] };
-export type RoomServerState = { id: string; rooms: Map<number, Room> };
 type Step = { room: number; line: Line | null };
 
 /** Further messages of a room are refused. */

@@ -2,12 +2,13 @@
 import { counter, defineNode, failEverything, onOff } from '../../../kernel/index';
 import type { Asked, Context, Face, Picture } from '../../../kernel/index';
 import type { Matrix } from '../../serving/shown';
-import { busyMeter, createStation, type Station } from '../../serving/station';
+import { busyMeter, createStation } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { workerPool } from '../../serving/traits/worker-pool';
 import { AUDIT_LOG } from '../kinds';
-import type { AuditMessages, AuditRecord } from '../messages';
-import { addToSums, drawSums, type Sums } from './sums';
+import type { AuditMessages } from '../messages';
+import { addToSums, drawSums } from './sums';
+import type { AuditState } from './state';
 
 const params = {
   ...stationParams,
@@ -20,18 +21,6 @@ const params = {
 };
 
 type AuditContext = Context<typeof params, AuditMessages>;
-
-export type AuditState = {
-  durable: {
-    count: number;
-    /** The highest number that it has of each stream. */
-    highest: Map<string, number>;
-    /** What its last write has added. */
-    newest: AuditRecord[];
-    sums: Sums;
-  };
-  station: Station<Asked<AuditMessages>>;
-};
 
 function write(ctx: AuditContext, { durable }: AuditState, message: Asked<AuditMessages>): void {
   const { records } = message.body;

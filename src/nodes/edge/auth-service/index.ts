@@ -3,19 +3,20 @@
  * checks share its workers. Its key and its revocations are on disk.
  */
 import { counter, defineNode, failEverything, int, real, US_PER_S } from '../../../kernel/index';
-import type { Asked, Context, Face, Picture } from '../../../kernel/index';
+import type { Context, Face, Picture } from '../../../kernel/index';
 import { jsonObjectOf, jsonResponse, problemResponse, type HttpResponse } from '../../../patterns/edge/index';
 import { ALL_CHECKS, encodeBytes, signToken, verifyToken } from '../../../patterns/tokens/index';
 import { endOf } from '../../serving/http';
 import { listed } from '../../serving/phrases';
 import type { Beliefs } from '../../serving/shown';
-import { createStation, QUEUED, queueSlots, waitingCount, type Station } from '../../serving/station';
+import { createStation, QUEUED, queueSlots, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { serviceUs, workerPool } from '../../serving/traits/worker-pool';
 import { AUTH_SERVICE } from '../kinds';
 import type { AuthMessages } from '../messages';
 import { REVOCATIONS, revocationsOf } from '../revocations';
 import { AUDIENCE, ISSUER, passwordOf, userName } from '../site';
+import type { AuthState, Task } from './state';
 
 const params = {
   ...stationParams,
@@ -41,20 +42,6 @@ const params = {
 };
 
 type AuthContext = Context<typeof params, AuthMessages>;
-type Task = Asked<AuthMessages>;
-
-export type AuthState = {
-  durable: {
-    /** Made from the seed of the run, so it is no secret. */
-    key: string;
-    /** The serial number of the newest token. */
-    issued: number;
-    revoked: Map<string, number>;
-  };
-  station: Station<Task>;
-  /** Its clock when it last answered. */
-  usedAtUs: number;
-};
 
 const KEY_BYTES = 32;
 const NAME = /^[a-z0-9]{1,12}$/;

@@ -13,7 +13,7 @@ import { roughly, trueTimeUs } from '../../serving/insides/times';
 import { forgeryTest } from '../forged';
 import { AUTH_SERVICE, TOKEN_CLIENT } from '../kinds';
 import { AUDIENCE, ISSUER, userName } from '../site';
-import type { AuthState } from './index';
+import type { AuthState } from './state';
 
 type Auth = Seen<AuthState, { tokenSec: number; queueCapacity: number }>;
 

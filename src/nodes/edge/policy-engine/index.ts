@@ -3,19 +3,15 @@ import { counter, defineNode, failEverything } from '../../../kernel/index';
 import type { Asked, Context, Face, NodeAction } from '../../../kernel/index';
 import { decide } from '../../../patterns/access/index';
 import { listed } from '../../serving/phrases';
-import { busyMeter, createStation, QUEUED, waitingCount, type Station } from '../../serving/station';
+import { busyMeter, createStation, QUEUED, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { workerPool } from '../../serving/traits/worker-pool';
 import { POLICY_ENGINE } from '../kinds';
 import type { PolicyMessages } from '../messages';
 import { userName } from '../site';
+import type { EngineState } from './state';
 
 type EngineContext = Context<typeof stationParams, PolicyMessages>;
-
-export type EngineState = {
-  durable: { risky: Set<string> };
-  station: Station<Asked<PolicyMessages>>;
-};
 
 function answer(ctx: EngineContext, { durable }: EngineState, message: Asked<PolicyMessages>): void {
   const verdict = decide(message.body, durable.risky.has(message.body.user));

@@ -5,10 +5,10 @@ import { findImpurities } from '../../../kernel/plain';
 import type { Message } from '../../../kernel/message';
 import { inFlight, waiting } from '../../../patterns/cqrs/index';
 import type { Append } from '../../../patterns/event-sourcing/index';
-import type { ReadModelState } from '../read-model/index';
+import type { ReadModelState } from '../read-model/state';
 import { runPlan, type Ask, type PlannedRun } from '../../testing/plan';
 import type { Delivery } from '../messages';
-import type { EventBusState } from './index';
+import type { EventBusState } from './state';
 
 /**
  * Links of 5 ms; an append takes 10 ms, a read none, a step of the read model 10 ms. So an event that is requested at

@@ -11,7 +11,7 @@ import {
   isAnswered,
   US_PER_MS,
 } from '../../../kernel/index';
-import type { AppendLog, Context, Ended, Received, Timer } from '../../../kernel/index';
+import type { Context, Ended, Received, Timer } from '../../../kernel/index';
 import {
   acknowledge,
   giveUp,
@@ -30,20 +30,9 @@ import { EVENT_BUS } from '../kinds';
 import { withoutBus } from '../absence';
 import { eventBusParams } from './params';
 import { face, inspect } from './show';
+import type { EventBusState } from './state';
 
 type BusContext = Context<typeof eventBusParams, EventMessages>;
-
-export type EventBusState = {
-  durable: {
-    log: AppendLog<StoredEvent>;
-    /** Subscriptions by the id of the subscriber. */
-    subscriptions: Map<string, Subscription>;
-  };
-  /** The open call to the store, 0 for none. */
-  asking: number;
-  /** The timer of the next question, if there is one. */
-  poll: number;
-};
 
 type Resend = { readonly to: string; readonly round: number; readonly first: number };
 

@@ -2,7 +2,7 @@
 import type { Face, Plain } from '../../../kernel/index';
 import { inFlight, waiting } from '../../../patterns/cqrs/index';
 import { counted } from '../../serving/phrases';
-import type { EventBusState } from './index';
+import type { EventBusState } from './state';
 
 /** Subscribers with a meter of their own. */
 const METERS = 3;

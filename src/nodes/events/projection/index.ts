@@ -4,23 +4,8 @@
  * from the store at any time.
  */
 import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
-import type {
-  Context,
-  Ended,
-  Face,
-  Picture,
-  Plain,
-  Received,
-  SeenNode,
-  Shared,
-  Work,
-} from '../../../kernel/index';
-import {
-  createBalances,
-  follow,
-  type Balances,
-  type StoredEvent,
-} from '../../../patterns/event-sourcing/index';
+import type { Context, Ended, Face, Picture, Plain, Received, SeenNode, Work } from '../../../kernel/index';
+import { createBalances, follow, type StoredEvent } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import type { BalanceAnswer, EventMessages } from '../messages';
@@ -29,26 +14,9 @@ import { PROJECTION } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
 import { behindFace, sampleLag, storedIn } from '../behind';
 import { projectionParams } from './params';
+import type { ProjectionState, Saved } from './state';
 
 type ProjectionContext = Context<typeof projectionParams, EventMessages>;
-
-/** A moment at which balances and position match. */
-export type Saved = Shared & {
-  readonly position: number;
-  /** All events were saved before the crash and are only read again. */
-  readonly afterCrash: boolean;
-};
-
-export type ProjectionState = {
-  /** The data on the disk: balances, and the position from which reading continues. */
-  durable: { balances: Balances; position: number };
-  /** Position of the newest event in the store, as far as it is known. */
-  head: number;
-  /** Grows with every rebuild. Events that were requested before a rebuild are then ignored. */
-  round: number;
-  rebuilding: boolean;
-  saved: Saved | null;
-};
 
 type Batch = { readonly round: number; readonly events: readonly StoredEvent[] };
 

@@ -4,7 +4,7 @@ import { at, during } from '../../../kernel/testing/tiny';
 import { findImpurities } from '../../../kernel/plain';
 import type { Append } from '../../../patterns/event-sourcing/index';
 import { runPlan, type Ask, type PlannedRun } from '../../testing/plan';
-import type { ProjectionState } from './index';
+import type { ProjectionState } from './state';
 
 /** A store and a projection with links of 5 ms: an append takes 10 ms, a read 5 ms, an event 10 ms, a poll 100 ms. */
 function run(

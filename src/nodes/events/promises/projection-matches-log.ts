@@ -1,7 +1,7 @@
 import { changedNodes, definePromise, stateOf, type SeenNode, type SeenWorld } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { PROJECTION } from '../kinds';
-import type { ProjectionState } from '../projection/index';
+import type { ProjectionState } from '../projection/state';
 import { addedUpFor, balanceAt, inEuros, storeNamedBy, type AddedUp } from './support/event-log';
 
 type Saved = NonNullable<ProjectionState['saved']>;

@@ -3,7 +3,7 @@ import type { AppendLog, SeenNode, SeenWorld, Shared } from '../../../kernel/ind
 import { fold, nothingYet, type Shows, type Value } from '../../../patterns/cqrs/index';
 import type { EventStore } from '../../../patterns/event-sourcing/index';
 import { counted } from '../../serving/phrases';
-import type { ReadModelState } from '../read-model/index';
+import type { ReadModelState } from '../read-model/state';
 import { inEuros, storeNamedBy } from './support/event-log';
 import { busOf, readModelIn } from './support/read-models';
 

@@ -4,8 +4,8 @@
  * until the read model has it.
  */
 import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, CallEnd, Context, Picture, Received, Shared } from '../../../kernel/index';
-import { createReadModel, read, take, type Entry, type ReadModel } from '../../../patterns/cqrs/index';
+import type { CallEnd, Context, Picture, Received } from '../../../kernel/index';
+import { createReadModel, read, take, type ReadModel } from '../../../patterns/cqrs/index';
 import type { StoredEvent } from '../../../patterns/event-sourcing/index';
 import { timeUs } from '../../serving/distribution-params';
 import { counted } from '../../serving/phrases';
@@ -17,34 +17,9 @@ import { READ_MODEL } from '../kinds';
 import { readModelMetrics } from './metrics';
 import { readModelParams } from './params';
 import { face, inspect, versionsOf } from './show';
+import type { ReadModelState, Question } from './state';
 
 type ModelContext = Context<typeof readModelParams, EventMessages>;
-type Question = Asked<EventMessages, 'query'>;
-
-/** The events of the last step that was saved to the disk. */
-export type Saved = Shared & {
-  readonly events: readonly StoredEvent[];
-};
-
-export type ReadModelState = {
-  durable: {
-    model: ReadModel;
-    /** The old values, which readers get during a rebuild. */
-    old: Map<string, Entry> | null;
-    /** Number of starts of the subscription, from 1. */
-    round: number;
-    /** The bus knows about the current start. */
-    subscribed: boolean;
-    rebuilding: boolean;
-  };
-  /** Deliveries that are not saved. The first one is being processed. */
-  queue: Delivery[];
-  /** Position of the newest event in the log, as far as the read model knows. */
-  newest: number;
-  /** Questions that wait for a version. */
-  waiting: Question[];
-  saved: Saved | null;
-};
 
 const BUS = 'bus';
 const RETRY_MS = 200;

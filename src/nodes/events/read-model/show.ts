@@ -2,7 +2,7 @@
 import type { Face, Plain, SeenNode } from '../../../kernel/index';
 import type { Value } from '../../../patterns/cqrs/index';
 import { behindFace, storedIn } from '../behind';
-import type { ReadModelState } from './index';
+import type { ReadModelState } from './state';
 
 /** Fewer readers than this wait at any normal time. */
 const SOME = 10;

@@ -6,7 +6,7 @@ import { counter, defineNode, histogram, isGood, murmur3, US_PER_S } from '../..
 import type { Asked, Context, Ended, Face, Picture, Received, Trouble } from '../../../kernel/index';
 import { headerOf, isSafe, sentFor, type HttpRequest } from '../../../patterns/edge/index';
 import { contentResponse, errorResponse } from '../../../patterns/http-api/index';
-import { ask, createKeyStore, keepAnswer, type KeyStore } from '../../../patterns/idempotency/index';
+import { ask, createKeyStore, keepAnswer } from '../../../patterns/idempotency/index';
 import { httpRequestIn, type HttpMessages } from '../../serving/http';
 import { counted } from '../../serving/phrases';
 import type { Matrix } from '../../serving/shown';
@@ -17,19 +17,12 @@ import { drawResponses } from '../observer';
 import { apiParams, type ApiParams } from './params';
 import { read, type Read } from './reading';
 import { routeOf, type Result, type Route } from './routes';
-import { createShop, type Shop } from './shop';
+import { createShop } from './shop';
 import { create, remove, update } from './writing';
+import type { ApiState } from './state';
 
 type ApiContext = Context<typeof apiParams, ApiMessages>;
 type Request = Asked<HttpMessages>;
-
-export type ApiState = {
-  durable: { shop: Shop; keys: KeyStore };
-  /** The last access to the database has failed. */
-  isFailing: boolean;
-  /** Rows read for the list that each client is paging through. */
-  listing: Map<string, number>;
-};
 
 /** A request that waits for the database. A read has its result already. */
 type Waiting = { $shared: true; message: Request; route: Route; result: Result | null };

@@ -8,7 +8,7 @@ import { entriesOf } from '../../serving/insides/own-entries';
 import type { Envelope, Slot, Slots } from '../../serving/insides/slots';
 import { API_SERVICE } from '../kinds';
 import { statusWords } from '../status-words';
-import type { ApiState } from './index';
+import type { ApiState } from './state';
 import type { ApiParams } from './params';
 
 const SHOWN = 3;

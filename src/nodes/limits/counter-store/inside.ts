@@ -9,7 +9,8 @@ import { counted, listed } from '../../serving/phrases';
 import { senderOf } from '../../serving/senders';
 import { COUNTER_STORE, GATEWAY } from '../kinds';
 import { keyTitle, roomOf } from '../limiting';
-import type { StoreContext, StoreState } from './index';
+import type { StoreContext } from './index';
+import type { StoreState } from './state';
 
 type Store = Seen<StoreState, StoreContext['params']>;
 

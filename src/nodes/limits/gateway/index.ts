@@ -28,36 +28,23 @@ import {
   createLimiters,
   headersOf,
   useSettings,
-  type Decision,
-  type Limiter,
-  type Limiters,
-  type LimiterSettings,
-  type RateLimitHeaders,
+} from '../../../patterns/rate-limiting/index';
+import type {
+  Decision,
+  Limiter,
+  LimiterSettings,
+  RateLimitHeaders,
 } from '../../../patterns/rate-limiting/index';
 import { limiterParams, limiterSettings } from '../../serving/limiter-params';
 import { probeForwarder } from '../../serving/routing';
 import { timeout } from '../../serving/traits/timeout';
-import {
-  createDeciding,
-  EVERYONE,
-  inspectDeciding,
-  limitSlots,
-  noteVerdict,
-  verdictOf,
-  type Deciding,
-} from '../limiting';
+import { createDeciding, EVERYONE, inspectDeciding, limitSlots, noteVerdict, verdictOf } from '../limiting';
 import { GATEWAY } from '../kinds';
 import type { ClientRequest, CounterMessages, GatewayMessages, LimitBody } from '../messages';
 import { gatewayParams } from './params';
+import type { GatewayState } from './state';
 
 type GatewayContext = Context<typeof gatewayParams, GatewayMessages>;
-
-export type GatewayState = {
-  limiters: Limiters;
-  deciding: Deciding;
-  /** The number of requests that wait in the leaky bucket. */
-  held: number;
-};
 
 /** An accepted request, and the headers for its answer. */
 type Passing = {

@@ -3,7 +3,7 @@
  * time, or follow the log, which informs them itself. Committed data survive a crash; other data leave no trace.
  */
 import { counter, defineNode, gauge, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Context, EventHandle, Face, Received, Shared, Work } from '../../../kernel/index';
+import type { Asked, Context, Face, Received, Work } from '../../../kernel/index';
 import {
   commit,
   createOutboxStore,
@@ -11,7 +11,6 @@ import {
   readLog,
   readTable,
   tickOff,
-  type OutboxStore,
 } from '../../../patterns/outbox/index';
 import { timeUs } from '../../serving/distribution-params';
 import {
@@ -23,40 +22,15 @@ import {
   stationMetrics,
   takeWaiting,
   waitingCount,
-  type Job,
-  type Station,
 } from '../../serving/station';
+import type { Job } from '../../serving/station';
 import { waitingAndServing } from '../../serving/traits/worker-pool';
 import { OUTBOX_DATABASE } from '../kinds';
 import type { OutboxMessages } from '../messages';
 import { outboxDatabaseParams } from './params';
+import type { OutboxDatabaseState, Query, Following } from './state';
 
 type DatabaseContext = Context<typeof outboxDatabaseParams, OutboxMessages>;
-type Query = Asked<OutboxMessages, 'commit' | 'readTable' | 'tickOff'>;
-type Following = Asked<OutboxMessages, 'followLog'>;
-
-/** A committed change. */
-export type Commit = Shared & {
-  readonly key: number;
-  readonly hasEvent: boolean;
-};
-
-/** Events that were removed from the outbox together. */
-export type TickedOff = Shared & {
-  readonly keys: readonly number[];
-};
-
-export type OutboxDatabaseState = {
-  station: Station<Query>;
-  /** Relays that follow the log and wait for new events, each with its time limit. */
-  followers: Following[];
-  patience: EventHandle;
-  /** The last committed change. */
-  latest: Commit | null;
-  /** The last events that were marked as done. */
-  tickedOff: TickedOff | null;
-  durable: OutboxStore;
-};
 
 function onStart(ctx: DatabaseContext, state: OutboxDatabaseState): void {
   ctx.gauge('outbox', state.durable.outbox.size);

@@ -11,28 +11,9 @@ import { timeout, within } from '../../serving/traits/timeout';
 import { PUBLISHING_SERVICE } from '../kinds';
 import type { OutboxMessages } from '../messages';
 import { publishingParams } from './params';
+import type { PublishingState, Task } from './state';
 
 type ServiceContext = Context<typeof publishingParams, OutboxMessages>;
-
-/** A requested change. */
-type Task = {
-  /** Key of the change: the number of its request. */
-  key: number;
-  message: Message;
-  plan: PlanName;
-  stage: number;
-  /** Number of open steps of the stage. The other fields tell whether steps have succeeded or failed. */
-  open: number;
-  good: number;
-  bad: number;
-};
-
-export type PublishingState = {
-  /** Tasks by a number of their own, because the same request may arrive twice. */
-  hand: Map<number, Task>;
-  lastTask: number;
-  note: string;
-};
 
 const DATABASE = 'database';
 const BROKER = 'broker';

@@ -5,7 +5,7 @@ import type { ParamValue } from '../../../kernel/params';
 import { findImpurities } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, entriesOf } from '../../../kernel/testing/tiny';
-import type { OutboxDatabaseState } from '../outbox-database/index';
+import type { OutboxDatabaseState } from '../outbox-database/state';
 import { booksOf, type QueueState } from '../../work-queue/queue/state';
 import { runPlan, type Ask, type PlannedRun } from '../../testing/plan';
 

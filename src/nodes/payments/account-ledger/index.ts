@@ -2,17 +2,17 @@
  * An account ledger: charges customers, one entry after the other. On request it stores the idempotency key of a
  * payment in the same transaction as the charge. A crash loses waiting requests, but no written entry.
  */
-import { counter, defineNode, gauge } from '../../../kernel/index';
-import type { Asked, Context, Face, Shared } from '../../../kernel/index';
-import { ask, createKeyStore, keepAnswer, type KeyStore } from '../../../patterns/idempotency/index';
+import { counter, defineNode, gauge, type Asked, type Context, type Face } from '../../../kernel/index';
+import { ask, createKeyStore, keepAnswer } from '../../../patterns/idempotency/index';
 import { counted } from '../../serving/phrases';
-import { busyMeter, createStation, queueSlots, waitingCount, type Station } from '../../serving/station';
+import { busyMeter, createStation, queueSlots, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
-import { follow, followNone, keyMachine, type FollowedKey } from '../followed-key';
+import { follow, followNone, keyMachine } from '../followed-key';
 import type { ChargeAnswer, ChargeBody, Payment, PaymentMessages, Receipt } from '../messages';
 import { fingerprintOf, sayEuros } from '../paying';
 import { ACCOUNT_LEDGER } from '../kinds';
+import type { AccountLedgerState } from './state';
 
 const ledgerParams = {
   ...stationParams,
@@ -22,31 +22,6 @@ const ledgerParams = {
 };
 
 type LedgerContext = Context<typeof ledgerParams, PaymentMessages>;
-
-/** The charges of one order. */
-export type Charged = Shared & {
-  readonly order: number;
-  readonly times: number;
-  /** The amounts, in the order of their entries. */
-  readonly cents: readonly number[];
-};
-
-export type AccountLedgerState = {
-  station: Station<Asked<PaymentMessages, 'charge'>>;
-  /** The last charge; null before the first. */
-  latest: Charged | null;
-  followed: FollowedKey;
-  durable: {
-    orders: Map<number, Charged>;
-    /** The sum of each customer's charges, in cents. */
-    accounts: Map<number, number>;
-    entries: number;
-    /** Number and sum of the entries beyond the first of each order. */
-    tooMany: number;
-    tooManyCents: number;
-    keys: KeyStore;
-  };
-};
 
 function onStart(ctx: LedgerContext, state: AccountLedgerState, isRestart: boolean): void {
   if (isRestart) ctx.gauge('keysKept', state.durable.keys.records.size);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { findImpurities } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
-import type { AccountLedgerState } from '../account-ledger/index';
+import type { AccountLedgerState } from '../account-ledger/state';
 import { runPlan, type Ask, type PlannedRun } from '../../testing/plan';
 
 /** Links take 5 ms, a check 10 ms, the disk 10 ms, a charge 20 ms: a payment takes 50 ms, with keys on disk 70 ms. */

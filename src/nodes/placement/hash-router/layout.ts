@@ -1,5 +1,5 @@
 /** The current layout: the nodes, and the owner of each key. */
-import type { Shared } from '../../../kernel/index';
+import type { ParamsOf, Shared } from '../../../kernel/index';
 import {
   countsOf,
   createPlacement,
@@ -9,7 +9,9 @@ import {
   spreadOf,
   type Placement,
 } from '../../../patterns/consistent-hashing/index';
-import type { RouterContext } from './state';
+import type { hashRouterParams } from './params';
+
+type Router = { readonly params: ParamsOf<typeof hashRouterParams> };
 
 /** A layout never changes. When nodes or options change, the router makes a new one. */
 export type Layout = Shared & {
@@ -28,14 +30,14 @@ export function keyName(key: number): string {
 }
 
 /** The options of a layout as one text. */
-export function madeOf({ params }: RouterContext): string {
+export function madeOf({ params }: Router): string {
   const { scheme, hash, virtualNodes, tableSize, pointsByPosition, weight, keys, bound, loadFactor } = params;
   const limit = bound === 'keys' ? loadFactor : 0;
   return [scheme, hash, virtualNodes, tableSize, pointsByPosition, weight, keys, limit].join(' ');
 }
 
 /** Places all keys on these nodes. */
-export function layOut(ctx: RouterContext, ids: readonly string[]): Layout {
+export function layOut(ctx: Router, ids: readonly string[]): Layout {
   const { params } = ctx;
   const members = ids.map((id) => ({ id, weight: id === params.heavy ? params.weight : 1 }));
   const placement = createPlacement(members, { ...params, tableSize: Number(params.tableSize) });

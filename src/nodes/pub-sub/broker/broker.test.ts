@@ -4,9 +4,9 @@ import { findImpurities } from '../../../kernel/plain';
 import type { ParamValue } from '../../../kernel/params';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { during } from '../../../kernel/testing/tiny';
-import type { SubscriberState } from '../subscriber/index';
+import type { SubscriberState } from '../subscriber/state';
 import { runPlan, write, type Ask, type Nodes } from '../../testing/plan';
-import type { BrokerState } from './index';
+import type { BrokerState } from './state';
 
 type Values = Readonly<Record<string, ParamValue>>;
 

@@ -16,11 +16,8 @@ import {
   sent,
   subscribe,
   waitingFor,
-  type News,
-  type Rules,
-  type Subscription,
-  type Topic,
 } from '../../../patterns/pub-sub/index';
+import type { News, Rules, Subscription } from '../../../patterns/pub-sub/index';
 import { clientFields } from '../../serving/client-fields';
 import type { NewsBody } from '../../serving/messages';
 import { timeout } from '../../serving/traits/timeout';
@@ -29,15 +26,9 @@ import { BROKER } from '../kinds';
 import type { PubSubMessages } from '../messages';
 import { brokerMetrics } from './metrics';
 import { brokerParams } from './params';
+import type { BrokerState } from './state';
 
 type BrokerContext = Context<typeof brokerParams, PubSubMessages>;
-
-export type BrokerState = {
-  /** By subscriber: the time of its last sign of life. */
-  heardAtUs: Map<string, number>;
-  /** Survives a crash. A real broker forgets ephemeral subscribers that have left; here they stay visible. */
-  durable: { topic: Topic; subscriptions: Map<string, Subscription> };
-};
 
 /** The key of the policies for pushes. */
 const PUSH = 'push';

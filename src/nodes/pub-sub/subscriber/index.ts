@@ -3,8 +3,8 @@
  * whether one is missing.
  */
 import { counter, defineNode, histogram, isAnswered, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Asked, Context, Ended, Face, Received } from '../../../kernel/index';
-import { passes, type Numbers } from '../../../patterns/pub-sub/index';
+import type { Context, Ended, Face, Received } from '../../../kernel/index';
+import { passes } from '../../../patterns/pub-sub/index';
 import type { NewsBody, SubscribeBody } from '../../serving/messages';
 import {
   admit,
@@ -13,7 +13,6 @@ import {
   release,
   stationMetrics,
   takeWaiting,
-  type Station,
 } from '../../serving/station';
 import { serviceUs } from '../../serving/traits/worker-pool';
 import { timeout } from '../../serving/traits/timeout';
@@ -21,19 +20,9 @@ import { every } from '../../serving/traits/every';
 import type { PubSubMessages } from '../messages';
 import { SUBSCRIBER } from '../kinds';
 import { subscriberParams } from './params';
+import type { SubscriberState } from './state';
 
 type SubscriberContext = Context<typeof subscriberParams, PubSubMessages>;
-
-export type SubscriberState = {
-  station: Station<Asked<PubSubMessages, 'news'>>;
-  connected: boolean;
-  /** A call to the broker is on its way. */
-  asks: boolean;
-  /** Id of the newest message that has come in since it started. */
-  received: number;
-  note: string;
-  durable: { begun: boolean; seen: Numbers; got: number; missed: number };
-};
 
 /** Key of the policies of its calls to the broker. */
 const BROKER = 'broker';

@@ -13,29 +13,9 @@ import { timeout } from '../../serving/traits/timeout';
 import { UPDATERS } from '../kinds';
 import type { RetriesMessages } from '../messages';
 import { updatersParams } from './params';
+import type { UpdatersState } from './state';
 
 type UpdatersContext = Context<typeof updatersParams, RetriesMessages>;
-
-/** One updater in a round. */
-type Updater = {
-  request: number;
-  failed: number;
-  /** Its last backoff. */
-  waitUs: number;
-};
-
-export type UpdatersState = {
-  round: number;
-  startedAtUs: number;
-  writes: number;
-  updaters: Updater[];
-  left: number;
-  /** The next round is due and waits for the end of the current one. */
-  due: boolean;
-  /** Number of acknowledged updates since the start. */
-  acknowledged: number;
-  note: string;
-};
 
 const STORE = 'store';
 

@@ -8,7 +8,7 @@ import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { DatabaseState } from '../../serving/database/index';
 import { read, runPlan, write } from '../../testing/plan';
-import type { UpdatersState } from './index';
+import type { UpdatersState } from './state';
 
 type Params = Readonly<Record<string, ParamValue>>;
 

@@ -1,8 +1,8 @@
 /** One copy of all feeds. For a read it looks up the ids, and has the post store turn them into posts. */
 import { counter, defineNode, int, isAnswered, ref, US_PER_S } from '../../../kernel/index';
 import type { Asked, Context, Ended, Received } from '../../../kernel/index';
-import { append, feedOf, type Feeds } from '../../../patterns/feed/feeds';
-import { busyMeter, createStation, QUEUED, type Station } from '../../serving/station';
+import { append, feedOf } from '../../../patterns/feed/feeds';
+import { busyMeter, createStation, QUEUED } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { workerPool } from '../../serving/traits/worker-pool';
 import { FEED_STORE } from '../kinds';
@@ -10,6 +10,7 @@ import { secondsBehind } from '../lateness';
 import type { SocialMessages } from '../messages';
 import { PATIENT, patience } from '../patience';
 import { withoutCopy } from '../tells';
+import type { FeedStoreState, Request } from './state';
 
 const params = {
   ...stationParams,
@@ -31,16 +32,6 @@ const params = {
 };
 
 type Ctx = Context<typeof params, SocialMessages>;
-type Request = Asked<SocialMessages, 'read' | 'append'>;
-
-export type FeedStoreState = {
-  station: Station<Request>;
-  /** By writer: its posts from before this time are in the feeds. Until it has told that, the start counts. */
-  progress: Map<string, number>;
-  startedAtUs: number;
-  isOld: boolean;
-  durable: Feeds;
-};
 
 /** `onMessage` feeds it, because every message also updates what is late. */
 const pool = workerPool([], answer);

@@ -8,7 +8,7 @@ import type { Strip } from '../../serving/insides/instruments';
 import { NO_NUMBER } from '../../serving/insides/log';
 import type { Screen, ScreenItem } from '../../serving/insides/screen';
 import { FEED_STORE, FEED_WRITER, POST_STORE } from '../kinds';
-import type { FeedStoreState } from './index';
+import type { FeedStoreState } from './state';
 
 type Feeds = Seen<FeedStoreState, { posts: string }>;
 

@@ -5,16 +5,8 @@
  */
 import { defineNode, isAnswered, isGood, real, ref, US_PER_MS, US_PER_S } from '../../../kernel/index';
 import type { CallEnd, Context, Ended, Face } from '../../../kernel/index';
-import {
-  confirm,
-  heldUp,
-  resume,
-  takeBatch,
-  withSpreads,
-  writesIn,
-  type Batch,
-  type Waiting,
-} from '../../../patterns/feed/backlog';
+import { confirm, heldUp, resume, takeBatch, withSpreads, writesIn } from '../../../patterns/feed/backlog';
+import type { Waiting } from '../../../patterns/feed/backlog';
 import { CELEBRITY } from '../../../patterns/feed/follows';
 import { HOT_FEED } from '../../../patterns/feed/hot-feed';
 import { askable } from '../../serving/routing';
@@ -27,6 +19,7 @@ import type { SocialMessages } from '../messages';
 import { PATIENT, patience } from '../patience';
 import { withoutWriter } from '../tells';
 import { feedWriterMetrics, feedWriterRunMetrics } from './metrics';
+import type { FeedWriterState } from './state';
 
 const params = {
   posts: ref({ title: 'Posts', help: 'The post store that has the posts to write.' }),
@@ -43,19 +36,6 @@ const params = {
 };
 
 type Ctx = Context<typeof params, SocialMessages>;
-
-export type FeedWriterState = {
-  /** `finished` are the spreads of which the post store does not know that yet. */
-  durable: { backlog: Waiting[]; finished: number[]; polledAtUs: number };
-  isPolling: boolean;
-  /** The batch that is being made, or is made and waits for the one before it. */
-  next: Batch;
-  isMade: boolean;
-  /** The batch on its way, and the copies that have not confirmed it. */
-  sent: Batch;
-  open: string[];
-  isLate: boolean;
-};
 
 /** A full batch is the work of a fifth of a second. */
 const BATCHES_PER_SEC = 5;

@@ -7,7 +7,7 @@ import { NO_NUMBER, type LogEntry, type LogList } from '../../serving/insides/lo
 import { entriesOf } from '../../serving/insides/own-entries';
 import { grouped } from '../../serving/phrases';
 import { FEED_WRITER } from '../kinds';
-import type { FeedWriterState } from './index';
+import type { FeedWriterState } from './state';
 
 type Writer = Seen<FeedWriterState, { writesPerSec: number }>;
 

@@ -4,6 +4,7 @@ import type { Context, Received, Work } from '../../../kernel/index';
 import { PHOTO_STORE } from '../kinds';
 import type { SocialMessages } from '../messages';
 import { withSize } from '../sizes';
+import type { PhotoStoreState } from './state';
 
 const params = {
   uploadMs: real({
@@ -14,11 +15,6 @@ const params = {
     max: 60_000,
     default: 100,
   }),
-};
-
-export type PhotoStoreState = {
-  /** The sizes of each photo whose original is stored, the newest last. */
-  durable: Map<number, number>;
 };
 
 /** Older photos are forgotten, so that a run stays small. */

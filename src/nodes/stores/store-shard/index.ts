@@ -2,12 +2,13 @@
 import { counter, defineNode, real, type Asked, type Context } from '../../../kernel/index';
 import { perform, type Change } from '../../../patterns/access-paths/index';
 import type { CommitMessage } from '../../../patterns/two-phase-commit/index';
-import { busyMeter, createStation, QUEUED, type Station } from '../../serving/station';
+import { busyMeter, createStation, QUEUED } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { serviceUs, workerPool } from '../../serving/traits/worker-pool';
 import { untilBack } from '../absence';
 import { STORE_SHARD } from '../kinds';
 import type { ShardMessages } from '../messages';
+import type { StoreShardState, Request, Books } from './state';
 
 const params = {
   ...stationParams,
@@ -22,24 +23,6 @@ const params = {
 };
 
 type ShardContext = Context<typeof params, ShardMessages>;
-type Request = Asked<ShardMessages>;
-
-/** The accounts of one database. All begin with 0, and may be overdrawn. */
-type Books = {
-  balances: Map<number, number>;
-  /** The changes of prepared transactions; null once they have ended here. */
-  transactions: Map<number, readonly Change[] | null>;
-  /** The newest transaction that was prepared, and those that were open then. The others are forgotten. */
-  newest: number;
-  open: number[];
-};
-
-export type StoreShardState = {
-  station: Station<Request>;
-  /** The last booking, for the promise. */
-  latest: { number: number; database: string; request: number; amount: number } | null;
-  durable: { books: Map<string, Books>; bookings: number };
-};
 
 function durationUs(ctx: ShardContext, message: Request): number {
   const rows = message.type === 'fetch' ? perform(message.body.read, message.body.family).rows : 1;

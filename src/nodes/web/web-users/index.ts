@@ -7,14 +7,14 @@ import { headerOf, jsonObjectOf, type HttpResponse } from '../../../patterns/edg
 import { fateOf, FORGED_TARGET, FORGERIES } from '../../../patterns/web-defences/index';
 import { httpResponseIn } from '../../serving/http';
 import { beginAsking, endAsking, goOn, noUsers, userParams, users } from '../../serving/traits/users';
-import type { Users } from '../../serving/traits/users';
 import { timeout } from '../../serving/traits/timeout';
 import { ACCOUNTS } from '../accounts';
-import { attackMetrics, countStopped, noteHarm, type Harm } from '../attacks';
+import { attackMetrics, countStopped, noteHarm } from '../attacks';
 import { CALL, timeoutParam } from '../calling';
 import { WEB_USERS } from '../kinds';
 import { formRequest, type ShownComment, type WebMessages } from '../messages';
 import { honestRequest } from './habits';
+import type { WebUsersState } from './state';
 
 const params = {
   to: ref({ title: 'Shop', help: 'The node that gets the requests.' }),
@@ -27,20 +27,6 @@ const params = {
 };
 
 type UsersContext = Context<typeof params, WebMessages>;
-
-export type WebUsersState = Users & {
-  sent: number;
-  /** The attribute with which the shop has last set the cookie. */
-  sameSite: string;
-  durable: {
-    harm: Harm;
-    /** When the comment was posted whose script ran last. */
-    scriptPostedAtUs: number;
-    /** Requests that were refused, and the reason that the last one was given. */
-    refused: number;
-    reason: string;
-  };
-};
 
 /** With every so many requests a user also opens the other site. */
 const VISIT_EVERY = 3;

@@ -3,14 +3,15 @@
  * booked as often as it comes. What was booked survives a crash, what waits to be booked does not.
  */
 import { counter, defineNode, failEverything } from '../../../kernel/index';
-import type { Asked, Context, Face, Shared } from '../../../kernel/index';
+import type { Asked, Context, Face } from '../../../kernel/index';
 import { markSeen, takeEffect } from '../../../patterns/outbox/index';
 import { counted } from '../../serving/phrases';
-import { busyMeter, createStation, queueSlots, waitingCount, type Station } from '../../serving/station';
+import { busyMeter, createStation, queueSlots, waitingCount } from '../../serving/station';
 import { stationParams } from '../../serving/station-params';
 import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
 import { LEDGER } from '../kinds';
 import type { Entry, QueueMessages } from '../messages';
+import type { LedgerState, Booking } from './state';
 
 const ledgerParams = {
   ...stationParams,
@@ -19,22 +20,6 @@ const ledgerParams = {
 };
 
 type LedgerContext = Context<typeof ledgerParams, QueueMessages>;
-
-/** The history of an entry. */
-export type Booking = Shared & {
-  readonly entry: Entry;
-  /** The number of times that it has taken effect. */
-  readonly times: number;
-  readonly repeated: boolean;
-};
-
-export type LedgerState = {
-  station: Station<Asked<QueueMessages, 'booking' | 'marking'>>;
-  /** The last entry that was asked for. */
-  latest: Booking | null;
-  /** `seen` are keys that were marked before they took effect. */
-  durable: { times: Map<string, number>; twice: number; seen: Set<string> };
-};
 
 /** An entry takes effect at one instant, the end of the work: looking it up and booking it are one step. */
 function answer(

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during } from '../../../kernel/testing/tiny';
 import { runPlan, type Ask } from '../../testing/plan';
-import type { LedgerState } from './index';
+import type { LedgerState } from './state';
 
 const nodes = (params = {}) => ({
   ledger: { kind: 'ledger', params: { serviceTimeMs: 10, serviceShape: 'constant', ...params } },

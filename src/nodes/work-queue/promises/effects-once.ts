@@ -1,7 +1,7 @@
 import { changedNodes, definePromise } from '../../../kernel/index';
 import { counted } from '../../serving/phrases';
 import { blame, blames, createTrail, mark, type Trail } from '../../serving/promises/support/trail';
-import type { Booking } from '../ledger/index';
+import type { Booking } from '../ledger/state';
 import { latestBooking } from './support/queue';
 
 interface Memo {

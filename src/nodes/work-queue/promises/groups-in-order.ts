@@ -1,7 +1,7 @@
 import { changedNodes, definePromise, type SeenNode } from '../../../kernel/index';
 import type { WorkQueue } from '../../../patterns/work-queue/index';
 import { counted } from '../../serving/phrases';
-import type { Booking } from '../ledger/index';
+import type { Booking } from '../ledger/state';
 import { booksNamed, latestBooking } from './support/queue';
 
 interface Memo {

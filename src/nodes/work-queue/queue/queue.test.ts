@@ -5,7 +5,7 @@ import { findImpurities } from '../../../kernel/plain';
 import { conservationProblems } from '../../../kernel/testing/conservation';
 import { at, during, notesOf } from '../../../kernel/testing/tiny';
 import { nodeKinds } from '../../index';
-import type { LedgerState } from '../ledger/index';
+import type { LedgerState } from '../ledger/state';
 import { runPlan, write, type Ask } from '../../testing/plan';
 import { booksOf, type QueueState } from './state';
 import { tally } from '../../../patterns/work-queue/index';

@@ -1,8 +1,8 @@
 /** Read models and event buses of a world, for promises about them. */
 import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
-import type { EventBusState } from '../../event-bus/index';
+import type { EventBusState } from '../../event-bus/state';
 import { EVENT_BUS, READ_MODEL } from '../../kinds';
-import type { ReadModelState } from '../../read-model/index';
+import type { ReadModelState } from '../../read-model/state';
 
 /** The state of a read model that is up; otherwise null. */
 export function readModelIn(node: SeenNode): ReadModelState | null {

@@ -5,7 +5,7 @@ import type { OutboxStore } from '../../../../patterns/outbox/index';
 import { booksOf, requestOf } from '../../../work-queue/promises/support/queue';
 import { createTrail, mark, type Trail } from '../../../serving/promises/support/trail';
 import { OUTBOX_DATABASE, PUBLISHING_SERVICE, RELAY } from '../../kinds';
-import type { Commit, TickedOff } from '../../outbox-database/index';
+import type { Commit, TickedOff } from '../../outbox-database/state';
 
 /** Keys of changes, by the state of the change and its event. When both exist, the key is removed. */
 export interface Halves {

@@ -1,6 +1,6 @@
 /** The answers to payments, and the charges in the ledgers, for promises about payments. */
 import { diskOf, findCall, type SeenWorld, type Sent, type TraceEntry } from '../../../../kernel/index';
-import type { Charged } from '../../account-ledger/index';
+import type { Charged } from '../../account-ledger/state';
 import { ACCOUNT_LEDGER } from '../../kinds';
 import type { Payment, PaymentAnswer, PaymentMessages } from '../../messages';
 

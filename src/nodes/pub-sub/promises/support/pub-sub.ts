@@ -1,8 +1,8 @@
 /** The state of brokers and subscribers, for the promises about publish and subscribe. */
 import { diskOf, type SeenNode } from '../../../../kernel/index';
-import type { BrokerState } from '../../broker/index';
+import type { BrokerState } from '../../broker/state';
 import { BROKER, SUBSCRIBER } from '../../kinds';
-import type { SubscriberState } from '../../subscriber/index';
+import type { SubscriberState } from '../../subscriber/state';
 
 /** The books of a node that is a broker, whether it runs or not. */
 export function brokerBooks(node: SeenNode): BrokerState['durable'] | null {

@@ -2,7 +2,7 @@
 import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import type { Entry, Lease, WorkQueue } from '../../../../patterns/work-queue/index';
 import { LEDGER, QUEUE } from '../../kinds';
-import type { Booking } from '../../ledger/index';
+import type { Booking } from '../../ledger/state';
 import type { StoredBody } from '../../queue/index';
 
 /** The books of a node that is a queue; of one that is down, those on its disk, and null when it has none. */

@@ -1,0 +1,18 @@
+import type { Asked } from '../../../kernel/index';
+import type { Station } from '../../serving/station';
+import type { AuthMessages } from '../messages';
+
+export type Task = Asked<AuthMessages>;
+
+export type AuthState = {
+  durable: {
+    /** Made from the seed of the run, so it is no secret. */
+    key: string;
+    /** The serial number of the newest token. */
+    issued: number;
+    revoked: Map<string, number>;
+  };
+  station: Station<Task>;
+  /** Its clock when it last answered. */
+  usedAtUs: number;
+};

@@ -1,0 +1,8 @@
+import type { Asked } from '../../../kernel/index';
+import type { Station } from '../../serving/station';
+import type { PolicyMessages } from '../messages';
+
+export type EngineState = {
+  durable: { risky: Set<string> };
+  station: Station<Asked<PolicyMessages>>;
+};

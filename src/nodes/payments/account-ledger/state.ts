@@ -1,0 +1,30 @@
+import type { Asked, Shared } from '../../../kernel/index';
+import type { KeyStore } from '../../../patterns/idempotency/index';
+import type { Station } from '../../serving/station';
+import type { FollowedKey } from '../followed-key';
+import type { PaymentMessages } from '../messages';
+
+/** The charges of one order. */
+export type Charged = Shared & {
+  readonly order: number;
+  readonly times: number;
+  /** The amounts, in the order of their entries. */
+  readonly cents: readonly number[];
+};
+
+export type AccountLedgerState = {
+  station: Station<Asked<PaymentMessages, 'charge'>>;
+  /** The last charge; null before the first. */
+  latest: Charged | null;
+  followed: FollowedKey;
+  durable: {
+    orders: Map<number, Charged>;
+    /** The sum of each customer's charges, in cents. */
+    accounts: Map<number, number>;
+    entries: number;
+    /** Number and sum of the entries beyond the first of each order. */
+    tooMany: number;
+    tooManyCents: number;
+    keys: KeyStore;
+  };
+};
