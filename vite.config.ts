@@ -89,7 +89,7 @@ const LABS = 'labs';
 /** Small modules that the largest labs need. In files of their own they are compressed badly. */
 const IN_FIRST_FILE = [
   'nodes/serving/database/index.ts',
-  'nodes/serving/serving.ts',
+  'nodes/serving/traits/worker-pool.ts',
   'patterns/consistent-hashing/ring.ts',
   'patterns/consistent-hashing/capacity.ts',
 ].map(src);

@@ -355,6 +355,13 @@ describe('layers', () => {
     expect(wrong).toEqual([]);
   });
 
+  it('rooms import the kernel by one file, and no kind wires a timeout or casts its disk', () => {
+    const wrong = sources
+      .filter(({ isTest, path }) => !isTest && /^nodes\/.+\//.test(path))
+      .filter(({ text }) => /\/kernel\/(?!index')|id: 'timeout',\s+params|durable as /.test(text));
+    expect(wrong.map(({ path }) => path)).toEqual([]);
+  });
+
   it('promises see nodes from outside, and ask for a state by the name of the kind', () => {
     const wrong = sources
       .filter(({ isTest, path }) => !isTest && /^nodes\/[^/]+\/promises\//.test(path))
