@@ -14,6 +14,7 @@ import {
   type Whereabouts,
 } from './checking';
 import { migrate, type Migrations } from './migrate';
+import { serviceTables } from './operations-schema';
 import { MOST_LINKS, SCENARIO_VERSION, type Scenario } from './types';
 
 /** Limits, so that a scenario can be drawn and run. */
@@ -36,6 +37,10 @@ const node = v.strictObject({
   at: v.strictTuple([place, place], 'must be two numbers'),
   params: v.optional(v.record(idText, paramValue)),
   memoryLimitBytes: v.optional(between(1, 1e15)),
+  zone: v.optional(idText),
+  part: v.optional(idText),
+  note: v.optional(v.pipe(v.string('must be a text'), v.maxLength(200, 'must have at most 200 characters'))),
+  ...serviceTables,
 });
 
 const link = v.strictObject({
@@ -58,6 +63,7 @@ const scenario = v.strictObject({
   seed: v.pipe(between(0, 4294967295), v.integer('must be a whole number')),
   pace: between(0.001, 1000),
   warmUpSec: v.optional(between(0, 3600)),
+  zoneLatencyMs: v.optional(between(0, 600_000)),
   nodes: v.pipe(
     v.array(node, 'must be a list'),
     v.minLength(1, 'must hold at least one node'),

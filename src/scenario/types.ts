@@ -3,10 +3,11 @@ import type { Shown } from '../kernel/contract';
 import type { DistributionName } from '../kernel/distributions';
 import type { ParamValue } from '../kernel/params';
 import type { Names } from '../nodes/serving/insides/contract';
+import type { ServiceTables } from '../nodes/serving/operations';
 import type { Outcome } from './outcome';
 
 /** A node of a scenario. `at` is the top left corner of its card, in units of the canvas. */
-export interface ScenarioNode {
+export interface ScenarioNode extends ServiceTables {
   id: string;
   kind: string;
   /** The node's group; without it the node stands alone. */
@@ -16,6 +17,11 @@ export interface ScenarioNode {
   at: readonly [x: number, y: number];
   params?: Readonly<Record<string, ParamValue>>;
   memoryLimitBytes?: number;
+  /** Its place, such as a data centre. Inputs can name a zone in place of its nodes. */
+  zone?: string;
+  /** Its entry in the builder's palette, and a note on its card. Neither changes a run. */
+  part?: string;
+  note?: string;
 }
 
 /** A link between two nodes: one path in each direction, with equal properties, unless it is one-way. */
@@ -46,6 +52,8 @@ export interface Scenario {
   pace: number;
   /** The time at the beginning that is not part of the totals. */
   warmUpSec?: number;
+  /** Added to the delay of each link between two zones. */
+  zoneLatencyMs?: number;
   nodes: readonly ScenarioNode[];
   links: readonly ScenarioLink[];
 }

@@ -1,0 +1,52 @@
+/** What a scenario can say of a service beside its parameters, which hold no tables. */
+
+/** Milliseconds: a mean, or a table that says which share of the cases, from 0 to 1, takes at most how long. */
+export type Time = number | readonly (readonly [share: number, ms: number])[];
+
+/** Settings of the calls to one node or group. What is left out is as the parameters of the service say. */
+export type CallSettings = {
+  /** The limit of one attempt; 0 means none. */
+  readonly timeoutMs?: number;
+  /** The first try and its retries. */
+  readonly attempts?: number;
+  /** The request goes on when the call fails, and its answer counts as degraded. Writes to a store are never optional. */
+  readonly optional?: boolean;
+  /** The share of requests that make this call, from 0 to 1. */
+  readonly share?: number;
+  /** These calls have so many connections of their own. Further calls are refused at once. */
+  readonly connections?: number;
+};
+
+/** `sideBySide`: all calls with this setting begin together, where the first of them would begin. */
+export type LinkSettings = CallSettings & { readonly sideBySide?: boolean };
+
+export type OperationCall = CallSettings & {
+  readonly to: string;
+  /** The operation that it asks for. Without it, the request is passed on. */
+  readonly operation?: string;
+  /** A time before the call, beside the delay of its link. It needs no core. */
+  readonly travelMs?: Time;
+  /** With false the request goes on at once, and the end of the call does not matter. */
+  readonly waits?: boolean;
+};
+
+/** Own work, and then calls side by side: all, or `atOnce` at a time. */
+export type OperationStep = {
+  readonly workMs?: Time;
+  readonly calls?: readonly OperationCall[];
+  readonly atOnce?: number;
+};
+
+/** One way through an operation. Its `share` is a weight among the other ways, 1 when it is left out. */
+export type Way = {
+  readonly share?: number;
+  readonly fails?: boolean;
+  readonly steps: readonly OperationStep[];
+};
+
+export type ServiceTables = {
+  /** By the name of the node or group that is called. */
+  readonly callSettings?: Readonly<Record<string, LinkSettings>>;
+  /** The ways of each operation. `read` and `write` replace the ways that follow from the references. */
+  readonly operations?: Readonly<Record<string, readonly Way[]>>;
+};
