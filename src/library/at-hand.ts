@@ -33,7 +33,7 @@ export const wholeCatalogue: Catalogue = {
 export function labCalled(name: string): Subject {
   const { id, revision = '' } = splitName(name);
   const lab = labs[`../labs/${id}/lab.ts`];
-  if (!lab) throw noSuchLab(name);
+  if (!lab || /@.*@/.test(name)) throw noSuchLab(name);
   const stored = released[`../labs/${id}/released/${revisionName(revision)}.json`];
   return labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
 }

@@ -148,6 +148,7 @@ describe('wrong input throws a UsageError', () => {
     ['labs takes no arguments.', 'labs', {}],
     ['must be the name of a lab, or a scenario; it is undefined.', 'run'],
     ['must be an object; it is null.', 'run', 'raft', null],
+    ['There is no lab called', 'run', 'raft@7cfecfcb@1'],
     ['two arguments at most', 'run', 'raft', {}, {}],
     ['run has no option input; it has seed, until, set, inputs, promises.', 'run', 'raft', { input: [] }],
     ['seed must be a number; it is "7".', 'run', 'raft', { seed: '7' }],
