@@ -41,7 +41,7 @@ describe('a change', () => {
   });
 });
 
-it('npm test has kernel, patterns, formats, command line and golden runs', () => {
+it('npm test has kernel, patterns, formats, command line, library and golden runs', () => {
   const folders = new Set(unitFiles().flatMap((file) => (isQuick(file) ? file.split('/')[1] : [])));
   expect([...folders].sort()).toEqual(['cli', 'kernel', 'labs', 'library', 'patterns', 'scenario']);
   expect(unitFiles().filter(isQuick)).toContain('src/labs/golden.test.ts');
