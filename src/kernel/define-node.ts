@@ -44,6 +44,7 @@ export function defineNode<const P extends ParamSpecs, S, M extends Messages = M
     ...spec,
     ...lifeOf(spec, all),
     isSource,
+    takes: lastOf(all, 'takes'),
     params: under(spec.params, traits, ({ params }) => params),
     groups: groupsOf(all),
     metrics: under(spec.metrics, traits, ({ metrics }) => metrics),

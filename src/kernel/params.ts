@@ -75,6 +75,18 @@ export interface SwitchSpec extends CommonSpec {
   breaks?: string;
 }
 
+/** What goes along a drawn link. The types are for people: on the wire, the first three are reads and writes. */
+export type PortType = 'requests' | 'data' | 'events' | 'members';
+
+/** How the builder draws a reference. Of several references with the same port, a new link fills the first list. */
+export interface Port {
+  type: PortType;
+  /** The node cannot work while the port is free. */
+  required?: true;
+  /** The link is drawn from the named node to this one. */
+  reversed?: true;
+}
+
 /** The id of a node or group; empty for none. */
 export interface RefSpec extends CommonSpec {
   type: 'ref';
@@ -90,6 +102,8 @@ export interface RefSpec extends CommonSpec {
   many?: true;
   /** The named nodes also talk to one another. With a condition, only the members that belong together do. */
   meet?: true | Meeting;
+  /** Without it, the reference is a port of its own type. */
+  port?: Port;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** A trait is behaviour that many kinds share, such as a pool of workers. A kind names it once, and gets all of it. */
 import type { Face, MetricSpec, PolicyUse } from './contract';
 import type { CallEnd, Message, Timer, Work } from './message';
-import type { ParamSpecs } from './params';
+import type { ParamSpecs, PortType } from './params';
 import type { Plain } from './plain';
 import type { AnyPolicyKind } from './policy';
 import type { Probe } from './probe';
@@ -52,4 +52,6 @@ export interface Trait<C extends WithParams, S> extends Behaviour<C, S> {
   inspect?: (state: S) => Readonly<Record<string, Plain>>;
   /** The name of the inside of a kind without one of its own. */
   inside?: string;
+  /** The links that may be drawn to a kind that does not say so itself. */
+  takes?: PortType;
 }

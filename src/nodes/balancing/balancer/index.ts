@@ -285,6 +285,7 @@ export const kind = defineNode({
   kind: BALANCER,
   title: 'Load balancer',
   glyph: 'balancer',
+  takes: 'requests',
   policies: [breakerPolicy, timeoutPolicy],
   params: balancerParams,
   metrics: balancerMetrics,

@@ -18,7 +18,11 @@ const FREE_STRATEGIES = [
 ];
 
 const strategyParams = {
-  servers: ref({ title: 'Servers', help: 'The group of servers that get the requests.' }),
+  servers: ref({
+    title: 'Servers',
+    port: { type: 'requests', required: true },
+    help: 'The group of servers that get the requests.',
+  }),
   strategy: choice({
     title: 'Strategy',
     help: 'Which server gets the next request.',

@@ -81,6 +81,7 @@ export const kind = defineNode({
   kind: CACHE_LEVEL,
   title: 'Cache level',
   glyph: 'cache',
+  takes: 'requests',
   params: cacheLevelParams,
   metrics: {
     lookups: counter('reads', 'reads that arrived at this level'),

@@ -6,6 +6,7 @@ const { capacity, policy, ttlMs, ttlMode, lookupTimeMs } = cacheParams;
 export const cacheLevelParams = {
   next: ref({
     title: 'Next level',
+    port: { type: 'requests', required: true },
     help: 'The next cache level or the database: one node or a group.',
   }),
   spread: choice({

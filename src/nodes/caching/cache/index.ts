@@ -119,6 +119,7 @@ export const kind = defineNode({
   kind: CACHE,
   title: 'Cache',
   glyph: 'cache',
+  takes: 'data',
   params: cacheParams,
   metrics: cacheMetrics,
   traits: [timeout(DATABASE, 'databaseTimeoutMs')],

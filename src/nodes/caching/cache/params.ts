@@ -68,6 +68,7 @@ export const cacheParams = {
   }),
   database: ref({
     title: 'Database',
+    port: { type: 'data' },
     help: 'The database from which the cache reads and to which it writes.',
   }),
   shadows: ref({

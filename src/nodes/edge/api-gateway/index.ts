@@ -113,6 +113,7 @@ export const kind = defineNode({
   kind: API_GATEWAY,
   title: 'API gateway',
   glyph: 'gateway',
+  takes: 'requests',
   policies: [breakerPolicy, timeoutPolicy],
   params: gatewayParams,
   metrics: gatewayMetrics,

@@ -27,7 +27,11 @@ const routing = {
     help: 'Nodes or groups. Each gets the paths that begin with its name.',
     many: true,
   }),
-  to: ref({ title: 'Other paths', help: 'The node that gets all other paths. Without one they get 404.' }),
+  to: ref({
+    title: 'Other paths',
+    port: { type: 'requests', required: true },
+    help: 'The node that gets all other paths. Without one they get 404.',
+  }),
   readOnly: ref({
     title: 'Read-only routes',
     help: 'Routes that only take GET and HEAD.',

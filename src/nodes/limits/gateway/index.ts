@@ -235,6 +235,7 @@ export const kind = defineNode({
   kind: GATEWAY,
   title: 'Gateway',
   glyph: 'gateway',
+  takes: 'requests',
   params: gatewayParams,
   metrics: {
     letIn: counter('requests', 'requests forwarded'),

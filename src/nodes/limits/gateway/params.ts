@@ -6,7 +6,11 @@ const limiting = { param: 'limiter', is: [true] };
 const shared = [limiting, { param: 'scope', is: ['shared'] }];
 
 export const gatewayParams = {
-  to: ref({ title: 'Forwards to', help: 'The node that gets the accepted requests.' }),
+  to: ref({
+    title: 'Forwards to',
+    port: { type: 'requests', required: true },
+    help: 'The node that gets the accepted requests.',
+  }),
   toTimeoutMs: real({
     title: 'Answer timeout',
     help: 'How long the gateway waits for the answer of that node.',

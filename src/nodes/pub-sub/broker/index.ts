@@ -205,6 +205,7 @@ export const kind = defineNode({
   kind: BROKER,
   title: 'Broker',
   glyph: 'queue',
+  takes: 'events',
   params: brokerParams,
   metrics: brokerMetrics,
   traits: [

@@ -144,6 +144,7 @@ export const kind = defineNode({
   kind: QUORUM_NODE,
   title: 'Quorum node',
   glyph: 'database',
+  takes: 'data',
   params: quorumNodeParams,
   metrics: {
     coordinated: counter('requests', 'reads and writes coordinated by this node', 'more'),

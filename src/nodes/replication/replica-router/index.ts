@@ -204,6 +204,7 @@ export const kind = defineNode({
   kind: 'replica-router',
   title: 'Application server',
   glyph: 'service',
+  takes: 'data',
   params: replicaRouterParams,
   metrics: {
     inFlight: gauge('requests', 'requests that wait for a database', 'less', 'memory'),

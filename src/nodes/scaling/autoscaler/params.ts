@@ -33,6 +33,7 @@ export const autoscalerParams = {
   }),
   group: ref({
     title: 'Group',
+    port: { type: 'members', required: true },
     help: 'The group whose nodes are added and removed.',
     restarts: true,
     talks: [byUtilisation, { param: 'balancer', is: [''] }],

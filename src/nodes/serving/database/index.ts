@@ -156,6 +156,7 @@ export const kind = defineNode({
   data: { store: 'alone' },
   title: 'Database',
   glyph: 'database',
+  takes: 'data',
   params: databaseParams,
   metrics: {
     queueLength: gauge('queries', 'queries that wait', 'less', 'memory'),

@@ -10,27 +10,42 @@ const downstreamOnly = { param: 'downstreamTimeout', is: [true] };
 export const dependencyParams = {
   downstream: ref({
     title: 'Calls',
+    port: { type: 'requests' },
     help: 'The node that the service calls before it answers. In a group, the route of the request or chance determines the member. Empty means none.',
   }),
   calls: ref({
     title: 'Also calls',
+    port: { type: 'requests' },
     help: 'Further parts that every request is passed to, one after the other.',
     many: true,
   }),
-  callsOnRead: ref({ title: 'Calls for reads', help: 'Parts that only reads are passed to.', many: true }),
-  callsOnWrite: ref({ title: 'Calls for writes', help: 'Parts that only writes are passed to.', many: true }),
+  callsOnRead: ref({
+    title: 'Calls for reads',
+    port: { type: 'requests' },
+    help: 'Parts that only reads are passed to.',
+    many: true,
+  }),
+  callsOnWrite: ref({
+    title: 'Calls for writes',
+    port: { type: 'requests' },
+    help: 'Parts that only writes are passed to.',
+    many: true,
+  }),
   data: ref({
     title: 'Data',
+    port: { type: 'data' },
     help: 'The stores that it reads and writes. A cache among them is asked first, filled after a miss, and cleared after a write.',
     many: true,
   }),
   events: ref({
     title: 'Events',
+    port: { type: 'events' },
     help: 'Queues and topics that get a message after each write.',
     many: true,
   }),
   takesFrom: ref({
     title: 'Takes from',
+    port: { type: 'events', reversed: true },
     help: 'Queues and topics whose messages the service handles like writes.',
     many: true,
   }),

@@ -10,6 +10,7 @@ const restless = { param: 'keyOrder', is: ['shifting', 'scans'] };
 export const sourceParams = {
   to: ref({
     title: 'Sends to',
+    port: { type: 'requests', required: true },
     help: 'The node that gets the requests, or a group whose members share them.',
   }),
   triesOthers: onOff({

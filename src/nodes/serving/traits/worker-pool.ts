@@ -75,6 +75,7 @@ export function workerPool<C extends Server, S extends Pooled>(
   };
   return {
     ...ownPool,
+    takes: types.includes('read') ? 'requests' : undefined,
     take,
     offer,
     events: work === 'serve' ? SERVING : {},
@@ -89,6 +90,7 @@ export function workerPool<C extends Server, S extends Pooled>(
 
 /** The same workers and queue, for a kind that gives the requests to them itself. */
 export const ownPool: Trait<Server, Pooled> = {
+  takes: 'requests',
   params: stationParams,
   groups: { Workers: Object.keys(stationParams) },
   metrics: stationMetrics,

@@ -58,6 +58,7 @@ export const kind = defineNode({
   kind: 'shard-router',
   title: 'Shard router',
   glyph: 'balancer',
+  takes: 'data',
   params: shardRouterParams,
   metrics: {
     inFlight: gauge('requests', 'requests that wait for a shard', 'less', 'memory'),

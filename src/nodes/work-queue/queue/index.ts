@@ -305,6 +305,7 @@ export const kind = defineNode({
   kind: QUEUE,
   title: 'Queue',
   glyph: 'queue',
+  takes: 'events',
   params: queueParams,
   metrics: queueMetrics,
   disk: createWorkQueue,
