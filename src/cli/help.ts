@@ -57,6 +57,8 @@ function rangeOf(spec: ParamSpec): string {
       return `${spec.options.map((option) => option.value).join(' | ')}, default ${spec.default}`;
     case 'switch':
       return `true | false, default ${String(spec.default)}`;
+    case 'name':
+      return 'a name';
     case 'ref':
       return spec.many ? 'nodes or groups, separated by spaces or commas' : 'a node or group';
   }

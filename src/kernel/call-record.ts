@@ -1,5 +1,5 @@
 /** The record of a call and its attempts, as a node keeps it. */
-import type { NodeId, Status } from './message';
+import type { NodeId, Sizes, Status } from './message';
 import { copyPlain, type Plain, type Shared } from './plain';
 import { NO_EVENT, type EventHandle } from './queue';
 
@@ -14,6 +14,7 @@ export interface Asked extends Shared {
   readonly elsewhere: readonly NodeId[];
   /** The call names a group with several members. */
   readonly isToGroup: boolean;
+  readonly sizes: Sizes | undefined;
 }
 
 /** A call. `data` and `answer` are set only while its end is reported. */
@@ -67,6 +68,7 @@ export const NOTHING_ASKED: Asked = {
   data: null,
   elsewhere: [],
   isToGroup: false,
+  sizes: undefined,
 };
 
 /** A call record that has not been used yet. */

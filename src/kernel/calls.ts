@@ -39,7 +39,7 @@ export function startCall(
     call.key = '';
     call.control = false;
   } else {
-    call.bytes = options.bytes ?? DEFAULT_BYTES;
+    call.bytes = options.bytes ?? (type === 'write' ? call.asked.sizes?.write : undefined) ?? DEFAULT_BYTES;
     call.request = options.serving?.request ?? options.request ?? 0;
     call.servedByUs = limitOf(options.serving);
     call.key = options.policies ?? '';

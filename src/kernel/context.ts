@@ -7,7 +7,7 @@ import { localTimeUs } from './lifecycle';
 import type { Message, NodeId, Status, Timer } from './message';
 import { observeValue, setGauge } from './metrics';
 import { recordChange } from './modes';
-import { DEFAULT_BYTES, transmit } from './network';
+import { answerBytes, DEFAULT_BYTES, transmit } from './network';
 import { kindOf, Observer } from './observer';
 import type { NameList } from './model';
 import type { ParamValues } from './params';
@@ -54,6 +54,9 @@ export class NodeContext implements Context {
   get params(): ParamValues {
     return this.node.params;
   }
+  get tables(): object {
+    return this.sim.model.nodes[this.node.index].tables ?? {};
+  }
   get nowUs(): number {
     return this.sim.world.nowUs;
   }
@@ -84,7 +87,7 @@ export class NodeContext implements Context {
     this.node = node;
   }
 
-  reply(message: Message, status: Status, body: Plain = null, bytes = DEFAULT_BYTES): void {
+  reply(message: Message, status: Status, body: Plain = null, bytes = answerBytes(message, status)): void {
     if (message.role === 'request') countEnd(this.sim, this.node, status);
     const { link, type, call, callSlot, attempt, request } = message;
     const to = this.sim.world.links[link].from;

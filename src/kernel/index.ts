@@ -43,7 +43,18 @@ export type { KindName, SeenNode, SeenWorld } from './kinds';
 export { localTimeUs, type LifeEntry } from './lifecycle';
 export { pow } from './maths';
 export { CANCEL, isAnswered, isClosed, isGood, isUnanswered } from './message';
-export type { CallEnd, Good, LostMessage, Message, Named, NodeId, Status, Timer, Work } from './message';
+export type {
+  CallEnd,
+  Good,
+  LostMessage,
+  Message,
+  Named,
+  NodeId,
+  Sizes,
+  Status,
+  Timer,
+  Work,
+} from './message';
 export { counter, gauge, histogram } from './metric-specs';
 export { DEFAULT_BYTES, forEachInFlight, isCut } from './network';
 export type { DataWay, Observer, Operation } from './observer';

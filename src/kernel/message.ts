@@ -65,12 +65,16 @@ export type Message<T extends string = string, B = Plain> = Shared & {
   /** The true time at which the sender gives the attempt up. 0 means never; all messages except requests have 0. */
   readonly deadlineUs: number;
   readonly bytes: number;
+  readonly sizes?: Sizes;
   /**
    * On the failed reply that the machine of a killed process sends. After `reset` the request may have had its effect;
    * after `refused` it has had none.
    */
   readonly connection?: 'reset' | 'refused';
 };
+
+/** [K-N12] The bytes of a `write`, and of the good answer to a `read`, on the whole way of a request. */
+export type Sizes = { readonly write?: number; readonly read?: number };
 
 /** The name and data that a timer or a piece of work was set with. Never changes. */
 export type Named = Shared & {

@@ -21,6 +21,9 @@ export interface ModelNode {
   present: boolean;
   params: ParamValues;
   memoryLimitBytes: number;
+  zone?: string;
+  /** What its kind reads beside the parameters. */
+  tables?: object;
 }
 
 /** A one-way link. */

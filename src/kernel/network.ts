@@ -3,7 +3,7 @@
  * or drop. Rules are applied in order and their delays add up.
  */
 import { sample } from './distributions';
-import type { Message, NodeId, Status } from './message';
+import { isGood, type Message, type NodeId, type Status } from './message';
 import { REQUEST_SENT } from './invariant';
 import type { ModelLink } from './model';
 import type { Plain } from './plain';
@@ -30,6 +30,11 @@ import type { LinkRule, SimLink, SimNode } from './world';
 
 /** Size of a message when its sender names none. */
 export const DEFAULT_BYTES = 200;
+
+/** [K-N12] The size of an answer whose sender names none. */
+export function answerBytes({ sizes, type }: Message, status: Status): number {
+  return sizes?.read && type === 'read' && isGood(status) ? sizes.read : DEFAULT_BYTES;
+}
 
 /** The link from one node to another. When there is none, the log says so [K-N10]. */
 export function linkBetween(sim: Simulation, from: SimNode, to: number): SimLink | null {
@@ -77,6 +82,7 @@ export function transmit(
     sentAtUs: world.nowUs,
     deadlineUs,
     bytes,
+    sizes: role === 'request' ? from.calls[callSlot].asked.sizes : undefined,
   };
   dispatch(sim, link, message, 0);
 }

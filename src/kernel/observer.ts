@@ -10,10 +10,17 @@ import type { World } from './world';
 export interface DataWay<P = ParamValues> {
   /** Reads and writes end here. With `together`, the members of a group are copies or parts of one store. */
   store?: 'alone' | 'together';
+  /** The size of a store's answer to a read, where it has one of its own. */
+  answerBytes?: (params: P) => number | undefined;
   /** Tells whether a source sends no reads. */
   onlyWrites?: (params: P) => boolean;
   /** The nodes or groups whose answers it may pass on. Those of the first one that leads to a store count. */
-  answersFrom?: (params: P, op: Operation, kindOf: (name: string) => string) => readonly string[];
+  answersFrom?: (
+    params: P,
+    op: Operation,
+    kindOf: (name: string) => string,
+    tables?: object,
+  ) => readonly string[];
 }
 
 export type Operation = 'read' | 'write';
@@ -46,6 +53,15 @@ export class Observer {
     return [...new Set((stores.length > 0 ? stores : ends).map((end) => end.name))].sort();
   }
 
+  /** The size of the data that a node or group answers reads with, where its store says it. */
+  answerBytes(name: string): number | undefined {
+    const { model, world } = this.run;
+    const index = model.groups.get(this.storesBehind(name, 'read')[0])?.[0];
+    return index === undefined
+      ? undefined
+      : model.nodes[index].kind.data?.answerBytes?.(world.nodes[index].params);
+  }
+
   private endsOf(
     name: string,
     op: Operation,
@@ -56,14 +72,15 @@ export class Observer {
     const further = new Set([...passed, name]);
     const ways = new Set<string>();
     return members.flatMap((index) => {
-      const { kind, group } = model.nodes[index];
+      const { kind, group, tables } = model.nodes[index];
       const { store, answersFrom } = kind.data ?? {};
       if (store)
         return [
           { name: store === 'together' || members.length > 1 ? group : model.nodes[index].id, isStore: true },
         ];
       const { params } = world.nodes[index];
-      const next = answersFrom?.(params, op, (one) => kindOf(model, one)) ?? talkedTo(kind.params, params);
+      const next =
+        answersFrom?.(params, op, (one) => kindOf(model, one), tables) ?? talkedTo(kind.params, params);
       if (next.length === 0) return [{ name, isStore: false }];
       // Members mostly have the same way on, which needs to be followed only once.
       if (ways.has(next.join())) return [];
@@ -80,10 +97,10 @@ export class Observer {
       !world.links[model.linkMatrix[a * world.nodes.length + b]]?.rules.some(({ kind }) => kind === 'cut');
     const reached = new Set([from]);
     for (const { index, params } of reached) {
-      const { kind } = model.nodes[index];
+      const { kind, tables } = model.nodes[index];
       if (kind.data?.store) continue;
       const next =
-        kind.data?.answersFrom?.(params, 'read', (one) => kindOf(model, one)) ??
+        kind.data?.answersFrom?.(params, 'read', (one) => kindOf(model, one), tables) ??
         talkedTo(kind.params, params);
       for (const to of next.flatMap((name) => model.groups.get(name) ?? [])) {
         const node = world.nodes[to];

@@ -116,7 +116,13 @@ export interface Meeting {
   together: string;
 }
 
-export type ParamSpec = NumberSpec | ChoiceSpec | SwitchSpec | RefSpec;
+/** A name that users choose; empty for none. */
+export interface NameSpec extends CommonSpec {
+  type: 'name';
+  default: string;
+}
+
+export type ParamSpec = NumberSpec | ChoiceSpec | SwitchSpec | RefSpec | NameSpec;
 export type ParamSpecs = Readonly<Record<string, ParamSpec>>;
 
 /** The values that specs describe: numbers, strings and booleans under the same names. */
@@ -190,6 +196,8 @@ export function paramProblem(name: string, spec: ParamSpec, value: unknown): str
     }
     case 'switch':
       return typeof value === 'boolean' ? null : `${name} must be true or false, not ${show(value)}.`;
+    case 'name':
+      return typeof value === 'string' ? null : `${name} must be a name, not ${show(value)}.`;
     case 'ref':
       return typeof value === 'string'
         ? null

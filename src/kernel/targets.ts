@@ -52,16 +52,24 @@ export function aim(
   options: CallOptions | undefined,
 ): boolean {
   const { data = null, elsewhere = NOTHING_ASKED.elsewhere } = options ?? NOTHING_ASKED;
+  const sizes = options?.sizes ?? options?.serving?.sizes;
   call.hops = (options?.serving?.hops ?? 0) + 1;
   // A reused record has often called the same node before. Then no look-up is needed.
   const index = !to ? -1 : call.to === to ? call.toIndex : sim.indexOf(to);
   if (index >= 0 || !to) {
-    call.asked = { $shared: true, body, data, elsewhere, isToGroup: false };
+    call.asked = { $shared: true, body, data, elsewhere, isToGroup: false, sizes };
     return setTarget(sim, node, call, index);
   }
   const [first = '', ...others] = membersInTurn(sim, node, to, options?.by);
   const isToGroup = others.length > 0;
-  call.asked = { $shared: true, body, data, elsewhere: isToGroup ? [...others, first] : [], isToGroup };
+  call.asked = {
+    $shared: true,
+    body,
+    data,
+    elsewhere: isToGroup ? [...others, first] : [],
+    isToGroup,
+    sizes,
+  };
   return setTarget(sim, node, call, sim.indexOf(first));
 }
 

@@ -8,18 +8,20 @@ import type { Catalogue } from '../scenario/catalogue';
 import { lacksOf } from '../scenario/lacks';
 import { MOMENT_LIMITS } from '../scenario/moment';
 import type { Subject } from './subject';
+import { parseInput } from '../scenario/words';
 
-/** The parts of a plan that have no effect. @param typed the knobs in the command, and the number of its inputs, which come last */
+/** The parts of a plan that have no effect. @param typed the knobs in the command, and its inputs */
 export function notesOn(
   catalogue: Catalogue,
   plan: SweepPlan,
-  typed: { inputs: number; knobs: readonly string[] },
+  typed: { inputs: readonly string[]; knobs: readonly string[] },
 ): string[] {
-  const { scenario, inputs, inputWords, untilUs } = plan;
+  const { scenario, untilUs } = plan;
   const end = formatDuration(untilUs);
-  const late = inputWords.filter(
-    (_, index) => index >= inputs.length - typed.inputs && inputs[index].atUs > untilUs,
-  );
+  const late = typed.inputs.filter((words) => {
+    const input = parseInput(words, '');
+    return input.ok && input.value.atUs > untilUs;
+  });
   const warmUpUs = (scenario.warmUpSec ?? 0) * US_PER_S;
   return [
     ...late.map(

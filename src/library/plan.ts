@@ -13,6 +13,7 @@ import { lacksIn, notesOn } from './notes';
 import { DEFAULT_UNTIL_US, readUntil } from './options';
 import type { Subject } from './subject';
 import { UsageError } from './usage-error';
+import { inZones } from '../scenario/zones';
 
 export interface PlanWords {
   until?: string;
@@ -45,7 +46,7 @@ export function readPlan(
     // A recording at time 0 has no run to report, so the default length is used.
     untilUs: readUntil(options.until, moment?.us || DEFAULT_UNTIL_US),
   };
-  const notes = notesOn(host.catalogue, plan, { inputs: input.length, knobs: Object.keys(knobs) });
+  const notes = notesOn(host.catalogue, plan, { inputs: input, knobs: Object.keys(knobs) });
   for (const one of new Set([...notes, ...lacksIn(host.catalogue, found, plan)])) host.note(one);
   return plan;
 }
@@ -69,9 +70,9 @@ export function readInputs(host: Host, { scenario, recorded }: Subject, texts: r
   const valueOf = valueIn(host, scenario);
   // No input of a recording has such an id.
   const prefix = recorded ? 'typed' : 'i';
-  return texts.map((text, index) => {
+  return texts.flatMap((text, index) => {
     const read = readInput(model, text, `${prefix}${index + 1}`, valueOf);
     if (!read.ok) throw new UsageError(read.problem);
-    return read.value;
+    return inZones(model.nodes, [read.value]);
   });
 }

@@ -13,6 +13,7 @@ export interface OpenedNode {
   isSource: boolean;
   /** Its card can be opened. */
   hasInside?: true;
+  zone?: string;
   group: string;
   present: boolean;
   /** The initial mode of the node; empty when it has none. */

@@ -5,6 +5,7 @@ import { conditionsOf, isRelevant, namesIn } from '../kernel/params';
 import { companionLacks } from './companions';
 import { NEEDS, ROUTERS, TAKE_NO_REQUESTS } from './needs';
 import { isCall, names, wiresOf, type Wire } from './wiring';
+import { idleTables } from './table-checks';
 
 /**
  * One sentence for each lack. Members of a group that all have it get one sentence together.
@@ -27,6 +28,7 @@ export function lacksOf(
         ...own.flatMap((wire) => wrongWire(wire, own) ?? []),
         ...companionLacks(node, own, wires),
         ...idleParams(node, turned),
+        ...idleTables(node, [...own.map(({ name }) => name), ...later], model.nodes),
         ...(isNamedLater ? [] : unused(node, own, wires)),
       ];
       return [node, all];

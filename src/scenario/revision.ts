@@ -13,9 +13,9 @@ export const ENGINE_REVISION = 3;
  * titles and the pace are not included, and neither is the seed, because a moment has its own seed.
  */
 export function labRevision({ scenario, invariants }: Pick<Lab, 'scenario' | 'invariants'>): string {
-  const { nodes, links, warmUpSec } = scenario;
-  const parts = nodes.map(({ at: _, ...node }) => node);
-  return digitsOf([parts, links, warmUpSec, invariants]);
+  const { nodes, links, warmUpSec, zoneLatencyMs } = scenario;
+  const parts = nodes.map(({ at: _, part: _part, note: _note, ...node }) => node);
+  return digitsOf([parts, links, warmUpSec, invariants, ...(zoneLatencyMs ? [zoneLatencyMs] : [])]);
 }
 
 /**

@@ -8,6 +8,7 @@ import type { ValueOf } from './axis';
 import { LATENCY_KNOB, LOSS_KNOB } from './build';
 import { typedValue } from './typed';
 import { parseInput, parseValue } from './words';
+import { inZones } from './zones';
 
 /** Of the latency of all links only the unit is needed here: the scenario checks its range. */
 const LATENCY = real({ title: '', help: '', unit: 'ms', min: 0, max: Infinity, default: 0 });
@@ -36,7 +37,10 @@ export function readInput(model: Model, text: string, id: string, valueOf: Value
   const { action, target, args } = parsed.value;
   const input =
     action === 'set' ? { ...parsed.value, args: [valueOf(target, String(args[0]))] } : parsed.value;
-  const problem = typedProblem(model, input);
+  const problem =
+    inZones(model.nodes, [input])
+      .map((one) => typedProblem(model, one))
+      .find(Boolean) ?? null;
   return problem === null
     ? { ok: true, value: input }
     : { ok: false, problem: `The input "${text}" is not valid: ${problem}` };

@@ -72,7 +72,7 @@ export function typedValue(spec: ParamSpec, text: string, decimal: DecimalSign =
     return Number.isNaN(value) ? trimmed : value;
   }
   if (spec.type === 'switch') return SWITCHED.get(trimmed.toLowerCase()) ?? trimmed;
-  if (spec.type === 'ref') return trimmed;
+  if (spec.type === 'ref' || spec.type === 'name') return trimmed;
   const meant = (name: 'value' | 'title') => spec.options.find((one) => bare(one[name]) === bare(trimmed));
   return (
     (spec.options.find(({ value }) => value === trimmed) ?? meant('value') ?? meant('title'))?.value ??

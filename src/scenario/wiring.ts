@@ -2,6 +2,7 @@
 import type { Model, ModelNode } from '../kernel/model';
 import { isRelevant, namesIn } from '../kernel/params';
 import { NEEDS, type Need } from './needs';
+import { calleesOf } from '../nodes/serving/operations';
 
 /** One name in a reference of a node, and the nodes that it stands for. */
 export interface Wire {
@@ -13,17 +14,20 @@ export interface Wire {
   need: Need | undefined;
 }
 
-/** The wires of all references that have an effect. */
+/** The wires of all references that have an effect, and of the calls of operations. */
 export function wiresOf({ nodes, groups, nodeIndex }: Model): Wire[] {
-  return nodes.flatMap((from) =>
-    Object.entries(from.kind.params).flatMap(([param, spec]) => {
+  return nodes.flatMap((from) => {
+    const refs = NEEDS[from.kind.kind]?.refs;
+    const wire = (param: string, name: string, need: Need | undefined): Wire => {
+      const to = (groups.get(name) ?? [nodeIndex.get(name) ?? 0]).map((index) => nodes[index]);
+      return { from, param, name, to, need };
+    };
+    const named = Object.entries(from.kind.params).flatMap(([param, spec]) => {
       if (spec.type !== 'ref' || !isRelevant(spec, from.params)) return [];
-      return namesIn(spec, from.params[param]).map((name): Wire => {
-        const to = (groups.get(name) ?? [nodeIndex.get(name) ?? 0]).map((index) => nodes[index]);
-        return { from, param, name, to, need: NEEDS[from.kind.kind]?.refs[param] };
-      });
-    }),
-  );
+      return namesIn(spec, from.params[param]).map((name) => wire(param, name, refs?.[param]));
+    });
+    return [...named, ...calleesOf(from.tables ?? {}).map((name) => wire('operations', name, refs?.calls))];
+  });
 }
 
 /** Tells whether requests go along a wire. */

@@ -11,7 +11,7 @@ import { hasInside } from '../scenario/parts';
 export function openedOf(model: Model, began: readonly string[]): Opened {
   const kinds = new Set(model.nodes.map((node) => node.kind));
   return {
-    nodes: model.nodes.map(({ id, kind, group, present, params }, index) => ({
+    nodes: model.nodes.map(({ id, kind, group, present, params, zone }, index) => ({
       id,
       kind: kind.kind,
       title: kind.title,
@@ -19,6 +19,7 @@ export function openedOf(model: Model, began: readonly string[]): Opened {
       isSource: kind.isSource === true,
       ...(hasInside(kind.kind) && { hasInside: true }),
       group,
+      ...(zone && { zone }),
       present,
       mode: began[index],
       actions: offeredActions(kind, params),

@@ -73,11 +73,29 @@ export function nodeActions(face: ShownFace, details: NodeDetails | null): Actio
     refusal,
     run: act('do', id, name),
   }));
-  const groups: ActionGroup[] = [{ title: 'Faults', actions: faults }];
+  const groups: ActionGroup[] = [{ title: 'Faults', actions: faults }, ...zoneActions(id)];
   if (own.length > 0) groups.unshift({ title: 'Actions', actions: own });
   if (isSource(useLab.getState(), id)) groups.unshift({ title: 'Traffic', actions: trafficActions(id) });
   const parts = partActions(id);
   return parts.length > 0 ? [...groups, { title: 'As its own lab', actions: parts }] : groups;
+}
+
+/** The faults of the whole zone in which a node stands. */
+function zoneActions(id: string): ActionGroup[] {
+  const nodes = useLab.getState().opened?.nodes ?? [];
+  const zone = nodes.find((node) => node.id === id)?.zone;
+  if (zone === undefined) return [];
+  const others = [...new Set(nodes.flatMap((node) => (node.zone === zone ? [] : (node.zone ?? []))))];
+  const actions: Action[] = [
+    { id: `crash ${zone} of ${id}`, title: `Crash all of ${zone}`, run: act('crash', zone) },
+    {
+      id: `partition ${zone} of ${id}`,
+      title: `Cut ${zone} off from the other zones`,
+      refusal: others.length > 0 ? null : 'There is no other zone.',
+      run: act('partition', `${zone} | ${others.join(',')}`),
+    },
+  ];
+  return [{ title: 'Zone', actions }];
 }
 
 /** The labs that show a node of a whole system by itself. */

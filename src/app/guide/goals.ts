@@ -91,7 +91,7 @@ function valuesOf(spec: ParamSpec, value: ParamValue): ParamValue[] {
   if (spec.type === 'switch') return [!value];
   if (spec.type === 'choice')
     return spec.options.map((option) => option.value).filter((one) => one !== value);
-  if (spec.type === 'ref') return [];
+  if (spec.type === 'ref' || spec.type === 'name') return [];
   const wanted = value === 0 ? [spec.default, spec.max / 100] : [Number(value) / 4, Number(value) * 4];
   const fitting = wanted.map((one) =>
     Math.min(spec.max, Math.max(spec.min, spec.integer ? Math.round(one) : one)),

@@ -120,7 +120,7 @@ function valueFor(dice: Dice, spec: ParamSpec, nodes: readonly ScenarioNode[]): 
     return dice.oneIn(3) ? id : group;
   };
   if (dice.oneIn(8)) return '';
-  return spec.many && dice.oneIn(2) ? `${name()},${name()}` : name();
+  return spec.type === 'ref' && spec.many && dice.oneIn(2) ? `${name()},${name()}` : name();
 }
 
 function inputFor(dice: Dice, nodes: readonly ScenarioNode[]): string {

@@ -32,6 +32,8 @@ function valuesOf(spec: ParamSpec): string {
       return spec.options.map(({ value }) => code(value)).join(', ');
     case 'switch':
       return '`true`, `false`';
+    case 'name':
+      return 'a name';
     case 'ref':
       return spec.many ? 'nodes or groups' : 'a node or group';
   }

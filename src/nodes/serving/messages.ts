@@ -145,6 +145,8 @@ export type RequestBody = Written & {
   /** The node that the request finally needs, and its priority, if the source sets them. */
   route?: string;
   priority?: Priority;
+  /** The operation that a service is asked for. */
+  operation?: string;
   /** The number of consecutive keys; one when left out. */
   count?: number;
   /** The number of further requests until the same key occurs again, 0 for never; left out when it is unknown. */

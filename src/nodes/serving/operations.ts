@@ -9,11 +9,11 @@ export type CallSettings = {
   readonly timeoutMs?: number;
   /** The first try and its retries. */
   readonly attempts?: number;
-  /** The request goes on when the call fails, and its answer counts as degraded. Writes to a store are never optional. */
+  /** The request goes on when the call fails, and its answer counts as degraded. Writes to `data` are never optional. */
   readonly optional?: boolean;
   /** The share of requests that make this call, from 0 to 1. */
   readonly share?: number;
-  /** These calls have so many connections of their own. Further calls are refused at once. */
+  /** So many of these calls may be open. Further calls are refused at once. */
   readonly connections?: number;
 };
 
@@ -50,3 +50,26 @@ export type ServiceTables = {
   /** The ways of each operation. `read` and `write` replace the ways that follow from the references. */
   readonly operations?: Readonly<Record<string, readonly Way[]>>;
 };
+
+/** Users choose the names, and one of them may be `constructor`. */
+export function entryOf<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
+  return table && Object.hasOwn(table, name) ? table[name] : undefined;
+}
+
+/** The calls of all operations, each with its path in the node. */
+export function callsOf({
+  operations = {},
+}: ServiceTables): { call: OperationCall; path: (string | number)[] }[] {
+  return Object.entries(operations).flatMap(([name, ways]) =>
+    ways.flatMap(({ steps }, way) =>
+      steps.flatMap(({ calls = [] }, step) =>
+        calls.map((call, i) => ({ call, path: ['operations', name, way, 'steps', step, 'calls', i] })),
+      ),
+    ),
+  );
+}
+
+/** The nodes and groups that the operations call. */
+export function calleesOf(tables: ServiceTables): string[] {
+  return [...new Set(callsOf(tables).map(({ call }) => call.to))];
+}

@@ -195,9 +195,10 @@ export function probeStation(
   { station }: { station: Station },
   probe: Probe,
   more: Partial<ProbeAnswer> = {},
+  busyUsOf = (workerUs: number): number => workerUs,
 ): void {
   const { us, atUs, busy } = station.worked;
-  const report = { busyUs: (us + busy * (ctx.nowUs - atUs)) / ctx.params.workers, atUs: ctx.nowUs };
+  const report = { busyUs: busyUsOf((us + busy * (ctx.nowUs - atUs)) / ctx.params.workers), atUs: ctx.nowUs };
   const load = station.busy + waitingCount(station);
   ctx.answerProbe(probe, { load, ...more, ...(probe.body?.report && { report }) });
 }

@@ -68,17 +68,19 @@ export function addInput(
   log: InputLog,
   input: Input,
   playheadUs: number,
+  /** What goes into the log, where the input stands for several. */
+  parts: readonly Input[] = [input],
 ): { log: InputLog; forked: boolean } {
   const branch = currentBranch(log);
   if (playheadUs >= branch.headUs) {
-    return { log: changeBranch(log, { inputs: [...branch.inputs, input] }), forked: false };
+    return { log: changeBranch(log, { inputs: [...branch.inputs, ...parts] }), forked: false };
   }
   const fork: Branch = {
     id: freshBranchId(log),
     parentId: branch.id,
     forkAtUs: playheadUs,
     title: freshTitle(log, `after ${inputWords(input)}`),
-    inputs: [...branch.inputs.filter((known) => known.atUs <= playheadUs), input],
+    inputs: [...branch.inputs.filter((known) => known.atUs <= playheadUs), ...parts],
     headUs: playheadUs,
   };
   return { log: { ...log, branches: [...log.branches, fork], current: fork.id }, forked: true };

@@ -14,6 +14,7 @@ import {
   US_PER_MS,
 } from '../../../kernel/index';
 import type { AppendLog, Asked, Context, Face, Plain, Received } from '../../../kernel/index';
+import { bytesIn } from '../sizes';
 import { clientFields } from '../client-fields';
 import type { Row as Answer, StoreMessages, Write } from '../messages';
 import { counted } from '../phrases';
@@ -78,7 +79,12 @@ function read(ctx: DatabaseContext, state: DatabaseState, message: Asked<StoreMe
     ctx.reply(message, 'completed', { key, value: 0, version: 0, missing: true });
     return;
   }
-  ctx.reply(message, 'completed', { key, value: row?.value ?? 0, version: row?.version ?? 0 });
+  ctx.reply(
+    message,
+    'completed',
+    { key, value: row?.value ?? 0, version: row?.version ?? 0 },
+    bytesIn(ctx.params.answerKb),
+  );
 }
 
 function write(ctx: DatabaseContext, state: DatabaseState, message: WriteRequest): void {
@@ -153,7 +159,7 @@ const LOG_SHOWN = 8;
 
 export const kind = defineNode({
   kind: DATABASE,
-  data: { store: 'alone' },
+  data: { store: 'alone', answerBytes: ({ answerKb }) => bytesIn(answerKb) },
   title: 'Database',
   glyph: 'database',
   takes: 'data',

@@ -1,4 +1,5 @@
 import { int, onOff, real } from '../../../kernel/index';
+import { sizeParam } from '../sizes';
 import { stationParams } from '../station-params';
 
 export const databaseParams = {
@@ -44,4 +45,8 @@ export const databaseParams = {
     default: false,
     breaks: 'writers that read the same row overwrite each other, so updates are lost',
   }),
+  answerKb: {
+    ...sizeParam('Answer size', 'Size of its answer to a read. With 0 the clients say it.'),
+    restarts: true,
+  },
 };

@@ -3,7 +3,8 @@ import { US_PER_MS, type NodeAction } from '../../../kernel/index';
 import { keepRegistered } from '../traits/registering';
 import { canDoWithout, policyKey } from './dependencies';
 import type { serviceParams } from './params';
-import type { ServiceContext, ServiceMessages, ServiceState } from './state';
+import type { ServiceState } from './state';
+import type { ServiceContext, ServiceMessages } from './context';
 
 type ServiceAction = NodeAction<ServiceState, typeof serviceParams, ServiceMessages>;
 

@@ -6,7 +6,8 @@ import { timeUs } from '../distribution-params';
 import { assign, enqueue, removeWaiting, showBusy, takeOut, waitingCount, type Job } from '../station';
 import { rankOf, ranksOf } from './priority';
 import { dropLate, isLate, serve } from './serving';
-import { freeMemory, holdMemory, insideCount, type ServiceContext, type ServiceState } from './state';
+import { freeMemory, holdMemory, insideCount, type ServiceState } from './state';
+import type { ServiceContext } from './context';
 import { answerScrape, recordRequest } from './telemetry';
 
 export function onRequest(ctx: ServiceContext, state: ServiceState, message: Message): void {

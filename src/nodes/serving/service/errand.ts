@@ -1,17 +1,21 @@
-/** The way of one request through its plan: what each step asks, and what its answer means. */
-import { copyPlain, type CallEnd, type Good, type Message, type Plain } from '../../../kernel/index';
+/** The way of one request through its plan: what each call asks, and what its answer means. */
+import { copyPlain } from '../../../kernel/index';
+import type { CallEnd, EventHandle, Good, Message, Plain } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { AsideMessages, FeedMessages, RequestBody, Row } from '../messages';
-import { verdictOf } from './orders';
-import type { Plan, Step } from './plan';
+import { isDeclined, verdictOf } from './orders';
+import type { Plan, PlannedCall } from './plan';
 
 export type Errand = {
   plan: Plan;
-  /** The place of the present step, and the node or group that it asks. */
+  /** The places of the present step and of its next call, and the tickets of the calls that it waits for. */
   at: number;
-  to: string;
+  next: number;
+  open: number[];
   status: Good;
   answer: Plain;
+  /** The number of the call that gave the answer. */
+  answeredBy: number;
   /** The answer comes from a cache or a store. Later answers do not replace it. */
   hasRow: boolean;
   cache: 'unasked' | 'hit' | 'miss';
@@ -19,11 +23,30 @@ export type Errand = {
   token: number;
 };
 
+/** `by` sends all questions about one key to the same member of a group. */
+type Asking = { type: string; body: Plain; by?: number };
+
+export type OpenCall = {
+  planned: PlannedCall;
+  /** The node or group that it asks. */
+  to: string;
+  question: Asking;
+  serving: Message;
+  worker: number;
+  /** The worker needs its end to go on. */
+  isAwaited: boolean;
+  /** The id of the call; 0 until it is sent. Until then the timer ends its travel, or its wait for a connection. */
+  call: number;
+  timer: EventHandle;
+};
+
 export function beginErrand(plan: Plan): Errand {
   return {
     plan,
-    at: -1,
-    to: '',
+    at: 0,
+    next: 0,
+    open: [],
+    answeredBy: -1,
     status: 'completed',
     answer: null,
     hasRow: false,
@@ -48,23 +71,21 @@ export function requestIn(message: Message): Pick<Message, 'type' | 'body'> {
   return { type: 'write', body: { client: 0, key: subject - 1, op: 'write', value: id } };
 }
 
-/** Tells whether the answers so far make a step needless. */
-export function isNeedless({ cache, hasRow, status }: Errand, { does }: Step): boolean {
+/** Tells whether the answers so far make a call needless. */
+export function isNeedless({ cache, hasRow, status }: Errand, { does }: PlannedCall): boolean {
   if (does === 'fill') return cache !== 'miss' || !hasRow || status !== 'completed';
   return does === 'store' && cache === 'hit';
 }
 
-/** Tells whether a request goes on when this step fails. */
-export function isOfCache({ does }: Step): boolean {
+/** Tells whether a request goes on when this call fails. */
+export function isOfCache({ does }: PlannedCall): boolean {
   return does === 'look' || does === 'fill' || does === 'forget';
 }
 
-/** The question of a step. `by` sends all questions about one key to the same member of a group. */
-export function questionOf(errand: Errand, message: Message): { type: string; body: Plain; by?: number } {
+export function questionOf(errand: Errand, { does, operation }: PlannedCall, message: Message): Asking {
   const request = requestIn(message);
-  const { does } = errand.plan.steps[errand.at];
-  if (does === 'downstream' || does === 'call') return request;
-  if (does === 'report') return { type: 'verdict', body: verdictOf(errand) };
+  if (does === 'downstream' || does === 'call') return operation ? askingFor(operation, request) : request;
+  if (does === 'report') return { type: 'verdict', body: verdictOf(errand.answer) };
   const { client = 0, key = 0, value = 0 } = clientFields(request);
   if (does === 'look') return aside('get', { key, rule: 'lease' });
   if (does === 'forget') return aside('delete', { key });
@@ -78,31 +99,45 @@ export function questionOf(errand: Errand, message: Message): { type: string; bo
   return { type: op, body, by: key };
 }
 
+/** Stores know the operations `read` and `write`. Services find any other by its name in the body. */
+function askingFor(operation: string, request: Pick<Message, 'type' | 'body'>): Asking {
+  const body = { client: 0, key: 0, value: 0, ...clientFields(request), operation };
+  if (operation !== 'read' && operation !== 'write') return { type: request.type, body };
+  return { type: operation, body: { ...body, op: operation }, by: body.key };
+}
+
 function aside<T extends keyof AsideMessages>(type: T, body: AsideMessages[T]['question']) {
   return { type, body, by: body.key };
 }
 
-/** Takes the good answer to the present step. */
-export function takeAnswer(errand: Errand, { status, answer }: CallEnd): void {
-  const { does } = errand.plan.steps[errand.at];
+/** Takes the good answer to a call. */
+export function takeAnswer(
+  errand: Errand,
+  { does, number }: PlannedCall,
+  { status, answer }: Pick<CallEnd, 'status' | 'answer'>,
+): void {
   if (status === 'degraded') errand.status = status;
   if (does === 'look') {
     const { hit, value = 0, version = 0, token = 0 } = (answer ?? {}) as AsideMessages['get']['answer'];
     errand.cache = hit === true ? 'hit' : 'miss';
     errand.token = token;
-    if (hit === true) keep(errand, { value, version }, true);
-  } else if (does === 'store') keep(errand, answer, true);
-  else if (does === 'downstream' || does === 'call') keep(errand, answer, false);
+    if (hit === true) keep(errand, number, { value, version }, true);
+  } else if (does === 'store') keep(errand, number, answer, true);
+  else if ((does === 'downstream' || does === 'call') && !isDeclined(errand.answer))
+    keep(errand, isDeclined(answer) ? Math.max(number, errand.answeredBy) : number, answer, false);
 }
 
-function keep(errand: Errand, answer: Plain, isRow: boolean): void {
-  if (errand.hasRow) return;
+/** The first row of the plan counts, or else its last answer, in whatever order they come. */
+function keep(errand: Errand, number: number, answer: Plain, isRow: boolean): void {
+  const isEarlier = number < errand.answeredBy;
+  if (errand.hasRow ? !(isRow && isEarlier) : !isRow && isEarlier) return;
+  errand.answeredBy = number;
   errand.answer = copyPlain(answer);
   errand.hasRow = isRow;
 }
 
-/** A fallback replaces the answer to the present step. */
-export function fallBack(errand: Errand, why: string): void {
+/** A fallback replaces the answer to a call. */
+export function fallBack(errand: Errand, { number }: PlannedCall, why: string): void {
   errand.status = 'degraded';
-  keep(errand, { fallback: why }, false);
+  keep(errand, number, { fallback: why }, false);
 }

@@ -7,7 +7,8 @@ import { breakerFace } from '../policies/circuit-breaker/face';
 import { busyMeter, queueSlots, waitingCount } from '../station';
 import { policyKey } from './dependencies';
 import { sidecarChip } from './sidecar-words';
-import { insideCount, type ServiceContext, type ServiceState } from './state';
+import { insideCount, type ServiceState } from './state';
+import type { ServiceContext } from './context';
 
 type Params = ServiceContext['params'];
 type Policies = ReadonlyMap<string, readonly PolicyState[]>;
@@ -71,8 +72,8 @@ function chipOf(state: ServiceState, params: Params): Face['chip'] {
 }
 
 /** Tells whether other resources than workers are limited. Then each pool is drawn as single places. */
-function countsPools({ connections, requestMb }: Params): boolean {
-  return connections > 0 || requestMb > 0;
+function countsPools({ connections, requestMb, cores }: Params): boolean {
+  return connections > 0 || requestMb > 0 || cores > 0;
 }
 
 /** The pools of a service. With bulkheads the connections are divided, and each dependency has its own pool. */
@@ -84,10 +85,11 @@ function pools(state: ServiceState, params: Params, policies: Policies): Pick<Fa
     return bulkhead === null ? [] : [poolMeter(`→ ${to}`, (bulkhead.state as BulkheadState).pool)];
   });
   const shared = params.connections > 0 ? [poolMeter('connections', connections)] : [];
+  const cores = params.cores > 0 ? [poolMeter('cores', state.cores.pool)] : [];
   const memory = params.requestMb > 0 ? [memoryMeter(state, params)] : [];
   return {
     chip: chipOf(state, params) ?? breakerChip(dependencies, params, policies) ?? emptyPool(state, params),
-    meters: [threads, ...(divided.length > 0 ? divided : shared), ...memory].slice(0, METERS),
+    meters: [threads, ...cores, ...(divided.length > 0 ? divided : shared), ...memory].slice(0, METERS),
   };
 }
 
@@ -109,9 +111,10 @@ function breakerChip(dependencies: readonly string[], params: Params, policies: 
  * A chip for the adaptive limit, or for the pool that is full. The smallest full pool comes first, because the others
  * fill up after it.
  */
-function emptyPool({ connections, station, limit }: ServiceState, params: Params): Face['chip'] {
+function emptyPool({ connections, cores, station, limit }: ServiceState, params: Params): Face['chip'] {
   if (limit !== null) return { text: `limit ${Math.floor(limit.value)}`, tone: 'muted' };
   const says = (text: string): Face['chip'] => ({ text, tone: 'bad' });
+  if (cores.pool.line.length > 0) return says('no core');
   if (connections.line.length > 0) return says('no connection');
   return station.busy >= params.workers && waitingCount(station) > 0 ? says('no thread') : undefined;
 }

@@ -3,7 +3,8 @@ import { isGood, namesIn, US_PER_MS } from '../../../kernel/index';
 import type { CallEnd, EventHandle, Message } from '../../../kernel/index';
 import { keepSubscribed, SUBSCRIBER_EVERY_MS, TOPIC } from '../subscribing';
 import { within } from '../traits/timeout';
-import { insideCount, type ServiceContext, type ServiceState, type ServiceTrait } from './state';
+import { insideCount, type ServiceState, type ServiceTrait } from './state';
+import type { ServiceContext } from './context';
 
 export type Feed = {
   queues: string[];

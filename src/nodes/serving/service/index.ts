@@ -1,11 +1,10 @@
 /**
  * A service: workers with a bounded queue. It takes requests, and messages from queues and topics. Before it answers
  * it may call other nodes, use stores and send events. Each of these has its own timeout, circuit breaker, bulkhead and
- * retries, and a fallback if it is optional. Workers, connections and memory are limited.
+ * retries, and a fallback if it is optional. Workers, cores, connections and memory are limited.
  */
-import { defineNode, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Message, Plain, Probe, Unaffected, Work } from '../../../kernel/index';
-import { leaveLine } from '../../../patterns/bulkhead/index';
+import { defineNode, US_PER_MS } from '../../../kernel/index';
+import type { Message, Plain, Probe, Unaffected } from '../../../kernel/index';
 import { changeLimits, createLimit } from '../../../patterns/concurrency-limit/index';
 import { SERVING } from '../step-words';
 import { inspectLookup, lookingUp, LOOKUP_ANSWERS, staleCopy } from '../traits/looking-up';
@@ -14,17 +13,19 @@ import { isClosing } from '../subscribing';
 import { SERVICE } from '../kinds';
 import { ownPool } from '../traits/worker-pool';
 import { registering } from '../traits/registering';
-import { createState, limitSettings } from './state';
-import type { ServiceContext, ServiceState, ServiceTrait } from './state';
+import { createState, limitSettings, type ServiceState, type ServiceTrait } from './state';
+import type { ServiceContext } from './context';
 import { serviceActions, shutDown, STOP } from './actions';
-import { askDependencies, callingOthers, onOutcome, useDependencies } from './dependencies';
+import { busyUsOf, handOutCores } from './cores';
+import { useDependencies } from './dependencies';
+import { callingOthers, giveUp, onOutcome } from './steps';
 import { cancelWaiting, onPatience, onRequest } from './door';
 import { face } from './face';
 import { isFetched, loseTopic, takingMessages } from './feed';
 import { serviceMetrics } from './metrics';
 import { serviceParams } from './params';
 import { dataWay } from './plan';
-import { finish, showLimit, takeNext } from './serving';
+import { showLimit, takeNext } from './serving';
 import { isConfig, onReportTimer, REPORT, startSidecar, takeConfig } from './sidecar';
 import { admits, HELD } from './sidecar-calls';
 import { inspectSidecar, SIDECAR_HARMS, sidecarHarm } from './sidecar-words';
@@ -62,33 +63,21 @@ const withSidecar: ServiceTrait = {
 };
 
 function onProbe(ctx: ServiceContext, state: ServiceState, probe: Probe): void {
-  probeStation(ctx, state, probe, { weight: ctx.params.weight, draining: state.draining });
-}
-
-function endOwnWork(ctx: ServiceContext, state: ServiceState, work: Work): void {
-  const worker = Number(work.data);
-  const job = state.station.workers[worker];
-  if (job === null) return;
-  if (isGood(job.status)) askDependencies(ctx, state, worker, job.message);
-  else finish(ctx, state, worker, job.status, null);
+  probeStation(ctx, state, probe, { weight: ctx.params.weight, draining: state.draining }, (us) =>
+    busyUsOf(ctx, state.cores, us),
+  );
 }
 
 /** The caller has given up. The request is removed from the queue, or its worker stops. */
 function onCancel(ctx: ServiceContext, state: ServiceState, note: Message): void {
-  const { station, works, calls, connections } = state;
+  const { station } = state;
   const waiting = findWaiting(station, note);
   if (waiting !== null) {
     cancelWaiting(ctx, state, waiting);
     return;
   }
   const worker = findWorker(station, note);
-  if (worker < 0) return;
-  if (calls[worker] > 0) ctx.cancelCall(calls[worker]);
-  else {
-    if (leaveLine(connections, worker)) ctx.cancelTimer(works[worker]);
-    else ctx.cancelWork(works[worker]);
-    finish(ctx, state, worker, 'cancelled', null);
-  }
+  if (worker >= 0) giveUp(ctx, state, worker, 'cancelled');
 }
 
 function onParams(ctx: ServiceContext, state: ServiceState): void {
@@ -97,23 +86,26 @@ function onParams(ctx: ServiceContext, state: ServiceState): void {
   else if (state.limit === null) state.limit = createLimit(limitSettings(ctx), ctx.nowUs);
   else changeLimits(state.limit, limitSettings(ctx));
   showLimit(ctx, state.limit);
+  handOutCores(ctx, state);
   takeNext(ctx, state);
 }
 
 const serving: ServiceTrait = {
+  groups: { Workers: ['cores'] },
   events: { ...SERVING, patience: '{me} checks whether a request has waited too long' },
-  onStart: (ctx, { limit }) => {
-    showLimit(ctx, limit);
+  onStart: (ctx, state) => {
+    showLimit(ctx, state.limit);
+    handOutCores(ctx, state);
   },
   onParams,
   onProbe,
   timers: { patience: onPatience },
-  works: { serve: endOwnWork },
 };
 
 export const kind = defineNode({
   kind: SERVICE,
   data: dataWay,
+  hasTables: true,
   title: 'Service',
   glyph: 'service',
   params: serviceParams,

@@ -8,7 +8,8 @@ import { endingOf, sampledRequests, type Parts, type Try } from '../insides/trie
 import type { Vessel } from '../insides/vessel';
 import { CIRCUIT_BREAKER } from '../kinds';
 import { policyKey } from './dependencies';
-import type { ServiceContext, ServiceState } from './state';
+import type { ServiceState } from './state';
+import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 

@@ -8,7 +8,8 @@ import type { Seats } from '../insides/seats';
 import type { Slot, Slots } from '../insides/slots';
 import { SERVICE } from '../kinds';
 import { senderOf } from '../senders';
-import type { ServiceContext, ServiceState } from './state';
+import { awaitedBy, type ServiceState } from './state';
+import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
@@ -98,7 +99,7 @@ export function loadWires({ node, world, named, recent, nowUs, secondUs }: Watch
   const on = (state?.dependencies ?? []).flatMap((to): Wire[] => {
     const held =
       state?.station.workers.flatMap((job, i) =>
-        job && state.calls[i] > 0 && state.errands[i].to === to ? job.message : [],
+        job && awaitedBy(state, i).includes(to) ? job.message : [],
       ) ?? [];
     const one = held.at(0) ?? sent.find((message) => message.to === to);
     const sender = one && senderOf(clientFields(one), world.nodes);

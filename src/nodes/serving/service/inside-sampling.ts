@@ -4,7 +4,8 @@ import type { Piece } from '../insides/instruments';
 import { remark } from '../insides/notes';
 import { triesOf, type Try } from '../insides/tries';
 import type { Vessel } from '../insides/vessel';
-import type { ServiceContext, ServiceState } from './state';
+import type { ServiceState } from './state';
+import type { ServiceContext } from './context';
 import { contextOf } from './telemetry';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;

@@ -9,11 +9,12 @@ import { seatsOf, type Seat, type Seats } from '../insides/seats';
 import { BULKHEAD, SERVICE } from '../kinds';
 import { lasting, listed } from '../phrases';
 import { senderNames, senderOf } from '../senders';
+import { awaitedBy, type ServiceState } from './state';
 import { policyKey } from './dependencies';
 import { breaker, hops } from './inside-calls';
 import { health, isUnused, loadNote, loadWires } from './inside-load';
 import { sampling, samplingWords } from './inside-sampling';
-import type { ServiceContext, ServiceState } from './state';
+import type { ServiceContext } from './context';
 
 type Service = Seen<ServiceState, ServiceContext['params']>;
 
@@ -77,7 +78,7 @@ function seats(seen: Service): Seats {
   const room = { word: params.connections > 0 ? 'thread' : 'worker', limit: params.queueCapacity, nowUs };
   const all = seatsOf(state.station, room, (message, worker) => ({
     ...requestPiece(message, seen, worker === null),
-    ...(worker !== null && state.calls[worker] > 0 && { waitsFor: state.errands[worker].to }),
+    waitsFor: worker === null ? undefined : awaitedBy(state, worker).at(0),
   }));
   const wall = wallOf(seen);
   return wall ? { ...all, wall } : all;

@@ -43,4 +43,5 @@ export const serviceMetrics = {
     'neither',
     'knowledge',
   ),
+  busyCores: gauge('cores', 'cores in use, if they are limited', 'neither', 'memory'),
 };

@@ -1,10 +1,9 @@
 /** A service that takes part in orders: it may decline one, leave out needless calls, and report how one has ended. */
-import { mix32, real, ref, type Message } from '../../../kernel/index';
+import { mix32, real, ref, type Message, type Plain } from '../../../kernel/index';
 import type { Verdict } from '../messages';
 import { clientFields } from '../client-fields';
-import type { Errand } from './errand';
-import type { Step } from './plan';
-import type { ServiceContext } from './state';
+import type { PlannedCall } from './plan';
+import type { ServiceContext } from './context';
 
 export const orderParams = {
   declineRatio: real({
@@ -29,11 +28,15 @@ export function decline({ id, params }: ServiceContext, { request }: Message): V
 }
 
 /** The end of an order, as far as its steps have come. */
-export function verdictOf({ answer }: Errand): Verdict {
+export function verdictOf(answer: Plain): Verdict {
   return { declinedBy: (answer as Partial<Verdict> | null)?.declinedBy ?? '' };
 }
 
-/** Tells whether an order does without a step: it has been declined, or it does not need that part. */
-export function isLeftOut(errand: Errand, { does, to }: Step, request: Pick<Message, 'body'>): boolean {
-  return does !== 'report' && (verdictOf(errand).declinedBy !== '' || clientFields(request).without === to);
+export function isDeclined(answer: Plain): boolean {
+  return verdictOf(answer).declinedBy !== '';
+}
+
+/** Tells whether an order does without a call: it has been declined, or it does not need that part. */
+export function isLeftOut(answer: Plain, { does, to }: PlannedCall, request: Pick<Message, 'body'>): boolean {
+  return does !== 'report' && (isDeclined(answer) || clientFields(request).without === to);
 }

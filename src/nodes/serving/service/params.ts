@@ -146,4 +146,13 @@ export const serviceParams = {
     help: 'The card shows the requests or jobs of a second, and not the time that they take.',
     default: false,
   }),
+  cores: int({
+    title: 'Cores',
+    help: 'Number of workers that can do their own work at the same time. A worker that waits for a call needs no core. 0 sets no limit.',
+    unit: '',
+    min: 0,
+    max: 1000,
+    default: 0,
+    logScale: true,
+  }),
 };

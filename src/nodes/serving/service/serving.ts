@@ -6,9 +6,13 @@ import { isTooLate } from '../../../patterns/retrying/index';
 import { countServed } from '../../../patterns/rollout/tally';
 import { assign, dequeue, release, showBusy, takeOut, waitingCount, type Job } from '../station';
 import { serviceUs } from '../traits/worker-pool';
+import { compute } from './cores';
+import { drawUs, drawWay } from './drawing';
+import { beginErrand } from './errand';
 import { demand } from './feed';
 import { ranksOf } from './priority';
-import { freeMemory, insideCount, limitSettings, type ServiceContext, type ServiceState } from './state';
+import { freeMemory, insideCount, limitSettings, type ServiceState } from './state';
+import type { ServiceContext } from './context';
 import { recordRequest } from './telemetry';
 
 export function isLate({ params, nowUs }: ServiceContext, { message }: Job): boolean {
@@ -23,24 +27,19 @@ export function dropLate(ctx: ServiceContext, { message, arrivedAtUs }: Job): vo
   else ctx.reply(message, 'dropped');
 }
 
-/** A worker begins a job. Its service time and its failure are drawn now. */
+/** A worker begins a job. Its way, its first work and its failure are drawn now. */
 export function serve(ctx: ServiceContext, state: ServiceState, job: Job, worker: number): void {
   if (job.arrivedAtUs < ctx.nowUs) ctx.span('waiting', job.arrivedAtUs, job.message);
-  state.works[worker] = ctx.work('serve', drawWork(ctx, job), worker);
-  state.calls[worker] = 0;
-}
-
-function drawWork(ctx: ServiceContext, job: Job): number {
-  const { params } = ctx;
-  if (params.hangRatio > 0 && ctx.uniform('hangs') < params.hangRatio) {
-    job.status = 'failed';
-    return params.hangMs * US_PER_MS;
-  }
-  if (params.failureRatio > 0 && ctx.uniform('failures') < params.failureRatio) {
-    job.status = 'failed';
-    if (params.failsFast) return 0;
-  }
-  return serviceUs(ctx);
+  const { hangRatio, hangMs, failureRatio, failsFast } = ctx.params;
+  const way = drawWay(ctx, state.plans, job.message);
+  state.errands[worker] = way && beginErrand(way);
+  const hangs = hangRatio > 0 && ctx.uniform('hangs') < hangRatio;
+  const fails = hangs || (failureRatio > 0 && ctx.uniform('failures') < failureRatio);
+  if (fails) job.status = 'failed';
+  // A request that hangs holds no core.
+  if (hangs) state.works[worker] = ctx.work('serve', hangMs * US_PER_MS, worker);
+  else if (fails && failsFast) compute(ctx, state, worker, 0);
+  else compute(ctx, state, worker, way ? drawUs(ctx, way.steps[0].workMs ?? 0) : serviceUs(ctx));
 }
 
 /** A worker has finished its job. The answer is sent and the next job begins. */

@@ -5,7 +5,7 @@ import { countServed } from '../../../patterns/rollout/tally';
 import { clientFields } from '../client-fields';
 import { inTurn } from '../routing';
 import { canServe, lookAtCertificate, type Sidecar } from './sidecar';
-import type { ServiceContext } from './state';
+import type { ServiceContext } from './context';
 
 /** The name of the timer of a request that waits for the first configuration. */
 export const HELD = 'held';

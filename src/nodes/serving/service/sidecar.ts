@@ -4,7 +4,8 @@ import { renewalInUs, timeLeftUs, type Certificate } from '../../../patterns/cer
 import { createTally, type Tally } from '../../../patterns/rollout/tally';
 import type { MeshConfig, Routes, RuleFile } from '../messages';
 import { within } from '../traits/timeout';
-import type { ServiceContext, ServiceState } from './state';
+import type { ServiceState } from './state';
+import type { ServiceContext } from './context';
 
 export type Sidecar = {
   /** Null until the control plane has sent them. */

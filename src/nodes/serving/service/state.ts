@@ -1,46 +1,41 @@
 /** The state of a service, and the resources that a request uses while it is inside. */
-import { NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { Between, Context, EventHandle, Messages, Trait } from '../../../kernel/index';
+import { NO_EVENT, US_PER_MS, type EventHandle, type Trait } from '../../../kernel/index';
 import { createPool, type Pool } from '../../../patterns/bulkhead/index';
 import { createLimit, type Limit, type LimitSettings } from '../../../patterns/concurrency-limit/index';
 import type { Lookup } from '../traits/looking-up';
-import type { FeedMessages, MeshMessages, RegistryMessages, RuleFile, TelemetryMessages } from '../messages';
+import type { RuleFile } from '../messages';
 import type { Registration } from '../traits/registering';
 import { createStation, waitingCount, type Station } from '../station';
-import type { Errand } from './errand';
+import type { ServiceContext } from './context';
+import { createCores, type Cores } from './cores';
+import type { Errand, OpenCall } from './errand';
 import type { Feed } from './feed';
-import type { serviceParams } from './params';
-import { plansOf, type Plan } from './plan';
+import { plansOf, type Plans } from './plan';
 import type { Sidecar } from './sidecar';
 import { createTelemetry, type Telemetry } from './telemetry';
-
-/** A service takes requests of every type. It sends them on, and talks to queues, topics, registries and control planes. */
-export type ServiceMessages = Between<
-  Messages,
-  FeedMessages & RegistryMessages & MeshMessages & TelemetryMessages
->;
-
-export type ServiceContext = Context<typeof serviceParams, ServiceMessages>;
 
 export type ServiceTrait = Trait<ServiceContext, ServiceState>;
 
 export type ServiceState = {
   station: Station;
-  /** The current activity of each worker: its work, its call to a dependency, or its wait for a connection. */
+  /** The own work of each worker. */
   works: EventHandle[];
-  calls: number[];
+  cores: Cores;
+  /** The open calls by their tickets. The entries of free tickets mean nothing. */
+  calls: OpenCall[];
+  freeTickets: number[];
   /** Probes report that the service takes no new requests. Requests that arrive anyway are served. */
   draining: boolean;
-  /** The calls of a read and of a write, and how far the request of each worker has come. */
-  plans: { read: Plan; write: Plan };
-  errands: Errand[];
+  /** The ways through the service, and how far the request of each worker has come. */
+  plans: Plans;
+  errands: (Errand | null)[];
   /** The nodes under `downstream`. Among several, the route of a request decides. */
   routes: readonly string[];
   /** All nodes and groups that the service calls. Each has its own policies. */
   dependencies: readonly string[];
   feed: Feed;
   telemetry: Telemetry;
-  /** The connections for all calls together, with the queue of workers that wait for one. */
+  /** The connections for all calls together, with the queue of tickets that wait for one. */
   connections: Pool;
   /** The adaptive limit of requests; null when the limit is constant. */
   limit: Limit | null;
@@ -59,7 +54,9 @@ export function createState(ctx: ServiceContext, durable?: RuleFile): ServiceSta
   return {
     station: createStation(),
     works: [],
+    cores: createCores(ctx),
     calls: [],
+    freeTickets: [],
     draining: false,
     plans: plansOf(ctx),
     errands: [],
@@ -94,6 +91,11 @@ export function limitSettings({ params }: ServiceContext): LimitSettings {
 /** Number of requests that wait or are being served. */
 export function insideCount({ station }: ServiceState): number {
   return station.busy + waitingCount(station);
+}
+
+/** The nodes and groups whose answers a worker waits for. */
+export function awaitedBy({ errands, calls }: ServiceState, worker: number): string[] {
+  return errands[worker]?.open.flatMap((ticket) => (calls[ticket].call > 0 ? calls[ticket].to : [])) ?? [];
 }
 
 /** Memory of a request while it is inside. */

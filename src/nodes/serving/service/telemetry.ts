@@ -12,8 +12,9 @@ import {
 import type { CallSpan, Span } from '../../../patterns/telemetry/spans';
 import { clientFields } from '../client-fields';
 import type { Job } from '../station';
-import { requestIn } from './errand';
-import type { ServiceContext, ServiceState } from './state';
+import { requestIn, type OpenCall } from './errand';
+import type { ServiceState } from './state';
+import type { ServiceContext } from './context';
 
 export const telemetryParams = {
   measures: onOff({
@@ -72,7 +73,7 @@ function spanId({ link, number }: Message, step = -1): string {
   return idOf(16, link, number, step);
 }
 
-/** The question of a worker's present step, with the context for its callee. */
+/** The question of a call, with the context for its callee. */
 export function withContext<Q extends { body: Plain }>(
   ctx: ServiceContext,
   served: Message,
@@ -94,14 +95,13 @@ function byClock(ctx: ServiceContext, us: number): number {
 const errorOf = (status: Status): string => (isGood(status) ? '' : status);
 
 /** A call of a worker has ended. */
-export function recordCall(ctx: ServiceContext, state: ServiceState, worker: number, end: CallEnd): void {
-  const job = state.station.workers[worker];
-  if (ctx.params.exportsTo === '' || !job) return;
+export function recordCall(ctx: ServiceContext, state: ServiceState, open: OpenCall, end: CallEnd): void {
+  const { worker, planned, to, serving } = open;
+  if (ctx.params.exportsTo === '' || planned.waits === false) return;
   const { calls } = state.telemetry;
-  const { at, to } = state.errands[worker];
   const call: CallSpan = {
     $shared: true,
-    id: spanId(job.message, at),
+    id: spanId(serving, planned.number),
     to: end.to || to,
     fromUs: byClock(ctx, end.startedAtUs),
     toUs: ctx.clockUs(),

@@ -8,14 +8,25 @@ import {
   gauge,
   histogram,
   isAnswered,
+  isGood,
   nextArrivalUs,
   NO_EVENT,
   US_PER_MS,
   US_PER_S,
   zipfTable,
 } from '../../../kernel/index';
-import type { Context, Ended, EventHandle, Face, Operation, Shape, Timer } from '../../../kernel/index';
+import type {
+  Context,
+  Ended,
+  EventHandle,
+  Face,
+  Operation,
+  Shape,
+  Sizes,
+  Timer,
+} from '../../../kernel/index';
 import { tokensIn } from '../../../patterns/retrying/index';
+import { bytesIn } from '../sizes';
 import { noteAcknowledged, storeBehind, versionsOf } from '../acknowledged';
 import { callingGroups, callingPolicies, callingUses } from '../calling';
 import { READS_AND_WRITES } from '../reads-and-writes';
@@ -47,6 +58,7 @@ export type SourceState = {
   keys: Keys;
   /** The stores that its reads and its writes end in. */
   stores: Record<Operation, string>;
+  sizes: Sizes | undefined;
 };
 
 function shapeOf(params: SourceContext['params']): Shape {
@@ -64,6 +76,7 @@ function createState(ctx: SourceContext): SourceState {
     inFlight: 0,
     keys: createKeys(),
     stores: storesOf(ctx),
+    sizes: sizesOf(ctx),
   };
 }
 
@@ -72,6 +85,11 @@ function onStart(ctx: SourceContext, state: SourceState): void {
     drawArrival(ctx, state);
     if (state.nextUs < Infinity) state.arrival = ctx.setTimer('arrival', dueInUs(ctx, state));
   } else callUsers(ctx, state);
+}
+
+function sizesOf({ observer, params: { to, requestKb, answerKb } }: SourceContext): Sizes | undefined {
+  const [write, read] = [bytesIn(requestKb), bytesIn(answerKb) ?? observer.answerBytes(to)];
+  return write || read ? { write, read } : undefined;
 }
 
 function storesOf({ observer, params: { to, route } }: SourceContext): SourceState['stores'] {
@@ -128,6 +146,7 @@ function ask(ctx: SourceContext, state: SourceState, user: number): void {
   const writes = params.writeRatio > 0 && ctx.uniform('writes') < params.writeRatio;
   const body: RequestBody = { client, key, op: writes ? 'write' : 'read', value: request };
   if (params.route !== '') body.route = params.route;
+  if (params.operation !== '') body.operation = params.operation;
   if (params.priority !== 'normal') body.priority = params.priority;
   if (params.keysAtOnce > 1) body.count = params.keysAtOnce;
   if (knowsAhead(ctx)) body.again = again;
@@ -135,6 +154,7 @@ function ask(ctx: SourceContext, state: SourceState, user: number): void {
   ctx.call(targetOf(ctx, state), body.op === 'write' ? 'write' : 'read', body, {
     policies: hasPolicies(params) ? 'request' : '',
     request,
+    sizes: state.sizes,
     data: { user, key, atLeast: versionsOf(ctx.observer, state.stores.read, key).at(-1) ?? 0 },
   });
   showBudget(ctx);
@@ -149,10 +169,13 @@ function targetOf(ctx: SourceContext, { targets }: SourceState): string {
 function onOutcome(ctx: SourceContext, state: SourceState, end: Ended<ClientMessages>): void {
   ctx.endRequest(end.status, end.startedAtUs);
   ctx.gauge('inFlight', --state.inFlight);
+  if (isGood(end.status)) ctx.observe('responseTimeMs', (ctx.nowUs - end.startedAtUs) / US_PER_MS);
   if (end.attempts > 1) ctx.count('retries', end.attempts - 1);
   showBudget(ctx);
   const { user, key, atLeast } = end.data as { user: number; key: number; atLeast: number };
-  if (isAnswered(end)) judgeAnswer(ctx, state, end, key, atLeast, end.answer.version);
+  // An operation may answer with the row of any store, so its versions cannot be compared.
+  if (isAnswered(end))
+    judgeAnswer(ctx, state, end, key, atLeast, ctx.params.operation === '' ? end.answer.version : undefined);
   if (user >= 0) goOn(ctx, state, user);
 }
 
@@ -205,6 +228,7 @@ function onParams(ctx: SourceContext, state: SourceState): void {
 function onMembers(ctx: SourceContext, state: SourceState): void {
   state.targets = [...askable(ctx, ctx.params.to)];
   state.stores = storesOf(ctx);
+  state.sizes = sizesOf(ctx);
 }
 
 const RETRIES_METER: Face['meters'][number] = {
@@ -246,6 +270,7 @@ export const kind = defineNode({
     inFlight: gauge('requests', 'requests that wait for an answer', 'less', 'memory'),
     retries: counter('attempts', 'repeated attempts, counted when their request ends', 'less'),
     retryTokens: gauge('tokens', 'retries available in the retry budget', 'neither', 'memory'),
+    responseTimeMs: histogram('ms', 'time from a request of these clients to its successful answer', 'less'),
   },
   runMetrics: {
     reads: counter('reads', 'reads answered with data'),

@@ -1,4 +1,5 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
+import { sizeParam } from '../sizes';
 import { callingParams, cancelsParam, WITHIN_DEADLINE } from '../calling';
 import { shapeParam } from '../distribution-params';
 
@@ -284,4 +285,15 @@ export const sourceParams = {
   }),
   timeoutCancels: cancelsParam,
   ...callingParams,
+  operation: {
+    type: 'name',
+    title: 'Operation',
+    help: 'The operation that services are asked for. Empty means a plain read or write.',
+    default: '',
+  } as const,
+  requestKb: sizeParam('Request size', 'Size of a write, on its whole way. 0 means 200 bytes.'),
+  answerKb: sizeParam(
+    'Answer size',
+    'Size of the answer to a read, on its whole way. With 0 the store says it, or it has 200 bytes.',
+  ),
 };

@@ -1,0 +1,89 @@
+/** The open calls of a service. Each may travel first, waits for a connection, and is then sent. */
+import { US_PER_MS, type Timer } from '../../../kernel/index';
+import { freePermits, giveBack, joinLine, take } from '../../../patterns/bulkhead/index';
+import { forward, inTurn } from '../routing';
+import type { ServiceContext } from './context';
+import { keyFor } from './dependencies';
+import { drawUs } from './drawing';
+import type { OpenCall } from './errand';
+import { throughSidecar } from './sidecar-calls';
+import { connectionsOf, type ServiceState } from './state';
+import { withContext } from './telemetry';
+
+/** @returns its ticket, which is also the data of its timers and its outcome */
+export function openCall(ctx: ServiceContext, state: ServiceState, open: OpenCall): number {
+  const ticket = state.freeTickets.pop() ?? state.calls.length;
+  const { travelMs } = open.planned;
+  state.calls[ticket] = open;
+  if (travelMs) open.timer = ctx.setTimer('travel', drawUs(ctx, travelMs), ticket);
+  else connect(ctx, state, { data: ticket });
+  return ticket;
+}
+
+export function connect(ctx: ServiceContext, state: ServiceState, { data }: Pick<Timer, 'data'>): void {
+  const ticket = Number(data);
+  if (freePermits(state.connections) > 0) send(ctx, state, ticket);
+  else {
+    joinLine(state.connections, ticket);
+    state.calls[ticket].timer = ctx.setTimer('connection', ctx.params.connectionWaitMs * US_PER_MS, ticket);
+  }
+}
+
+function send(ctx: ServiceContext, state: ServiceState, ticket: number): void {
+  const open = state.calls[ticket];
+  const { planned, to, serving } = open;
+  const policies = planned.key ?? keyFor(ctx, state, to);
+  take(state.connections, ticket);
+  showConnections(ctx, state);
+  const question = withContext(ctx, serving, planned.number, open.question);
+  const meshed = state.sidecar && throughSidecar(ctx, state.sidecar, to, question);
+  const [first = '', ...elsewhere] = meshed?.targets ?? targetsOf(state, to);
+  open.call = forward(ctx, first, meshed ?? question, {
+    elsewhere,
+    policies,
+    serving,
+    data: ticket,
+    by: question.by,
+  });
+}
+
+/** The nodes that the attempts of a call go to. Without a list of its own, the service leaves that to the kernel. */
+function targetsOf({ lookup }: ServiceState, to: string): readonly string[] {
+  return lookup?.name === to ? inTurn(lookup.instances ?? [], lookup.turn++) : [to];
+}
+
+/** A call has ended, or is given up before it was sent. */
+export function closeCall({ calls, freeTickets, errands }: ServiceState, ticket: number): OpenCall {
+  const closed = calls[ticket];
+  const open = closed.isAwaited ? errands[closed.worker]?.open : undefined;
+  open?.splice(open.indexOf(ticket), 1);
+  freeTickets.push(ticket);
+  return closed;
+}
+
+export function freeConnection(ctx: ServiceContext, state: ServiceState, wasGood: boolean): void {
+  if (wasGood || !ctx.params.connectionsLeak) giveBack(state.connections);
+  connectWaiting(ctx, state);
+  showConnections(ctx, state);
+}
+
+/** The number of connections has changed, or has become unlimited. */
+export function resizeConnections(ctx: ServiceContext, state: ServiceState): void {
+  state.connections.size = connectionsOf(ctx);
+  connectWaiting(ctx, state);
+  ctx.gauge('connectionsTaken', ctx.params.connections > 0 ? state.connections.taken : 0);
+}
+
+/** Free connections go to the calls that have waited longest. */
+function connectWaiting(ctx: ServiceContext, state: ServiceState): void {
+  const { connections, calls } = state;
+  while (connections.line.length > 0 && freePermits(connections) > 0) {
+    const [ticket] = connections.line;
+    ctx.cancelTimer(calls[ticket].timer);
+    send(ctx, state, ticket);
+  }
+}
+
+function showConnections(ctx: ServiceContext, { connections }: ServiceState): void {
+  if (ctx.params.connections > 0) ctx.gauge('connectionsTaken', connections.taken);
+}

@@ -1,0 +1,221 @@
+/** Takes a request through the steps of its plan: own work, calls, and the answer, also after a failure. */
+import { isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
+import type { CallEnd, Message, Plain, Status, Timer, Work } from '../../../kernel/index';
+import { leaveLine } from '../../../patterns/bulkhead/index';
+import { policy as breakerPolicy } from '../policies/circuit-breaker/index';
+import { policy as bulkheadPolicy } from '../policies/bulkhead/index';
+import { noteAcknowledged, storeBehind } from '../acknowledged';
+import { behind, callingGroups, callingPolicies } from '../calling';
+import { clientFields } from '../client-fields';
+import type { Row } from '../messages';
+import { routeAmong } from '../routing';
+import { dependencyParams } from './dependency-params';
+import type { ServiceContext } from './context';
+import {
+  beginErrand,
+  fallBack,
+  isNeedless,
+  isOfCache,
+  isWrite,
+  questionOf,
+  requestIn,
+  takeAnswer,
+} from './errand';
+import type { Errand, OpenCall } from './errand';
+import { decline, isLeftOut } from './orders';
+import { finish } from './serving';
+import { recordCall } from './telemetry';
+import type { ServiceState, ServiceTrait } from './state';
+import { closeCall, connect, freeConnection, openCall, resizeConnections } from './connections';
+import { compute, leaveCore } from './cores';
+import { canDoWithout, useDependencies } from './dependencies';
+import { drawUs } from './drawing';
+import type { PlannedCall } from './plan';
+
+export const callingOthers: ServiceTrait = {
+  groups: {
+    Connections: behind('connection', dependencyParams),
+    Bulkheads: behind('bulkhead', dependencyParams),
+    'Circuit breaker': behind('breaker', dependencyParams),
+    ...callingGroups,
+  },
+  policies: [breakerPolicy, bulkheadPolicy, ...callingPolicies],
+  events: {
+    connection: 'a worker of {me} has waited too long for a connection',
+    travel: 'a call of {me} has had its time to travel',
+  },
+  onStart: useDependencies,
+  onParams: (ctx, state) => {
+    useDependencies(ctx, state);
+    resizeConnections(ctx, state);
+  },
+  timers: { connection: onNoConnection, travel: connect },
+  works: { serve: endOwnWork },
+};
+
+function endOwnWork(ctx: ServiceContext, state: ServiceState, { data }: Work): void {
+  const worker = Number(data);
+  const job = state.station.workers[worker];
+  if (job === null) return;
+  state.works[worker] = NO_EVENT;
+  leaveCore(ctx, state, worker);
+  const plan = state.errands[worker]?.plan ?? (isWrite(job.message) ? state.plans.write : state.plans.read);
+  const declined = decline(ctx, job.message);
+  if (!isGood(job.status)) finish(ctx, state, worker, job.status, null);
+  else if (declined || plan.steps.length === 0) finish(ctx, state, worker, 'completed', declined);
+  else goOn(ctx, state, (state.errands[worker] ??= beginErrand(plan)), { worker, serving: job.message });
+}
+
+type Served = Pick<OpenCall, 'worker' | 'serving'>;
+
+/** Makes the calls that may begin now. When those of a step have ended, the next step begins, or the answer is sent. */
+function goOn(ctx: ServiceContext, state: ServiceState, errand: Errand, served: Served): void {
+  const { worker, serving } = served;
+  const { steps, fails } = errand.plan;
+  while (errand.at < steps.length) {
+    const { calls, atOnce } = steps[errand.at];
+    while (errand.next < calls.length && errand.open.length < atOnce)
+      begin(ctx, state, errand, calls[errand.next++], served);
+    if (errand.open.length > 0) return;
+    errand.next = 0;
+    const workMs = steps.at(++errand.at)?.workMs;
+    if (workMs) {
+      compute(ctx, state, worker, drawUs(ctx, workMs));
+      return;
+    }
+  }
+  if (fails) finish(ctx, state, worker, 'failed', null);
+  else {
+    if (serving.type === 'delivery' || serving.type === 'news') noteWritten(ctx, serving, errand.answer);
+    finish(ctx, state, worker, errand.status, errand.answer);
+  }
+}
+
+/** Opens a call, unless the request does not need it. */
+function begin(
+  ctx: ServiceContext,
+  state: ServiceState,
+  errand: Errand,
+  planned: PlannedCall,
+  { worker, serving }: Served,
+): void {
+  const { does, share = 1, waits: isAwaited = true } = planned;
+  if (isNeedless(errand, planned) || isLeftOut(errand.answer, planned, requestIn(serving))) return;
+  if (share < 1 && ctx.uniform('shares') >= share) return;
+  const to = does === 'downstream' ? downstreamOf(ctx, state, serving, planned.to) : planned.to;
+  if (to === '') return;
+  if (!ctx.params.feature && (planned.optional ?? canDoWithout(ctx.params, to)))
+    doWithout(errand, planned, to, 'off');
+  else {
+    const question = questionOf(errand, planned, serving);
+    const ticket = openCall(ctx, state, {
+      planned,
+      to,
+      question,
+      serving,
+      worker,
+      isAwaited,
+      call: 0,
+      timer: NO_EVENT,
+    });
+    if (isAwaited) errand.open.push(ticket);
+  }
+}
+
+/** No client waits for a write from a queue or a topic. It counts as acknowledged when the service has done it. */
+function noteWritten({ id, observer }: ServiceContext, message: Message, answer: Plain): void {
+  const { version } = (answer ?? {}) as Partial<Row>;
+  if (version === undefined) return;
+  const { key = 0 } = clientFields(requestIn(message));
+  noteAcknowledged(observer, storeBehind(observer, id, 'write'), key, version);
+}
+
+/** The node or group under `downstream` that a request needs; empty for none. */
+function downstreamOf(ctx: ServiceContext, { routes }: ServiceState, message: Message, name: string): string {
+  const { downstreamRatio } = ctx.params;
+  const routed = routes.length < 2 ? routes.at(0) : routeAmong(routes, message);
+  const to = routed || (clientFields(message).route === undefined ? name : '');
+  if (to === '' || downstreamRatio === 1) return to;
+  return ctx.uniform('downstream') < downstreamRatio ? to : '';
+}
+
+function onNoConnection(ctx: ServiceContext, state: ServiceState, { data }: Timer): void {
+  leaveLine(state.connections, Number(data));
+  ctx.count('withoutConnection');
+  takeEnd(ctx, state, closeCall(state, Number(data)), { status: 'rejected', by: 'connection', answer: null });
+}
+
+export function onOutcome(ctx: ServiceContext, state: ServiceState, end: CallEnd): void {
+  const ended = closeCall(state, Number(end.data));
+  recordCall(ctx, state, ended, end);
+  if (end.attempts > 1) ctx.count('retries', end.attempts - 1);
+  if (end.by === 'circuit-breaker') noteRefused(ctx, state, ended);
+  else if (end.by === 'bulkhead') ctx.count('refusedByBulkhead');
+  else ctx.observe('downstreamTimeMs', (ctx.nowUs - end.startedAtUs) / US_PER_MS);
+  freeConnection(ctx, state, isGood(end.status));
+  takeEnd(ctx, state, ended, end);
+}
+
+function noteRefused(ctx: ServiceContext, state: ServiceState, { worker, isAwaited }: OpenCall): void {
+  const job = state.station.workers[worker];
+  ctx.count('refusedByBreaker');
+  if (job !== null && isAwaited) ctx.observe('refusedTimeMs', (ctx.nowUs - job.arrivedAtUs) / US_PER_MS);
+}
+
+/** A request fails with a call, unless it can do without it. */
+function takeEnd(
+  ctx: ServiceContext,
+  state: ServiceState,
+  ended: OpenCall,
+  end: Pick<CallEnd, 'status' | 'by' | 'answer'>,
+): void {
+  const { worker, planned, to, isAwaited } = ended;
+  const errand = state.errands[worker];
+  if (!isAwaited || !errand) return;
+  if (isGood(end.status)) takeAnswer(errand, planned, end);
+  else if (end.status !== 'cancelled' && isOptional(ctx, ended)) doWithout(errand, planned, to, end.by);
+  else {
+    giveUp(ctx, state, worker, end.status);
+    return;
+  }
+  goOn(ctx, state, errand, ended);
+}
+
+function isOptional({ params }: ServiceContext, { planned, to }: OpenCall): boolean {
+  return isOfCache(planned) || (planned.optional ?? (params.fallback && canDoWithout(params, to)));
+}
+
+/** Ends a request badly, with its work and the calls that it waits for. */
+export function giveUp(ctx: ServiceContext, state: ServiceState, worker: number, status: Status): void {
+  const sent: number[] = [];
+  for (const ticket of state.errands[worker]?.open ?? []) {
+    const open = state.calls[ticket];
+    open.isAwaited = false;
+    if (open.call > 0) sent.push(open.call);
+    else {
+      ctx.cancelTimer(open.timer);
+      leaveLine(state.connections, ticket);
+      closeCall(state, ticket);
+    }
+  }
+  // Only now, because each of these frees a connection for a call that waits.
+  for (const call of sent) ctx.cancelCall(call);
+  ctx.cancelWork(state.works[worker] ?? NO_EVENT);
+  leaveCore(ctx, state, worker);
+  finish(ctx, state, worker, status, null);
+}
+
+/** The reasons for a fallback, by the policy that refused or gave up the call. The text follows the node's name. */
+const REASONS: Readonly<Record<string, string>> = {
+  off: 'is switched off',
+  connection: 'was not asked: no connection was free',
+  'circuit-breaker': 'was not asked: its circuit breaker is open',
+  bulkhead: 'was not asked: its bulkhead is full',
+  timeout: 'did not answer in time',
+  deadline: 'did not answer in time',
+};
+
+/** Goes on without the answer to a call. That degrades the answer, unless only a cache is missing. */
+function doWithout(errand: Errand, planned: PlannedCall, to: string, by: string): void {
+  if (!isOfCache(planned)) fallBack(errand, planned, `${to} ${REASONS[by] ?? 'did not answer well'}`);
+}
