@@ -17,15 +17,17 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   patterns: ['kernel/maths', 'kernel/hash', 'types:kernel'],
   nodes: ['kernel', 'patterns'],
   scenario: ['kernel', 'patterns/reading/*', 'nodes'],
+  // Edits of a scenario, and what can be said of it without a run.
+  drawing: ['kernel/params', 'kernel/talks', 'scenario', 'patterns/reading/*', 'types:kernel', 'types:nodes'],
   // Claims read the pictures that promises give, in the types that views read.
   labs: ['types:scenario', 'types:kernel', 'types:nodes/*/shown'],
-  run: ['kernel', 'patterns', 'nodes', 'scenario', 'labs'],
+  run: ['drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
   protocol: ['types:kernel', 'types:run', 'types:scenario'],
   worker: ['run', 'protocol', 'labs', 'scenario', 'kernel', 'nodes/tasks'],
   // Runs, searches and sweeps in Node: for programs, and for the command line.
   library: ['run', 'labs', 'scenario', 'kernel'],
-  cli: ['library', 'run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
-  bench: ['run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
+  cli: ['drawing', 'library', 'run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
+  bench: ['drawing', 'run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
   tools: [],
   // Plugins of the build.
   build: ['scenario/story', 'types:scenario'],
@@ -35,6 +37,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   // The page never runs a simulation. Besides types it only imports pure functions of the lower layers.
   app: [
     'ui',
+    'drawing',
     'protocol',
     'labs/index',
     'scenario/types',
@@ -120,7 +123,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Layers that must give the same bits everywhere: no clock, no ambient random numbers, no approximate arithmetic. */
-const PURE = ['kernel', 'patterns', 'nodes', 'scenario', 'labs', 'run', 'protocol'];
+const PURE = ['drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs', 'run', 'protocol'];
 const BANNED_NAMES: Readonly<Record<string, string>> = {
   Date: 'take the time of the simulation',
   performance: 'take a clock that is handed in',

@@ -63,6 +63,7 @@ const scenario = v.strictObject({
   seed: v.pipe(between(0, 4294967295), v.integer('must be a whole number')),
   pace: between(0.001, 1000),
   warmUpSec: v.optional(between(0, 3600)),
+  prices: v.optional(v.record(idText, between(0, 1_000_000))),
   zoneLatencyMs: v.optional(between(0, 600_000)),
   nodes: v.pipe(
     v.array(node, 'must be a list'),

@@ -54,6 +54,8 @@ export interface Scenario {
   warmUpSec?: number;
   /** Added to the delay of each link between two zones. */
   zoneLatencyMs?: number;
+  /** € a month for each member, by the id of a part of the builder's palette. They change no run. */
+  prices?: Readonly<Record<string, number>>;
   nodes: readonly ScenarioNode[];
   links: readonly ScenarioLink[];
 }

@@ -1,0 +1,222 @@
+/** Draws and removes links. */
+import type { RefSpec } from '../kernel/params';
+import type { LinkSettings } from '../nodes/serving/operations';
+import { NEEDS } from '../scenario/needs';
+import type { Scenario, ScenarioNode } from '../scenario/types';
+import { cardOf, changed, namesOf, type DrawnCard } from './cards';
+import { defined, namedIn, refsOf, specOf, withParams, type Kinds } from './kinds';
+import { flowing } from './lanes';
+import { drawnLinks, isCall, portsOf, reached, type DrawnLink } from './links';
+import { merge, setCount } from './members';
+import { repointed } from './names';
+import { withCalls } from './operations';
+import { missing, refused, saying, settle, then, type Edit } from './settle';
+
+/** A dead cache must not hold a request for as long as a slow database may. */
+const CACHE_TIMEOUT_MS = 50;
+/** So many more members can a new autoscaler start. */
+const SPARE = 4;
+
+/** The reference that a link would fill: `owner.param` gets the name of `named`. */
+interface Filling {
+  owner: DrawnCard;
+  named: DrawnCard;
+  param: string;
+  spec: RefSpec;
+}
+
+function fillingOf(kinds: Kinds, from: DrawnCard, port: string, to: DrawnCard): Filling | null {
+  const reversed = port === 'events' && specOf(kinds, from.front).takes === 'events';
+  const [owner, named] = reversed ? [to, from] : [from, to];
+  const fitting = refsOf(kinds, owner.front).filter(([param, spec]) =>
+    spec.port ? spec.port.type === port && (spec.port.reversed ?? false) === reversed : `.${param}` === port,
+  );
+  const ref = fitting.find(([, { many }]) => many) ?? fitting.at(0);
+  return ref ? { owner, named, param: ref[0], spec: ref[1] } : null;
+}
+
+function typeProblem(kinds: Kinds, { owner, named, param, spec }: Filling): string | null {
+  const { takes, isSource } = specOf(kinds, named.front);
+  if (isSource) return `${named.name} only sends requests. Draw the link from ${named.name}.`;
+  switch (spec.port?.type) {
+    case 'requests':
+      // The parts of a lab's protocol do not say what they take.
+      return takes || !named.part ? null : `${named.name} takes no requests. Choose a service or a store.`;
+    case 'data':
+      return takes === 'data' ? null : `${named.name} keeps no data. Choose a database or a cache.`;
+    case 'events':
+      return takes === 'events' ? null : `${named.name} keeps no events. Choose a queue or a topic.`;
+    case 'members':
+      return takes === 'requests'
+        ? null
+        : `${owner.name} cannot add servers to ${named.name}. Choose a service.`;
+    case undefined: {
+      const wanted = NEEDS[owner.front.kind]?.refs[param]?.kinds;
+      if (typeof wanted !== 'object' || wanted.includes(named.front.kind)) return null;
+      return `${named.name} does not fit here. This port is for: ${kinds.kind(wanted[0])?.title ?? wanted[0]}.`;
+    }
+  }
+}
+
+/** The port of `from` that fits `to` best. */
+export function portFor(kinds: Kinds, scenario: Scenario, from: DrawnCard, to: DrawnCard): string {
+  const ports = portsOf(kinds, scenario, from);
+  return (ports.find(({ type }) => type === specOf(kinds, to.front).takes) ?? ports.at(0))?.id ?? 'requests';
+}
+
+/** Why a link cannot be drawn, or null. It is quick enough to be asked for every card. */
+export function linkProblem(
+  kinds: Kinds,
+  scenario: Scenario,
+  from: DrawnCard,
+  port: string,
+  to: DrawnCard,
+): string | null {
+  if (from === to) return `${from.name} cannot be linked to itself. Choose another part.`;
+  const filling = fillingOf(kinds, from, port, to);
+  if (!filling) {
+    if (specOf(kinds, from.front).takes === 'events')
+      return `Only a worker or a service takes messages from ${from.name}.`;
+    return `${from.name} sends no ${port.replace('.', '')}. Draw the link from the part that asks.`;
+  }
+  const links = drawnLinks(kinds, scenario);
+  const isSame = (link: DrawnLink): boolean =>
+    link.port === port || (link.type !== 'own' && !port.startsWith('.'));
+  if (links.some((link) => link.from === from.name && link.to === to.name && isSame(link)))
+    return `${from.name} is already linked to ${to.name}.`;
+  const isCircle =
+    isCall(filling.spec.port ?? { type: 'own' }) && reached(links.filter(isCall), [to.name]).has(from.name);
+  return (
+    typeProblem(kinds, filling) ??
+    (isCircle
+      ? `${to.name} already waits for ${from.name}, and a circle of calls answers nobody. Put a queue between them.`
+      : null)
+  );
+}
+
+/** Changes the settings of the calls to one name. An undefined value removes its setting. */
+export function withSettings(node: ScenarioNode, name: string, settings: LinkSettings): ScenarioNode {
+  const all = Object.entries({
+    ...node.callSettings,
+    [name]: defined({ ...node.callSettings?.[name], ...settings }),
+  });
+  const left = all.filter(([, one]) => Object.keys(one).length > 0);
+  return defined({ ...node, callSettings: left.length > 0 ? Object.fromEntries(left) : undefined });
+}
+
+function filled(kinds: Kinds, scenario: Scenario, { owner, named, param, spec }: Filling): Scenario {
+  const isPlainCache = named.front.kind === 'cache' && !named.front.params?.database;
+  const next = changed(
+    scenario,
+    owner.nodes.filter(({ kind }) => kind === owner.front.kind),
+    (node) => {
+      const linked = withParams(node, {
+        [param]: [...(spec.many ? namedIn(kinds, node, param) : []), named.name].join(' '),
+      });
+      if (node.kind !== 'service') return linked;
+      const timed = isPlainCache ? withSettings(linked, named.name, { timeoutMs: CACHE_TIMEOUT_MS }) : linked;
+      return spec.port && !spec.port.reversed
+        ? withLastCall(timed, named.name, spec.port.type === 'events')
+        : timed;
+    },
+  );
+  if (owner.front.kind !== 'cache' || param !== 'database') return next;
+  // A cache that reads through takes as long as its database.
+  const hasty = next.nodes.filter(
+    ({ callSettings }) => callSettings?.[owner.name]?.timeoutMs === CACHE_TIMEOUT_MS,
+  );
+  return changed(next, hasty, (node) => withSettings(node, owner.name, { timeoutMs: undefined }));
+}
+
+/** Operations do not follow the references, so each gets the new call as its last step. */
+function withLastCall(node: ScenarioNode, to: string, isEvent: boolean): ScenarioNode {
+  if (!node.operations) return node;
+  const operations = Object.entries(node.operations).map(([name, ways]) => {
+    const longer = ways.map((way) => ({ ...way, steps: [...way.steps, { calls: [{ to }] }] }));
+    return [name, isEvent && name === 'read' ? ways : longer] as const;
+  });
+  return { ...node, operations: Object.fromEntries(operations) };
+}
+
+/** An autoscaler gets members that it can start, and asks the balancer in front of them. */
+function scaled(kinds: Kinds, scenario: Scenario, { owner, named }: Filling): Edit {
+  const balancer = scenario.nodes.find(
+    ({ kind, params }) => kind === 'balancer' && params?.servers === named.name,
+  );
+  const extra = Math.min(
+    100,
+    named.members.length - named.count || Number(owner.front.params?.extra ?? SPARE),
+  );
+  const next = changed(scenario, owner.nodes, (node) =>
+    withParams(node, { extra, balancer: balancer?.id ?? '' }),
+  );
+  return then(settle(kinds, scenario, next), (one) =>
+    setCount(kinds, one, named.name, Math.max(1, named.count), extra),
+  );
+}
+
+/** A balancer has one group. A second card of the same part joins it, unless one of the two calls the other. */
+function canJoin(kinds: Kinds, scenario: Scenario, { owner, named }: Filling, old: DrawnCard): boolean {
+  const calls = drawnLinks(kinds, scenario).filter(isCall);
+  const isApart = !reached(calls, [old.name]).has(named.name) && !reached(calls, [named.name]).has(old.name);
+  const isAlike = old.part === named.part && old.front.kind === named.front.kind;
+  const spreads = owner.front.kind === 'balancer' && owner.front.params?.servers === old.name;
+  return spreads && isAlike && isApart && specOf(kinds, old.front).takes === 'requests';
+}
+
+/** Fills the reference and adds the links, or refuses in one sentence. @param port null for the one that fits best */
+export function connect(
+  kinds: Kinds,
+  scenario: Scenario,
+  from: string,
+  port: string | null,
+  to: string,
+): Edit {
+  const [start, end] = [cardOf(scenario, from), cardOf(scenario, to)];
+  if (!start || !end) return missing(start ? to : from);
+  const chosen = port ?? portFor(kinds, scenario, start, end);
+  const [problem, filling] = [
+    linkProblem(kinds, scenario, start, chosen, end),
+    fillingOf(kinds, start, chosen, end),
+  ];
+  if (problem !== null || !filling) return refused(problem ?? '');
+  const old = filling.spec.many
+    ? undefined
+    : cardOf(scenario, namedIn(kinds, start.front, filling.param).join());
+  if (old && canJoin(kinds, scenario, filling, old)) {
+    const says = `${to} has joined ${old.name}: ${from} spreads the requests over its ${old.count + end.count} servers.`;
+    return saying(merge(kinds, scenario, old, end), says);
+  }
+  const next = filled(kinds, scenario, filling);
+  const edit = settle(
+    kinds,
+    scenario,
+    filling.spec.port ? flowing(next, drawnLinks(kinds, next), start.name, end.name) : next,
+  );
+  return saying(
+    chosen === 'members' ? then(edit, (one) => scaled(kinds, one, filling)) : edit,
+    old && `This port of ${from} has one link: it now goes to ${to}, and no longer to ${old.name}.`,
+  );
+}
+
+export function disconnect(kinds: Kinds, scenario: Scenario, link: DrawnLink): Edit {
+  const [owner, named] = (link.reversed ? [link.to, link.from] : [link.from, link.to]).map((name) =>
+    cardOf(scenario, name),
+  );
+  if (!owner || !named) return missing(link.to);
+  const gone = namesOf(named);
+  const left = (name: string): string[] => (gone.includes(name) ? [] : [name]);
+  const next = changed(scenario, owner.nodes, (node) => {
+    const { params = {}, callSettings } = repointed(kinds, node, left);
+    const endsCalls = !link.reversed && link.type !== 'own';
+    const emptied = [...link.params, ...(endsCalls ? ['optional'] : [])].filter((param) => param in params);
+    const unlinked = withParams(node, Object.fromEntries(emptied.map((param) => [param, params[param]])));
+    return endsCalls
+      ? defined({ ...withCalls(unlinked, (call) => left(call.to).map(() => call)), callSettings })
+      : unlinked;
+  });
+  const edit = settle(kinds, scenario, next);
+  return link.type === 'members'
+    ? then(edit, (one) => setCount(kinds, one, named.name, Math.max(1, named.count), 0))
+    : edit;
+}

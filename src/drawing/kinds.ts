@@ -1,0 +1,56 @@
+/** What drawing needs to know of node kinds. It is plain data, so the page has it without their code. */
+import type { AnyNodeKind } from '../kernel/contract';
+import { defaultParams, namesIn, type ParamValues, type RefSpec } from '../kernel/params';
+import type { ScenarioNode } from '../scenario/types';
+
+export type KindSpec = Pick<AnyNodeKind, 'title' | 'glyph' | 'params' | 'groups' | 'takes' | 'isSource'>;
+
+/** A catalogue fits. */
+export interface Kinds {
+  kind: (name: string) => KindSpec | undefined;
+}
+
+const UNKNOWN: KindSpec = { title: 'Unknown part', glyph: 'server', params: {} };
+
+export const specOf = (kinds: Kinds, { kind }: ScenarioNode): KindSpec => kinds.kind(kind) ?? UNKNOWN;
+
+/** Scenarios and specs never change, so what follows from one is computed once. */
+export function remembered<K extends object, T>(compute: (kinds: Kinds, key: K) => T): typeof compute {
+  const known = new WeakMap<K, T>();
+  return (kinds, key) => {
+    const value = known.get(key) ?? compute(kinds, key);
+    known.set(key, value);
+    return value;
+  };
+}
+
+const tablesOf = remembered((_kinds, { params }: KindSpec) => ({
+  defaults: defaultParams(params),
+  refs: Object.entries(params).filter((entry): entry is [string, RefSpec] => entry[1].type === 'ref'),
+}));
+
+export const refsOf = (kinds: Kinds, node: ScenarioNode): readonly (readonly [string, RefSpec])[] =>
+  tablesOf(kinds, specOf(kinds, node)).refs;
+
+/** All parameters of a node, as a run would have them. */
+export const valuesOf = remembered((kinds, node: ScenarioNode): ParamValues => {
+  const values = { ...tablesOf(kinds, specOf(kinds, node)).defaults, ...node.params };
+  for (const [param, { isOwnGroup }] of refsOf(kinds, node))
+    if (isOwnGroup && values[param] === '') values[param] = node.group ?? node.id;
+  return values;
+});
+
+/** The names in a reference of a node. */
+export function namedIn(kinds: Kinds, node: ScenarioNode, param: string): string[] {
+  const values = valuesOf(kinds, node);
+  return param in values ? namesIn({ many: true }, values[param]) : [];
+}
+
+export const withParams = (node: ScenarioNode, params: Readonly<ParamValues>): ScenarioNode => ({
+  ...node,
+  params: { ...node.params, ...params },
+});
+
+/** The same object without its undefined fields, as it would come back from a file. */
+export const defined = <T extends object>(fields: T): T =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;

@@ -1,0 +1,137 @@
+/** The members of a card: their number, their zones, and two cards that become one group. */
+import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/types';
+import { countProblem } from './add';
+import { cardOf, changed, groupOf, namesOf, type DrawnCard } from './cards';
+import { defined, namedIn, refsOf, withParams, type Kinds } from './kinds';
+import { arranged, lanesOf } from './lanes';
+import { memberIds, nameProblem, repointed, takenNames } from './names';
+import { missing, refused, settle, then, type Edit } from './settle';
+
+/** What a first zone adds to each link that leaves it. */
+const ZONE_LATENCY_MS = 1;
+
+const withEnd = (link: ScenarioLink, old: string, id: string): ScenarioLink => {
+  const [a, b] = link.between.map((end) => (end === old ? id : end));
+  return { ...link, between: [a, b] };
+};
+
+/** A node that stood alone becomes the first member of a group with its name. */
+function grouped(scenario: Scenario, { members: [first] }: DrawnCard): Scenario {
+  if (groupOf(first) !== first.id) return scenario;
+  const [id] = memberIds(first.id, 1, takenNames(scenario));
+  const links = scenario.links.map((link) => withEnd(link, first.id, id));
+  return changed({ ...scenario, links }, [first], (node) => ({ ...node, id, group: node.id }));
+}
+
+export const zonesOf = ({ nodes }: Pick<Scenario, 'nodes'>): string[] => [
+  ...new Set(nodes.flatMap(({ zone }) => zone ?? [])),
+];
+
+/** New members are like the last one, and so are their links. */
+function grown(scenario: Scenario, name: string, more: number): Scenario {
+  const members = cardOf(scenario, name)?.members ?? [];
+  const last = members[members.length - 1];
+  const stem = /^(.*?)-?\d+$/.exec(last.id)?.[1] ?? groupOf(last);
+  const zones = zonesOf({ nodes: members });
+  const added = memberIds(stem, more, takenNames(scenario)).map((id, i) =>
+    defined({ ...last, id, note: undefined, zone: zones.at((members.length + i) % zones.length) }),
+  );
+  const own = scenario.links.filter(({ between }) => between.includes(last.id));
+  const inner = own.find(({ between }) => between.every((end) => members.some(({ id }) => id === end)));
+  const links = added.flatMap(({ id }, i) => [
+    ...own.map((link) => withEnd(link, last.id, id)),
+    ...(inner ? [last, ...added.slice(0, i)] : []).map((mate): ScenarioLink =>
+      defined({ ...inner, oneWay: undefined, between: [mate.id, id] as const }),
+    ),
+  ]);
+  return { ...scenario, nodes: [...scenario.nodes, ...added], links: [...scenario.links, ...links] };
+}
+
+/** Who named a member that goes names the first one. */
+function shrunk(kinds: Kinds, scenario: Scenario, { members }: DrawnCard, left: number): Scenario {
+  const gone = members.slice(left).map(({ id }) => id);
+  const nodes = scenario.nodes
+    .filter(({ id }) => !gone.includes(id))
+    .map((node) => repointed(kinds, node, (name) => [gone.includes(name) ? members[0].id : name]));
+  return { ...scenario, nodes };
+}
+
+/** @param spare members that an autoscaler can start; as many as before when it is left out */
+export function setCount(
+  kinds: Kinds,
+  scenario: Scenario,
+  name: string,
+  count: number,
+  spare?: number,
+): Edit {
+  const card = cardOf(scenario, name);
+  if (!card) return missing(name);
+  const all = count + (spare ?? card.members.length - card.count);
+  const more = all - card.members.length;
+  const problem = countProblem(count, scenario.nodes.length + more - count);
+  if (problem) return problem;
+  const sized =
+    more > 0 ? grown(grouped(scenario, card), card.name, more) : shrunk(kinds, scenario, card, all);
+  const members = cardOf(sized, card.name)?.members ?? [];
+  const counted = changed(sized, members, (node) =>
+    defined({ ...node, present: members.indexOf(node) < count ? undefined : false }),
+  );
+  const scalers = counted.nodes.filter(
+    ({ kind, params }) => kind === 'autoscaler' && params?.group === card.name,
+  );
+  const scaled = changed(counted, scalers, (node) => withParams(node, { min: Math.min(count, 100) }));
+  return settle(kinds, scenario, arranged(scaled, lanesOf(scenario)));
+}
+
+/** Spreads the members over the zones in turn. A router and a helper are in no zone, unless all is in one. */
+export function setZones(scenario: Scenario, name: string, zones: readonly string[]): Edit {
+  const card = cardOf(scenario, name);
+  if (!card) return missing(name);
+  const problem = zones.map((zone) => nameProblem(zone, namesOf(scenario))).find((one) => one !== null);
+  if (problem) return refused(problem);
+  if (zones.length > card.members.length)
+    return refused(`${zones.length} zones need ${zones.length} servers. Raise the count of ${name} first.`);
+  const next = changed(scenario, card.nodes, (node) => {
+    const place = card.members.indexOf(node);
+    return defined({
+      ...node,
+      zone: place < 0 && zones.length > 1 ? undefined : zones.at(place % zones.length),
+    });
+  });
+  return {
+    ok: true,
+    value: zonesOf(scenario).length === 0 ? { zoneLatencyMs: ZONE_LATENCY_MS, ...next } : next,
+  };
+}
+
+/** A node with the links of another one as well. */
+function withLinksOf(kinds: Kinds, node: ScenarioNode, other: ScenarioNode): ScenarioNode {
+  const params = refsOf(kinds, node).flatMap(([param, { many }]) => {
+    const names = [...new Set([node, other].flatMap((one) => namedIn(kinds, one, param)))];
+    return names.length === 0 ? [] : [[param, many ? names.join(' ') : names[0]] as const];
+  });
+  const callSettings = other.callSettings
+    ? { ...other.callSettings, ...node.callSettings }
+    : node.callSettings;
+  return defined({ ...withParams(node, Object.fromEntries(params)), callSettings });
+}
+
+/** The members of `guest` join `host`. Each keeps its settings and its note, and all have the links of both. */
+export function merge(kinds: Kinds, scenario: Scenario, host: DrawnCard, guest: DrawnCard): Edit {
+  return then(settle(kinds, scenario, grouped(scenario, host)), (before) => {
+    const ids = memberIds(host.name, guest.members.length, takenNames(before));
+    const old = guest.members.map(({ id }) => id);
+    const to = (name: string): string =>
+      name === guest.name ? host.name : old.includes(name) ? ids[old.indexOf(name)] : name;
+    const nodes = before.nodes
+      .map((node) => {
+        if (old.includes(node.id))
+          return { ...withLinksOf(kinds, node, host.front), id: ids[old.indexOf(node.id)], group: host.name };
+        return node.group === host.name ? withLinksOf(kinds, node, guest.front) : node;
+      })
+      .map((node) => repointed(kinds, node, (name) => [to(name)]));
+    const links = before.links.map((link) => old.reduce((one, id, i) => withEnd(one, id, ids[i]), link));
+    const lanes = lanesOf(before).map((names) => names.filter((name) => name !== guest.name));
+    return settle(kinds, before, arranged({ ...before, nodes, links }, lanes));
+  });
+}

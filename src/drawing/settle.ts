@@ -1,0 +1,69 @@
+/** The end of each edit: the network follows the references, and the limits of a scenario are kept. */
+import { talksOf } from '../kernel/talks';
+import { LIMITS } from '../scenario/schema';
+import type { Scenario, ScenarioLink } from '../scenario/types';
+import { groupOf, nodesCalled } from './cards';
+import { refsOf, remembered, specOf, valuesOf, type Kinds } from './kinds';
+import { callsOf } from './operations';
+
+/** The new drawing, or why there is none. `says` tells of a consequence that the user did not ask for. */
+export type Edit = { ok: true; value: Scenario; says?: string } | { ok: false; problem: string };
+
+export const refused = (problem: string): Edit => ({ ok: false, problem });
+export const missing = (name: string): Edit => refused(`There is no part called ${name}.`);
+export const saying = (edit: Edit, says: string | undefined): Edit =>
+  edit.ok && says ? { ...edit, says } : edit;
+
+/** Goes on after an edit, unless it was refused. */
+export function then(edit: Edit, next: (scenario: Scenario) => Edit): Edit {
+  return edit.ok ? saying(next(edit.value), edit.says) : edit;
+}
+
+const LATENCY_MS = { fromClients: 20, inside: 1 };
+const LIST_LENGTH = 200;
+
+export const pairOf = ({ between: [a, b] }: ScenarioLink): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
+
+/** A link for every two nodes that talk. */
+const neededLinks = remembered((kinds, scenario: Scenario): Map<string, ScenarioLink> => {
+  const idsOf = (name: string): string[] => nodesCalled(scenario, name).map(({ id }) => id);
+  const needed = new Map<string, ScenarioLink>();
+  for (const node of scenario.nodes) {
+    const named = talksOf(node.id, Object.fromEntries(refsOf(kinds, node)), valuesOf(kinds, node), idsOf);
+    const called = callsOf(node).flatMap(({ to }) => idsOf(to).map((id) => [node.id, id] as const));
+    const latencyMs = specOf(kinds, node).isSource ? LATENCY_MS.fromClients : LATENCY_MS.inside;
+    for (const between of [...named, ...called]) {
+      const pair = pairOf({ between });
+      if (between[0] !== between[1] && !needed.has(pair)) needed.set(pair, { between, latencyMs });
+    }
+  }
+  return needed;
+});
+
+export function tooMany(count: number, what: 'nodes' | 'links'): Edit | null {
+  if (count <= LIMITS[what]) return null;
+  const [needed, most] = [count, LIMITS[what]].map((one) => one.toLocaleString('en'));
+  return refused(`That needs ${needed} ${what}, and a system can have ${most}. Lower the count of a part.`);
+}
+
+/** Links that the edit does not concern stay as they are, also those that a file leaves out. */
+export function settle(kinds: Kinds, before: Scenario, after: Scenario): Edit {
+  const crowded = tooMany(after.nodes.length, 'nodes');
+  if (crowded) return crowded;
+  const wordy = after.nodes.find(({ params = {} }) =>
+    Object.values(params).some((value) => String(value).length > LIST_LENGTH),
+  );
+  if (wordy)
+    return refused(
+      `The names at one port of ${groupOf(wordy)} can have ${LIST_LENGTH} characters together. Use shorter names, or fewer links.`,
+    );
+  const [old, needed] = [neededLinks(kinds, before), neededLinks(kinds, after)];
+  const ids = new Set(after.nodes.map(({ id }) => id));
+  const kept = after.links.filter(
+    (link) => link.between.every((id) => ids.has(id)) && (needed.has(pairOf(link)) || !old.has(pairOf(link))),
+  );
+  const there = new Set(kept.map(pairOf));
+  const lacking = [...needed.values()].filter((link) => !there.has(pairOf(link)));
+  const links = [...kept, ...lacking.filter((link) => !old.has(pairOf(link)))];
+  return tooMany(kept.length + lacking.length, 'links') ?? { ok: true, value: { ...after, links } };
+}
