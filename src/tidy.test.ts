@@ -74,6 +74,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'scenario/main-knobs',
     // A part that somebody opens, and a lab around it.
     'scenario/file',
+    'scenario/file-names',
     'scenario/recording',
     'scenario/checking',
     'patterns/reading/*',
@@ -167,6 +168,7 @@ const GLOB_FILES = [
   'labs/words.ts',
   'library/at-hand.ts',
   'app/instruments/drawers.ts',
+  'app/own/starts.tsx',
   'app/views/views.ts',
   'app/panels/stories.ts',
   'app/panels/code.tsx',

@@ -6,6 +6,7 @@ import { part } from './loading/part';
 import { pathOf } from './share/address';
 
 const LabPage = part('The lab', async () => (await import('./running')).LabPage);
+const OwnPage = part('Your system', async () => (await import('./own/page')).OwnPage);
 const InterviewPage = part('The interview', async () => (await import('./interview/page')).InterviewPage);
 const ClassPage = part('The page of a class', async () => (await import('./guide/class/page')).ClassPage);
 
@@ -23,6 +24,9 @@ export function App() {
       <Switch>
         <Route path="/">
           <Gallery />
+        </Route>
+        <Route path="/build/*?">
+          <OwnPage />
         </Route>
         <Route path="/class">
           <ClassPage />

@@ -1,10 +1,9 @@
 /** Opens a scenario, a recording or a guide from a file, like the page. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { loadLab } from '../labs/index';
 import { ownSubject, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
-import { labMadeWith } from '../run/history/made-with';
+import { labNamedIn, labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { builtIn, loadParts } from '../scenario/parts';
 import { placedInFile, readFile, sizeProblem, type FileContent } from '../scenario/file';
@@ -40,7 +39,7 @@ function subjectOf(path: string, content: FileContent): Subject | Promise<Subjec
 }
 
 async function openRecording(path: string, moment: Moment): Promise<Subject> {
-  const today = await loadLab(moment.lab);
+  const today = await labNamedIn(moment);
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${moment.lab}.`);
   const made = await labMadeWith(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;
@@ -49,7 +48,7 @@ async function openRecording(path: string, moment: Moment): Promise<Subject> {
 
 /** A guide is a recording of the run that leads to its last stop. */
 async function openGuide(path: string, own: OwnGuide): Promise<Subject> {
-  const today = await loadLab(own.lab);
+  const today = await labNamedIn(own);
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${own.lab}.`);
   const lab = (await labMadeWith(own, today)) ?? today;
   const guide = { id: 'own', title: own.title, stops: own.stops };

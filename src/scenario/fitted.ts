@@ -28,7 +28,7 @@ export function labWith(lab: Lab, scenario: Scenario): Lab {
 }
 
 /** Tells whether all nodes of a scenario also exist in another one, with the same kind. */
-function hasNodesOf(own: Scenario, other: Scenario): boolean {
+export function hasNodesOf(own: Scenario, other: Scenario): boolean {
   const kinds = new Map(other.nodes.map(({ id, kind, group }) => [id, `${kind} ${group ?? id}`]));
   return own.nodes.every(({ id, kind, group }) => kinds.get(id) === `${kind} ${group ?? id}`);
 }

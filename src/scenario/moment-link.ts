@@ -47,6 +47,7 @@ export function shortMoment(moment: Moment): string {
     ...(rest.hash === null ? {} : { h: rest.hash }),
     n: rest.beat,
     y: rest.why,
+    o: rest.scenario,
   });
 }
 
@@ -134,6 +135,7 @@ function expand(lab: string, version: number, from: ReadonlyMap<string, unknown>
   return {
     version,
     lab,
+    scenario: from.get('o'),
     engine: from.get('e'),
     revision: from.get('r'),
     knobs: from.get('k') ?? {},

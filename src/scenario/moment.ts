@@ -21,7 +21,7 @@ import {
 } from './checking';
 import { migrate, type Migrations } from './migrate';
 import { checkScenario, LIMITS } from './schema';
-import type { Scenario } from './types';
+import { OWN_LAB, type Scenario } from './types';
 
 export const MOMENT_VERSION = 1;
 
@@ -65,7 +65,7 @@ export interface MomentBookmark {
 export interface Moment {
   /** Id of the lab. */
   lab: string;
-  /** The user's own scenario, which replaces that of the lab. Only files contain it. */
+  /** The user's own scenario, which replaces that of the lab. */
   scenario: Scenario | null;
   /** Revisions of the engine and the lab with which the moment was made. */
   engine: number;
@@ -314,6 +314,7 @@ function assemble(from: WrittenMoment, whereabouts: Whereabouts): Checked<Moment
     ok: false,
     problem: placed(path, says, whereabouts),
   });
+  if (from.lab === OWN_LAB && !scenarioChecked) return wrong(['scenario'], 'is missing');
   const made: MomentBranch[] = [];
   for (const [index, one] of branches.entries()) {
     const path = ['branches', index];

@@ -1,6 +1,7 @@
 /** Recording files: a run with all its branches, and its current moment. This file has no side effects. */
 import type { Checked } from '../patterns/reading/checked';
 import { NOWHERE } from './checking';
+import { fileStem } from './file-names';
 import { checkMoment, writeMoment, type Moment } from './moment';
 
 /** The field that distinguishes a recording from a scenario, which never has it. */
@@ -12,8 +13,8 @@ export function recordingText(moment: Moment): string {
 }
 
 /** The default file name of a recording. */
-export function recordingName({ lab, us }: Pick<Moment, 'lab' | 'us'>): string {
-  return `${lab}-${(us / 1e6).toFixed(3)}s.faultline.json`;
+export function recordingName({ lab, us, scenario }: Pick<Moment, 'lab' | 'us'> & Partial<Moment>): string {
+  return `${fileStem(lab, scenario)}-${(us / 1e6).toFixed(3)}s.faultline.json`;
 }
 
 /** Tells whether the content of a file has the mark of a recording. */

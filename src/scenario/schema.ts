@@ -65,6 +65,7 @@ const scenario = v.strictObject({
   warmUpSec: v.optional(between(0, 3600)),
   prices: v.optional(v.record(idText, between(0, 1_000_000))),
   zoneLatencyMs: v.optional(between(0, 600_000)),
+  copyOf: v.optional(idText),
   nodes: v.pipe(
     v.array(node, 'must be a list'),
     v.minLength(1, 'must hold at least one node'),

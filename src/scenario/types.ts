@@ -56,8 +56,18 @@ export interface Scenario {
   zoneLatencyMs?: number;
   /** € a month for each member, by the id of a part of the builder's palette. They change no run. */
   prices?: Readonly<Record<string, number>>;
+  /** The lab whose knobs, charts and promises it has, as far as they fit. It changes no run. */
+  copyOf?: string;
   nodes: readonly ScenarioNode[];
   links: readonly ScenarioLink[];
+}
+
+/** The id under which an own system is a lab, in addresses and moments. */
+export const OWN_LAB = 'build';
+
+/** A scenario without nodes. It has the values of the fields that a file may leave out. */
+export function emptyScenario(title = 'My system'): Scenario {
+  return { version: SCENARIO_VERSION, title, seed: 1, pace: 1, nodes: [], links: [] };
 }
 
 export const FAMILIES = [

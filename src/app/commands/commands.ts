@@ -2,7 +2,7 @@
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
 import type { NodeDetails } from '../../protocol/messages';
-import type { Experiment } from '../../scenario/types';
+import { OWN_LAB, type Experiment } from '../../scenario/types';
 import { requestFit } from '../canvas/fit';
 import { compareCommands } from '../compare/compare-commands';
 import { disarmPartition, usePartitionTool } from '../canvas/partition-tool';
@@ -16,6 +16,7 @@ import { isThere, isSource, sourceIds } from '../run/nodes';
 import { takeStep, type Grain } from '../run/steps';
 import { leaveExperiment, skipToVerdict, startExperiment, startOver } from '../run/experiments';
 import { notify, select, useLab, type LabState } from '../run/store';
+import { editCopy } from '../shell/edit-copy';
 import { enterStage } from '../stage/state';
 import { shareCommands } from '../share/actions';
 import { showCanvas, showPanel, type SheetId } from '../shell/sheet';
@@ -371,6 +372,9 @@ function labCommands({ labId }: LabState): Command[] {
         { help: summary, keywords: ['open lab'] },
       ),
     ),
+    ...(labId === OWN_LAB
+      ? []
+      : [make('edit copy', 'Edit a copy', editCopy, { keywords: ['build', 'own'] })]),
     make('labs', 'All labs', () => {
       navigate('/');
     }),

@@ -1,5 +1,6 @@
 /** Exports the current view as files: pictures of the views, the trace as a log, the metrics as a table. */
 import type { ChartData, ChartLine, ShivizLog } from '../../protocol/messages';
+import { fileStem } from '../../scenario/file-names';
 import { csvOf } from '../charts/csv';
 import { WINDOW_US } from '../charts/ranges';
 import { readTokens } from '../canvas/palette';
@@ -25,8 +26,8 @@ interface Drawing {
 }
 
 function nameOf(what: string, ending: string, span: Pick<NameParts, 'atUs' | 'toUs'>): string {
-  const { labId, spec } = useLab.getState();
-  return fileName({ labId, seed: spec?.seed ?? 0, what, ending, ...span });
+  const { labId, lab, spec } = useLab.getState();
+  return fileName({ labId: fileStem(labId, lab?.scenario), seed: spec?.seed ?? 0, what, ending, ...span });
 }
 
 function nowUs(): number {

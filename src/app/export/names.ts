@@ -20,11 +20,5 @@ export interface NameParts {
 export function fileName({ labId, seed, what, atUs, toUs, ending }: NameParts): string {
   const time = toUs === undefined ? timeName(atUs) : `${timeName(atUs)}-${timeName(toUs)}`;
   const bare = [labId, `seed${seed}`, time, what].join('-');
-  return `${bare.replace(/[^\w.-]+/g, '_')}.${ending}`;
-}
-
-/** A title as the start of a file name, in any script: `homework-3-größe`. Empty when it has no letter or digit. */
-export function nameFor(title: string): string {
-  const words = title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
-  return Array.from(words.join('-')).slice(0, 60).join('');
+  return `${bare.replace(/[^\p{L}\p{M}\p{N}_.-]+/gu, '_')}.${ending}`;
 }

@@ -1,4 +1,5 @@
 /** Makes a film in an unseen frame with a run of its own. The run on screen stays where it is. */
+import { fileStem } from '../../scenario/file-names';
 import { beatTold, invitationOf } from '../beats/store';
 import type { Shown } from '../embed/fitted-picture';
 import { fileName } from '../export/names';
@@ -80,6 +81,15 @@ export async function saveFilm(
   const file = await finish(() => goesOn(1));
   if (!goesOn(1)) return false;
   const span = { atUs: times[0] ?? 0, toUs: times.at(-1) };
-  saveBlob(file, fileName({ labId: place.labId, seed: place.spec.seed, what: 'film', ending, ...span }));
+  saveBlob(
+    file,
+    fileName({
+      labId: fileStem(place.labId, place.lab.scenario),
+      seed: place.spec.seed,
+      what: 'film',
+      ending,
+      ...span,
+    }),
+  );
   return true;
 }

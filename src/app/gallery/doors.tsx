@@ -1,9 +1,19 @@
-import { ArrowRight, GraduationCap, MessagesSquare, Presentation, Signpost } from 'lucide-react';
+import {
+  ArrowRight,
+  Blocks,
+  GraduationCap,
+  MessagesSquare,
+  Presentation,
+  Signpost,
+  Target,
+} from 'lucide-react';
 import { Link } from 'wouter';
 import styles from './doors.module.css';
 import { FIRST_LAB } from './still';
 
 const DOORS = [
+  { Icon: Blocks, title: 'Build your own', says: 'Draw a system, then break it', to: '/build' },
+  { Icon: Target, title: 'Challenges', says: 'Design a system that holds', to: '/challenges' },
   {
     Icon: Signpost,
     title: 'Take a tour',
@@ -20,7 +30,7 @@ const DOORS = [
   { Icon: GraduationCap, title: 'Teach a class', says: 'Set a task, read the results', to: '/class' },
 ];
 
-/** Ways into the labs for a newcomer, a speaker, a student and a teacher. */
+/** Ways into the labs for a designer, a newcomer, a speaker, a student and a teacher. */
 export function Doors() {
   return (
     <div className={styles.doors}>

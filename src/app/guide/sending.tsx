@@ -1,11 +1,11 @@
 import { FileDown, Play } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Link } from 'wouter';
+import { nameFor } from '../../scenario/file-names';
 import { writeGuide, type OwnGuide } from '../../scenario/guide-file';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { closeDialogs } from '../commands/dialogs';
-import { nameFor } from '../export/names';
 import { saveBlob } from '../export/save';
 import { LINK_CHARS } from '../share/link';
 import { CopyButton } from './copy-button';

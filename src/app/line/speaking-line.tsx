@@ -2,6 +2,7 @@ import { Undo2 } from 'lucide-react';
 import { useEffect, type ReactNode } from 'react';
 import type { Told } from '../../protocol/messages';
 import { labEntries } from '../../labs/index';
+import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { BeatButton } from '../beats/beat-button';
@@ -53,7 +54,7 @@ function Invitation() {
   const lab = useLab((state) => state.lab);
   const summary = useLab((state) => labEntries.find(({ id }) => id === state.labId)?.summary ?? '');
   const hasArrived = useShare((share) => share.hasArrived);
-  const isOwn = useShare(({ home }) => home?.lab !== lab);
+  const isOwn = useShare(({ home }) => home?.id === OWN_LAB || home?.lab !== lab);
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
   const { isOffered } = useBeatPlace();

@@ -6,6 +6,7 @@ import {
   Keyboard,
   Moon,
   MessagesSquare,
+  Pencil,
   ScrollText,
   Search,
   SearchCheck,
@@ -14,6 +15,7 @@ import {
   Waypoints,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { Chip } from '../../ui/chip';
 import { openHelp, openPalette, openTrouble } from '../commands/dialogs';
@@ -24,6 +26,7 @@ import { formatNumber, formatSpeed, formatWithUnit } from '../format';
 import { themeInForce, toggleTheme, usePrefs } from '../prefs';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
+import { editCopy } from '../shell/edit-copy';
 import { showPanel, WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
 import { SPEED_STOPS } from '../timeline/speed';
@@ -41,6 +44,7 @@ export function More() {
   const selection = useLab((state) => state.selection);
   const marks = useLab((state) => state.marks.length);
   const outcomes = useLab((state) => state.lab?.outcomes?.length) ?? 0;
+  const isLab = useLab(({ labId }) => labId !== OWN_LAB);
   const wide = useMedia(WIDE);
   const spaceTime = useLab((state) => state.lab?.views.includes('space-time') === true);
   return (
@@ -55,9 +59,11 @@ export function More() {
         <ToolDoor id="inspect" title="Inspect" icon={<Search size={18} />}>
           all values, settings and actions
         </ToolDoor>
-        <ToolDoor id="code" title="Code" icon={<Code size={18} />}>
-          the algorithms that run here
-        </ToolDoor>
+        {isLab && (
+          <ToolDoor id="code" title="Code" icon={<Code size={18} />}>
+            the algorithms that run here
+          </ToolDoor>
+        )}
         <ToolDoor id="log" title="Log" icon={<ScrollText size={18} />}>
           every event{marks > 0 && `; ${formatNumber(marks)} marked as important`}
         </ToolDoor>
@@ -82,9 +88,16 @@ export function More() {
         >
           {outcomes > 0 ? `${outcomes} outcomes worth finding` : 'search for a broken promise'}
         </Door>
-        <ToolDoor id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
-          answer a question, then run it
-        </ToolDoor>
+        {isLab && (
+          <ToolDoor id="interview" title="Interview" icon={<MessagesSquare size={18} />}>
+            answer a question, then run it
+          </ToolDoor>
+        )}
+        {isLab && (
+          <Door title="Edit a copy" icon={<Pencil size={18} />} onClick={editCopy}>
+            add and remove parts in the builder
+          </Door>
+        )}
       </nav>
       <Speed />
       <PageButtons />

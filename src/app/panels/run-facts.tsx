@@ -2,6 +2,8 @@ import { Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../labs/index';
 import type { Position, RunSummary } from '../../protocol/messages';
+import { fileStem } from '../../scenario/file-names';
+import { OWN_LAB } from '../../scenario/types';
 import { IconButton } from '../../ui/button';
 import { formatMoment, formatNumber } from '../format';
 import { controller } from '../run/controller';
@@ -17,6 +19,7 @@ export function RunFacts() {
   const [known, setKnown] = useState<{ summary: RunSummary; position: Position } | null>(null);
   const paused = useLab((state) => state.life === 'paused');
   const scenario = useLab((state) => state.spec?.scenario);
+  const stem = useLab(({ labId, lab }) => fileStem(labId, lab?.scenario));
   const nextUs = useLab((state) => state.nextUs);
   const home = useShare((state) => state.home);
   // This object changes with every frame, so the facts are updated even when only the past has changed.
@@ -34,9 +37,9 @@ export function RunFacts() {
   if (!paused || !known) return <p className={styles.empty}>Pause to see this run’s hash and its command.</p>;
   const { summary } = known;
   const revision = scenario && releasedRevision(scenario);
-  const isOwn = scenario !== home?.lab.scenario && !revision;
+  const isOwn = home?.id === OWN_LAB || (scenario !== home?.lab.scenario && !revision);
   const command = isOwn
-    ? recordingCommand(summary)
+    ? recordingCommand({ ...summary, lab: stem })
     : commandLine(revision ? { ...summary, lab: `${summary.lab}@${revision}` } : summary);
   const rows: [string, string][] = [
     ['seed', String(summary.seed)],

@@ -78,7 +78,7 @@ export class RunController {
     useLab.setState({ labId, lab, speed: lab.scenario.pace });
     if (start) {
       const run = this.runs + 1;
-      const opened = await this.open({ ...start, playing: false });
+      const opened = await this.open({ playing: false, ...start });
       if (opened || this.runs > run) return opened;
       useLab.setState({ failure: null });
     }

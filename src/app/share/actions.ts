@@ -1,4 +1,6 @@
 /** The user's actions for sharing: the dialog, the clipboard, and files. */
+import { fileStem } from '../../scenario/file-names';
+import { OWN_LAB, type Scenario } from '../../scenario/types';
 import type { Command } from '../commands/action';
 import { closeDialogs, openKeptRuns, openShareDialog } from '../commands/dialogs';
 import { recordingName, recordingText } from '../../scenario/recording';
@@ -20,8 +22,7 @@ export async function shareMoment(): Promise<void> {
     return;
   }
   const moment = taken.value;
-  const { link, reason } = await linkFor(moment);
-  const shared: Shared = { moment, link, reason, copied: link !== null && (await copyText(link)) };
+  const shared = { moment, ...(await linkIfItFits(await linkOf(moment, location.href))) };
   useShare.setState({ shared });
   openShareDialog(resume);
 }
@@ -39,13 +40,15 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-async function linkFor(moment: Shared['moment']): Promise<Pick<Shared, 'link' | 'reason'>> {
-  if (moment.scenario) return { link: null, reason: 'Your own scenario can only be shared as a file.' };
-  const link = await linkOf(moment, location.href);
-  if (link.length <= LINK_CHARS) return { link, reason: '' };
+export type Linked = Omit<Shared, 'moment'>;
+
+/** Copies a link, unless it is too long to be sent. */
+export async function linkIfItFits(link: string): Promise<Linked> {
+  if (link.length <= LINK_CHARS) return { link, reason: '', copied: await copyText(link) };
   const [length, limit] = [link.length, LINK_CHARS].map((count) => count.toLocaleString('en'));
   return {
     link: null,
+    copied: false,
     reason: `The link would have ${length ?? ''} characters, and many programs cut links over ${limit ?? ''}. Share a file instead.`,
   };
 }
@@ -73,8 +76,11 @@ async function takenOrSaid() {
 export async function saveScenario(): Promise<void> {
   const state = useLab.getState();
   const scenario = await controller.ask('scenario', { knobs: knobsNow(state) });
-  if (!scenario) return;
-  const name = `${state.labId}.scenario.json`;
+  if (scenario) saveAsFile({ ...scenario, title: state.lab?.scenario.title ?? scenario.title }, state.labId);
+}
+
+export function saveAsFile(scenario: Scenario, labId = OWN_LAB): void {
+  const name = `${fileStem(labId, scenario)}.scenario.json`;
   saveBlob(jsonFile(`${JSON.stringify(scenario, null, 2)}\n`), name);
   notify(`Saved ${name}.`);
 }

@@ -2,6 +2,7 @@
 import type { Frame, RunSpec } from '../../protocol/messages';
 import { createLog } from '../../run/history/log';
 import { checkMoment, writeMoment, type Moment, type WrittenMoment } from '../../scenario/moment';
+import { OWN_LAB } from '../../scenario/types';
 import { beatOn, isCalm } from '../beats/store';
 import { isLed, useGuide } from '../guide/store';
 import { controller } from '../run/controller';
@@ -109,7 +110,9 @@ function takeRun(state: LabState, latest: Frame | null): Taken | null {
   const run = followed.get(runOf(state.spec)) ?? follow(state.spec, here);
   run.changed ||= work !== run.start;
   const { seed } = home.lab.scenario;
-  const nothing = workOf({ ...here, scenario: null, knobs: {}, seed, log: createLog() });
+  // An own system is kept by itself.
+  const scenario = home.id === OWN_LAB ? here.scenario : null;
+  const nothing = workOf({ ...here, scenario, knobs: {}, seed, log: createLog() });
   // An unchanged experiment needs no draft, because the user can start it again.
   return work === nothing || (place.trial && !run.changed) ? null : { run, moment };
 }

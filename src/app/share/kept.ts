@@ -3,6 +3,7 @@
  * as files.
  */
 import type { Checked } from '../../patterns/reading/checked';
+import { OWN_LAB } from '../../scenario/types';
 import { saveBlob } from '../export/save';
 import { useGuide } from '../guide/store';
 import { controller } from '../run/controller';
@@ -61,7 +62,10 @@ async function moveToShelf(kept: Kept, known: readonly number[]): Promise<boolea
  * Offers the newest changed run, or otherwise the newest run. A run that is on screen or was declined is not offered.
  */
 export async function offerRun(lab: string): Promise<void> {
-  const runs = (await keptRuns(lab)).filter(({ draft }) => draft.ok);
+  // All own systems have one lab id, and differ in their revision.
+  const isOfHere = ({ moment }: Draft): boolean =>
+    lab !== OWN_LAB || moment.revision === useShare.getState().home?.revision;
+  const runs = (await keptRuns(lab)).filter(({ draft }) => draft.ok && isOfHere(draft.value));
   const last = runs.find(({ changed }) => changed === 1) ?? runs[0];
   const place = controller.place();
   const here = place && momentAt(place, null);

@@ -5,7 +5,7 @@ import { isSameRun, OTHER_VERSION } from '../../run/history/made-with';
 import type { Beats } from '../../scenario/beats';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
-import type { Lab } from '../../scenario/types';
+import { OWN_LAB, type Lab } from '../../scenario/types';
 import { takeUpBeat } from '../beats/player';
 import { enterBeats } from '../beats/store';
 import { GuideCard } from '../guide/lazy-card';
@@ -14,7 +14,7 @@ import { loadOrSay } from '../loading/on-demand';
 import { controller } from '../run/controller';
 import { takeUp } from '../run/experiments';
 import { endJourney } from '../run/history';
-import type { Placed } from '../run/place';
+import type { Placed, RunStart } from '../run/place';
 import { notify, select, useLab } from '../run/store';
 import { untilThere } from '../run/until-there';
 import { setOpenViews } from '../views/open-views';
@@ -23,6 +23,7 @@ import { formOf, pathOf } from './address';
 import { codeOf, readLink } from './link';
 import { startOf, type MomentStart } from './start';
 import { useShare } from './state';
+import { labTitle } from './title';
 import { momentLine } from './words';
 
 /** The name of the missing part in the message. */
@@ -31,8 +32,22 @@ const SCENARIO = 'The scenario of this moment';
 /** A longer replay is shown to the user. */
 const SLOW_MS = 600;
 
+interface Brought {
+  moment: Moment;
+  name: string;
+  placed?: Placed;
+}
+
 /** A moment of another lab, which is opened first. */
-let waiting: { moment: Moment; name: string; placed?: Placed } | null = null;
+let waiting: Brought | null = null;
+
+/** A lab to enter. That of an own system comes with the place at which its run begins. */
+export interface Entry {
+  lab: Lab;
+  start?: RunStart;
+  brought?: Brought;
+  onOpen?: () => void;
+}
 
 /** Opens a lab at the moment of the address, or otherwise at its beginning. A bare address has the opening knobs. */
 export async function enterLab(
@@ -40,11 +55,12 @@ export async function enterLab(
   lab: Lab,
   alive: () => boolean,
   beats: Beats | null = null,
+  own: Omit<Entry, 'lab'> = {},
 ): Promise<void> {
-  const code = codeOf(location.hash, id);
+  const code = own.start ? null : codeOf(location.hash, id);
   const linked = code === null ? null : await readLink(id, code);
   if (!alive()) return;
-  const brought = waiting?.moment.lab === id ? waiting : null;
+  const brought = waiting?.moment.lab === id ? waiting : own.brought;
   waiting = null;
   const left = endJourney(id);
   const moment = brought?.moment ?? (linked?.ok ? linked.value : null);
@@ -72,7 +88,7 @@ export async function enterLab(
   const name = brought?.name ?? 'The link';
   const placed = brought?.placed;
   const opened = await replaying(moment?.us, () =>
-    controller.openLab(id, lab, start && { ...start, name, placed }, isBare ? beats?.opening : {}),
+    controller.openLab(id, lab, start ? { ...start, name, placed } : own.start, isBare ? beats?.opening : {}),
   );
   if (!alive()) return;
   if (linked?.ok === false) notify(linked.problem, 'bad');
@@ -100,7 +116,7 @@ async function followGuide(lab: string): Promise<void> {
 export async function followAddress(): Promise<void> {
   const { home } = useShare.getState();
   const code = home ? codeOf(location.hash, home.id) : null;
-  if (!home) return;
+  if (!home || home.id === OWN_LAB) return;
   if (code === null) return followGuide(home.id);
   const linked = await readLink(home.id, code);
   if (linked.ok) await openMoment(linked.value, 'The link');
@@ -114,6 +130,15 @@ export async function followAddress(): Promise<void> {
  * @param placed adds the position in a file to this sentence
  */
 export async function openMoment(moment: Moment, name: string, placed?: Placed): Promise<boolean> {
+  if (moment.scenario) {
+    const own = await loadOrSay(
+      SCENARIO,
+      () => import('../own/open'),
+      () => void openMoment(moment, name),
+    );
+    await own?.openOwnMoment(moment, name);
+    return own !== null;
+  }
   const { home } = useShare.getState();
   if (!home) return false;
   if (moment.lab !== home.id) return openElsewhere(moment, name, placed);
@@ -159,7 +184,7 @@ async function arrive(moment: Moment, { lab, known }: MomentStart, name: string)
   select(knownSelection(moment));
   setOpenViews(moment.lab, moment.views);
   const there = await controller.ask('moment', {});
-  const title = labEntries.find(({ id }) => id === moment.lab)?.title ?? moment.lab;
+  const title = labTitle(moment.lab, moment.scenario);
   useShare.setState({
     arrival: {
       line: `${name}: ${momentLine(title, moment)}`,

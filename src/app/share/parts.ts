@@ -1,5 +1,5 @@
 /** Opens a part of a whole system as its own lab, with the settings that it has in the system. */
-import { labEntries, loadLab } from '../../labs/index';
+import { loadLab } from '../../labs/index';
 import { createLog } from '../../run/history/log';
 import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
 import type { LabPart } from '../../scenario/types';
@@ -9,6 +9,7 @@ import { knobValue, useLab } from '../run/store';
 import { openMoment } from './open';
 import { useShare } from './state';
 import { momentAt } from './take';
+import { labTitle } from './title';
 
 export async function openPart(part: LabPart): Promise<void> {
   const loaded = await loadOrSay(
@@ -24,7 +25,7 @@ export async function openPart(part: LabPart): Promise<void> {
     const value = knobValue(state, ours);
     return value === undefined ? [] : [[theirs, value] as const];
   });
-  const title = labEntries.find(({ id }) => id === moment.lab)?.title ?? moment.lab;
+  const title = labTitle(moment.lab, moment.scenario);
   useShare.setState({ whole: { title, part: part.of, moment } });
   const { seed, pace } = lab.scenario;
   await openMoment(

@@ -1,5 +1,4 @@
 import { FileDown, FolderOpen } from 'lucide-react';
-import { labEntries } from '../../labs/index';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
 import { openGuideMaker } from '../commands/dialogs';
@@ -9,6 +8,7 @@ import { closeShare, saveRecording, saveScenario } from './actions';
 import { CopyField } from './copy-field';
 import styles from './share-dialog.module.css';
 import { useShare, type Shared } from './state';
+import { labTitle } from './title';
 import { momentParts } from './words';
 
 /** The dialog for sharing: a description of the moment, the link to it, and the files that can replace the link. */
@@ -16,7 +16,7 @@ export function ShareDialog() {
   const shared = useShare((state) => state.shared);
   if (!shared) return null;
   const { moment, link, reason, copied } = shared;
-  const title = labEntries.find(({ id }) => id === moment.lab)?.title ?? moment.lab;
+  const title = labTitle(moment.lab, moment.scenario);
   return (
     <Dialog title="Share this moment" onClose={closeShare}>
       <p className={styles.lead}>

@@ -3,6 +3,7 @@ import { releasedRevision } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
 import { checkMoment, MOST_EVENTS, writeMoment, type Moment } from '../../scenario/moment';
 import { ENGINE_REVISION } from '../../scenario/revision';
+import { OWN_LAB } from '../../scenario/types';
 import { beatNumber } from '../beats/store';
 import { controller } from '../run/controller';
 import { useLab, type RunPlace } from '../run/store';
@@ -12,7 +13,7 @@ import { useWhy } from '../why/why-store';
 import { useShare } from './state';
 
 /** The moment for a position of a run; null before a lab is open. */
-export function momentAt({ spec, position, speed }: RunPlace, hash: string | null): Moment | null {
+export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string | null): Moment | null {
   const { home } = useShare.getState();
   if (!home) return null;
   const { scenario, knobs, seed, log } = spec;
@@ -20,7 +21,8 @@ export function momentAt({ spec, position, speed }: RunPlace, hash: string | nul
   const revision = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
   return {
     lab: home.id,
-    scenario: revision === null ? scenario : null,
+    // An own system may have been renamed during its run.
+    scenario: revision === null || home.id === OWN_LAB ? { ...scenario, title: lab.scenario.title } : null,
     engine: ENGINE_REVISION,
     revision: revision ?? home.revision,
     knobs,

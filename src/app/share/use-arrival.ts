@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { loadBeats } from '../../labs/beats';
 import { loadLab } from '../../labs/index';
+import { OWN_LAB } from '../../scenario/types';
 import { followBeats } from '../beats/follow';
 import { beforeReload } from '../loading/reload';
 import { followProgress } from '../progress/follow';
@@ -11,7 +12,7 @@ import { formOf } from './address';
 import { keepDrafts } from './keep';
 import { offerRun } from './kept';
 import { linkOf } from './link';
-import { enterLab, followAddress } from './open';
+import { enterLab, followAddress, type Entry } from './open';
 import { useShare } from './state';
 import { momentAt } from './take';
 
@@ -19,9 +20,10 @@ import { momentAt } from './take';
  * Opens a lab at the moment of the address. It also follows later changes of the address, and stores drafts of the
  * lab's runs.
  * @param keepsRuns false in a frame of another page, whose runs are not the visitor's own work
+ * @param loadOwn gives the lab of an own system
  * @returns the reason why the lab could not be loaded, or null
  */
-export function useArrival(labId: string, keepsRuns: boolean): string | null {
+export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Promise<Entry>): string | null {
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
     let ended = false;
@@ -29,14 +31,14 @@ export function useArrival(labId: string, keepsRuns: boolean): string | null {
     let endDrafts = (): void => undefined;
     const follow = (): void => void followAddress();
     const load = async () => {
-      const loading = loadLab(labId);
+      const loading = loadOwn?.() ?? loadLab(labId)?.then((lab): Entry => ({ lab }));
       if (loading) controller.prepare();
       return Promise.all([loading, loadBeats(labId)]);
     };
     untilThere('The lab', load, alive)
-      .then(async ([lab, beats]) => {
-        if (!alive() || !lab) return;
-        await enterLab(labId, lab, alive, beats);
+      .then(async ([entry, beats]) => {
+        if (!alive() || !entry) return;
+        await enterLab(labId, entry.lab, alive, beats, entry);
         if (!alive()) return;
         if (keepsRuns) {
           endDrafts = keepDrafts();
@@ -44,6 +46,7 @@ export function useArrival(labId: string, keepsRuns: boolean): string | null {
         }
         window.addEventListener('hashchange', follow);
         useShare.setState({ hasArrived: true, awaitsGuide: false });
+        entry.onOpen?.();
       })
       .catch((error: unknown) => {
         setProblem(`The lab could not be loaded: ${error instanceof Error ? error.message : String(error)}`);
@@ -55,24 +58,21 @@ export function useArrival(labId: string, keepsRuns: boolean): string | null {
       useShare.setState({ hasArrived: false });
       controller.leave();
     };
-  }, [labId, keepsRuns]);
+  }, [labId, keepsRuns, loadOwn]);
   useEffect(() => beforeReload(linkAddress), []);
   useEffect(followBeats, []);
   useEffect(() => {
-    if (keepsRuns) return followProgress(labId, formOf(location.hash).length === 0);
+    if (keepsRuns && labId !== OWN_LAB) return followProgress(labId, formOf(location.hash).length === 0);
   }, [labId, keepsRuns]);
   useForgottenArrival();
   return problem;
 }
 
-/**
- * Makes the address a link to the current moment. A link cannot contain the scenario of a file, so such a run is offered
- * as a draft.
- */
+/** Makes the address a link to the current moment. */
 async function linkAddress(): Promise<void> {
   const place = controller.place();
   const moment = place && momentAt(place, null);
-  if (moment?.scenario === null) history.replaceState(null, '', await linkOf(moment, location.href));
+  if (moment) history.replaceState(null, '', await linkOf(moment, location.href));
 }
 
 /** The notice about the opened moment disappears when the run continues. */

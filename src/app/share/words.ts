@@ -17,7 +17,7 @@ export function momentParts({ us, seed, knobs, log, scenario, beat, why }: Told)
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
     `at ${formatMoment(us)}`,
-    ...(scenario ? ['a scenario of its own'] : []),
+    ...(scenario ? ['the whole system'] : []),
     `seed ${seed}`,
     // The knobs of a beat are not the visitor's own.
     ...(beat ? [`step ${beat} of 3`] : []),

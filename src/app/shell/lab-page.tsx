@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react';
-import { labEntries } from '../../labs/index';
 import { TipProvider } from '../../ui/tip-provider';
 import { Dialogs } from '../commands/dialog-host';
 import { Guard } from '../loading/guard';
@@ -7,6 +6,8 @@ import { part } from '../loading/part';
 import { useLab } from '../run/store';
 import { formOf } from '../share/address';
 import { MomentBar } from '../share/moment-bar';
+import type { Entry } from '../share/open';
+import { labTitle } from '../share/title';
 import { useArrival } from '../share/use-arrival';
 import { leaveStage, useOnStage } from '../stage/state';
 import { Failure } from './failure';
@@ -15,7 +16,7 @@ import { Phone } from './phone';
 import { RunLines } from './run-lines';
 import { showPanel, WIDE } from './sheet';
 import styles from './shell.module.css';
-import { TopBar } from './top-bar';
+import { TopBar, type OwnBar } from './top-bar';
 import { useMedia } from './use-media';
 import { Workbench } from './workbench';
 
@@ -28,15 +29,15 @@ const Embed = part<{ options: readonly string[] }>('The lab', async () =>
 const Stage = part('The stage', async () => (await import('../stage/stage')).Stage);
 
 /** The page of one lab: whole, on a stage, or in a frame of another page. */
-export function LabPage({ labId }: { labId: string }) {
+export function LabPage({ labId, own }: { labId: string; own?: OwnBar & { load: () => Promise<Entry> } }) {
   const [[form, ...options]] = useState(() => formOf(location.hash));
-  const problem = useArrival(labId, form !== 'embed');
+  const problem = useArrival(labId, form !== 'embed', own?.load);
   const failure = useLab((state) => problem ?? state.failure);
   const isOnStage = useOnStage(({ isOn }) => isOn) && failure === null;
   const wide = useMedia(WIDE);
-  const title = labEntries.find((entry) => entry.id === labId)?.title ?? labId;
+  const title = own ? null : labTitle(labId);
   useEffect(() => {
-    document.title = `${title} · Faultline`;
+    if (title !== null) document.title = `${title} · Faultline`;
   }, [title]);
   useEffect(() => {
     if (form === 'stage') useOnStage.setState({ isOn: true });
@@ -57,7 +58,7 @@ export function LabPage({ labId }: { labId: string }) {
           <>
             <div>
               <Guard what="The bar at the top">
-                <TopBar labId={labId} />
+                <TopBar labId={labId} own={own} />
                 <RunLines />
                 <MomentBar />
               </Guard>

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { releasedRevision } from '../../labs/index';
+import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { DismissButton } from '../../ui/dismiss-button';
@@ -10,7 +11,7 @@ import styles from './shell.module.css';
 
 /** What the parts of an own system lack, one sentence at a time. It stays until the user has read all. */
 export function Lacks() {
-  const home = useShare((state) => state.home?.lab.scenario);
+  const home = useShare((state) => (state.home?.id === OWN_LAB ? null : state.home?.lab.scenario));
   const spec = useLab(({ spec }) =>
     spec && spec.scenario !== home && releasedRevision(spec.scenario) === null ? spec : null,
   );

@@ -14,6 +14,7 @@ import { doneLabs, useProgress } from '../progress/store';
 import { controller } from '../run/controller';
 import { NONE, useLab } from '../run/store';
 import { searchLabs } from '../search/search';
+import { editCopy } from './edit-copy';
 import { Outcomes } from './outcomes';
 import styles from './sidebar.module.css';
 
@@ -128,6 +129,9 @@ function Presets({ onLeave }: { onLeave?: () => void }) {
           }}
         >
           Your kept runs…
+        </Button>
+        <Button size="small" look="ghost" className={styles.preset} onClick={editCopy}>
+          Edit a copy
         </Button>
       </div>
     </section>

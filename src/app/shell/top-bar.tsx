@@ -1,9 +1,10 @@
 import { Ellipsis, Presentation, Share2 } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { labEntries } from '../../labs/index';
 import { Button, IconButton } from '../../ui/button';
 import { closeTool, openTool, usePrefs } from '../prefs';
 import { shareMoment } from '../share/actions';
+import { labTitle } from '../share/title';
 import { enterStage } from '../stage/state';
 import type { ToolId } from '../tools';
 import { ArrivalLine } from '../share/moment-bar';
@@ -17,9 +18,14 @@ import { showCanvas, useSheet, WIDE } from './sheet';
 import styles from './top-bar.module.css';
 import { useMedia } from './use-media';
 
+/** What an own system brings to the bar. */
+export interface OwnBar {
+  name: ReactNode;
+  tools: ReactNode;
+}
+
 /** The lab's name, which is the menu of labs, the tools, and sharing. */
-export function TopBar({ labId }: { labId: string }) {
-  const title = labEntries.find((one) => one.id === labId)?.title ?? labId;
+export function TopBar({ labId, own }: { labId: string; own?: OwnBar }) {
   const wide = useMedia(WIDE);
   const share = (): void => void shareMoment();
   return (
@@ -39,9 +45,7 @@ export function TopBar({ labId }: { labId: string }) {
       <Link href="/" className={styles.brand} aria-label="Faultline: all labs">
         <BrandMark />
       </Link>
-      <h1 className={styles.name}>
-        <LabsMenu title={title} wide={wide} />
-      </h1>
+      <h1 className={styles.name}>{own?.name ?? <LabsMenu title={labTitle(labId)} wide={wide} />}</h1>
       <Notices>
         <ArrivalLine />
         <Lacks />
@@ -49,7 +53,7 @@ export function TopBar({ labId }: { labId: string }) {
       </Notices>
       {wide ? (
         <>
-          <ToolButtons />
+          <ToolButtons hasStory={!own} />
           <span className={styles.rule} />
           <Button look="ghost" onClick={share}>
             <Share2 size={16} aria-hidden="true" /> Share
@@ -76,6 +80,7 @@ export function TopBar({ labId }: { labId: string }) {
           />
         </>
       )}
+      {own?.tools}
     </header>
   );
 }
@@ -106,11 +111,11 @@ const BUTTONS: readonly { id: ToolId; title: string; leadsTo?: readonly ToolId[]
 ];
 
 /** A button for each tool: it opens the tool, and closes it again. */
-function ToolButtons() {
+function ToolButtons({ hasStory }: { hasStory: boolean }) {
   const tools = usePrefs((prefs) => prefs.tools);
   return (
     <nav className={styles.tools} aria-label="Tools">
-      {BUTTONS.map(({ id, title, leadsTo = [] }) => (
+      {BUTTONS.filter(({ id }) => hasStory || id !== 'story').map(({ id, title, leadsTo = [] }) => (
         <Button
           key={id}
           look="ghost"

@@ -2,11 +2,11 @@
  * Replays a saved moment: finds the lab with the scenario of that time, and checks that the run has reached the same
  * state.
  */
-import { loadReleased } from '../../labs/index';
+import { loadLab, loadReleased } from '../../labs/index';
 import { labWith } from '../../scenario/fitted';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
-import type { Lab } from '../../scenario/types';
+import { OWN_LAB, type Scenario, type Lab } from '../../scenario/types';
 
 /**
  * The lab with the scenario that was used for a moment; null when that scenario no longer exists.
@@ -16,10 +16,21 @@ export async function labMadeWith(
   { lab: id, scenario, revision }: Pick<Moment, 'lab' | 'scenario' | 'revision'>,
   lab: Lab,
 ): Promise<Lab | null> {
-  if (scenario) return labWith(lab, scenario);
+  if (scenario) return id === OWN_LAB ? labAround(scenario) : labWith(lab, scenario);
   if (revision === labRevision(lab)) return lab;
   const released = await loadReleased(id, lab, revision);
   return released && { ...labWith(lab, released.scenario), invariants: released.invariants };
+}
+
+/** The lab of an own system. */
+export async function labAround(scenario: Scenario): Promise<Lab> {
+  const { ownLab } = await import('../../scenario/own-lab');
+  return ownLab(scenario, await loadLab(scenario.copyOf ?? ''));
+}
+
+/** The lab that a moment or a guide names, as it is today; null when there is none. */
+export function labNamedIn({ lab, scenario }: Pick<Moment, 'lab' | 'scenario'>): Promise<Lab> | null {
+  return lab === OWN_LAB && scenario ? labAround(scenario) : loadLab(lab);
 }
 
 /** The first engine revision whose trace hash does not depend on the sentences of the log. */

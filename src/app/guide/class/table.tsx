@@ -2,11 +2,11 @@
 import { Check, FileDown, Minus, X } from 'lucide-react';
 import { useState } from 'react';
 import { csvOfTables, type Cell, type ClassTable, type Row } from '../../../scenario/class-table';
+import { nameFor } from '../../../scenario/file-names';
 import { dateWords } from '../../../scenario/guide-result';
 import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { classes } from '../../../ui/classes';
-import { nameFor } from '../../export/names';
 import { saveBlob } from '../../export/save';
 import styles from './class.module.css';
 

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Download } from 'lucide-react';
+import { fileStem } from '../../../scenario/file-names';
 import { Button } from '../../../ui/button';
 import { csvText } from '../../charts/csv';
 import { shownUnit } from '../../charts/shot';
@@ -74,7 +75,7 @@ function Result({ sweep }: { sweep: Sweep }) {
           onClick={() => {
             saveBlob(
               new Blob([csvText(sweepRows(sweep))], { type: 'text/csv' }),
-              `faultline-${sweep.labId}-sweep.csv`,
+              `faultline-${fileStem(sweep.labId, sweep.spec.scenario)}-sweep.csv`,
             );
           }}
         >

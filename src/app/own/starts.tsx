@@ -1,0 +1,36 @@
+import { checkScenario } from '../../scenario/schema';
+import { Button } from '../../ui/button';
+import styles from './own.module.css';
+import { openSystem } from './store';
+
+const files = import.meta.glob('../../../docs/systems/*.scenario.json', { eager: true, import: 'default' });
+
+const EXAMPLES = Object.values(files).map((content) => {
+  const checked = checkScenario(content);
+  if (!checked.ok) throw new Error(checked.problem);
+  return checked.value;
+});
+
+/** The example systems. Each opens as a new system. */
+export function Starts() {
+  return (
+    <section className={styles.starts} aria-label="Examples">
+      <h2>Start from an example</h2>
+      <div>
+        {EXAMPLES.map((scenario) => (
+          <Button
+            key={scenario.title}
+            onClick={() => {
+              openSystem(scenario, { isEditing: true });
+            }}
+          >
+            {scenario.title}
+          </Button>
+        ))}
+      </div>
+      <p>
+        Every lab has <i>Edit a copy</i>, too.
+      </p>
+    </section>
+  );
+}

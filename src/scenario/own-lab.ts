@@ -1,0 +1,175 @@
+/** Makes a lab of an own system: its knobs, charts and first break follow from its nodes. Pure. */
+import type { ChartSeries, ChartSpec, Lab, LabKnob, Scenario, ScenarioNode } from './types';
+
+const POOL = ['workers', 'serviceTimeMs', 'queueCapacity'];
+const CACHE = ['capacity', 'ttlMs'];
+
+/** The knobs of the general kinds, the main one first. */
+const KNOBS: Readonly<Partial<Record<string, readonly string[]>>> = {
+  'traffic-source': ['ratePerSec', 'users', 'writeRatio', 'timeoutMs', 'retry'],
+  balancer: ['strategy', 'probes'],
+  gateway: ['limiterLimit'],
+  service: [...POOL, 'downstreamTimeoutMs', 'retry', 'breaker'],
+  cache: CACHE,
+  'cache-level': CACHE,
+  database: POOL,
+  shard: POOL,
+  replica: ['waitsFor', ...POOL],
+  'replica-router': ['readsFrom'],
+  'quorum-node': ['writeLevel', 'readLevel'],
+  queue: ['capacity', 'maxAttempts'],
+  autoscaler: ['on', 'target'],
+};
+const MAIN_KNOBS = 5;
+const WITH_WORKERS = ['service', 'database', 'replica', 'shard'];
+/** More lines cannot be told apart, so further parts get another chart. */
+const LINES = 6;
+
+/** A group, or a node that stands alone. */
+interface Part {
+  name: string;
+  kind: string;
+  members: ScenarioNode[];
+}
+
+/** @param original the lab of which the system is a copy. What it says of parts that are still there is kept. */
+export function ownLab(scenario: Scenario, original: Lab | null = null): Lab {
+  const parts = partsOf(scenario);
+  const victim = parts.find(({ kind }) => WITH_WORKERS.includes(kind)) ?? parts.at(-1);
+  const first = victim?.members.find(({ present }) => present !== false);
+  const own: Lab = {
+    scenario,
+    knobs: parts.flatMap(knobsOf),
+    mainKnobs: parts.flatMap((part) => knobsOf(part).at(0)?.target ?? []).slice(0, MAIN_KNOBS),
+    charts: [...OF_THE_RUN, ...chartsOf(parts)],
+    firstBreak: first && `crash ${first.id}`,
+    views: ['space-time', ...(parts.some(({ kind }) => kind === 'collector') ? ['waterfall'] : [])],
+    invariants: [],
+    experiments: [],
+    code: [],
+  };
+  return original ? asCopy(own, original) : own;
+}
+
+function partsOf({ nodes }: Scenario): Part[] {
+  const parts = new Map<string, Part>();
+  for (const node of nodes) {
+    const { id, kind, group = id } = node;
+    // A group of several kinds has no parameters in common.
+    const name = nodes.some((other) => other.group === group && other.kind !== kind) ? id : group;
+    parts.set(name, { name, kind, members: [...(parts.get(name)?.members ?? []), node] });
+  }
+  return [...parts.values()];
+}
+
+/** The usual knobs of a part, and the numbers and switches that its author has set. */
+function knobsOf({ name, kind, members: [{ params = {} }] }: Part): LabKnob[] {
+  const written = Object.keys(params).filter((param) => typeof params[param] !== 'string');
+  const all = new Set([...(KNOBS[kind] ?? []), ...written]);
+  return [...all].map((param) => ({ target: `${name}.${param}`, section: name }));
+}
+
+const OF_THE_RUN: readonly ChartSpec[] = [
+  {
+    id: 'response-time',
+    title: 'Response time',
+    unit: 'ms',
+    help: 'Time from a client’s request to its good answer. The line “p99, all” counts failed requests too.',
+    scale: 'log',
+    series: [
+      { label: 'p50', metric: 'responseTimeMs', stat: 'p50', colour: 'calm' },
+      { label: 'p95', metric: 'responseTimeMs', stat: 'p95', colour: 'warn' },
+      { label: 'p99, all', metric: 'answerTimeMs', stat: 'p99', colour: 'bad' },
+    ],
+  },
+  {
+    id: 'throughput',
+    title: 'Throughput',
+    unit: '/s',
+    help: 'Answers per second: good ones, and errors, refusals and timeouts.',
+    series: [
+      { label: 'ok', metric: 'throughputPerSec', stat: 'rate', colour: 'good' },
+      { label: 'errors', metric: 'errorsPerSec', stat: 'rate', colour: 'bad' },
+    ],
+  },
+];
+
+/** Charts with a line for each node of some kinds. A sum over a group would be unknown while one member is down. */
+const OF_NODES: readonly (Omit<ChartSpec, 'series'> & {
+  kinds: readonly string[];
+  line: (id: string) => Omit<ChartSeries, 'label'>;
+})[] = [
+  {
+    id: 'load',
+    title: 'Load',
+    unit: 'requests',
+    help: 'Requests that each node is serving or has in its queue.',
+    kinds: WITH_WORKERS,
+    line: (id) => ({ metric: [`${id}.busyWorkers`, `${id}.queueLength`], stat: 'mean' }),
+  },
+  {
+    id: 'hits',
+    title: 'Cache hits',
+    unit: '',
+    top: 1,
+    help: 'The share of lookups that each cache answers itself.',
+    kinds: ['cache', 'cache-level'],
+    line: (id) => ({ metric: `${id}.hits`, over: `${id}.lookups`, stat: 'ratio' }),
+  },
+  {
+    id: 'backlog',
+    title: 'Backlog',
+    unit: 'messages',
+    help: 'Messages that wait for a worker.',
+    kinds: ['queue', 'broker'],
+    line: (id) => ({ metric: `${id}.waiting`, stat: 'mean' }),
+  },
+];
+
+function chartsOf(parts: readonly Part[]): ChartSpec[] {
+  return OF_NODES.flatMap(({ kinds, line, ...chart }) => {
+    const shown = parts.filter(({ kind }) => kinds.includes(kind));
+    const linesOf = ({ members }: Part) => members.map(({ id }) => ({ label: id, ...line(id) }));
+    const series = shown.flatMap(linesOf);
+    if (series.length <= LINES) return series.length > 0 ? { ...chart, id: `own-${chart.id}`, series } : [];
+    return shown.map((part) => ({
+      ...chart,
+      id: `own-${chart.id}-${part.name}`,
+      title: `${chart.title} of ${part.name}`,
+      series: linesOf(part),
+    }));
+  });
+}
+
+/** The kinds behind the name of each node and group. */
+function kindsByName({ nodes }: Scenario): Map<string, string> {
+  return new Map(
+    nodes.flatMap(({ id, kind, group = id }) => [id, group].map((name) => [name, kind] as const)),
+  );
+}
+
+function asCopy(own: Lab, original: Lab): Lab {
+  const { scenario } = own;
+  const [before, now] = [kindsByName(original.scenario), kindsByName(scenario)];
+  const isChanged = (target = ''): boolean => {
+    const [name] = target.split('.');
+    return before.get(name) !== now.get(name);
+  };
+  // Its words and claims are true of the lab's own parameters only.
+  if (![...before.keys(), ...now.keys()].some(isChanged))
+    return { ...original, scenario, invitation: undefined, experiments: [], code: [] };
+  const knobs = original.knobs.filter(({ target }) => !isChanged(target));
+  const charts = original.charts.filter(({ series }) =>
+    series.every(({ metric, over, of }) => ![metric, over, of].flat().some(isChanged)),
+  );
+  const kinds = new Set(now.values());
+  const hasAllKinds = [...before.values()].every((kind) => kinds.has(kind));
+  const { invariants, views, names } = original;
+  const added = partsOf(scenario).filter(({ name }) => isChanged(name));
+  return {
+    ...own,
+    knobs: [...knobs, ...own.knobs.filter((one) => !knobs.some(({ target }) => target === one.target))],
+    ...(hasAllKinds && { invariants, views, names }),
+    ...(hasAllKinds && charts.length > 0 && { charts: [...charts, ...chartsOf(added)] }),
+  };
+}
