@@ -1,5 +1,5 @@
 /** The names of node kinds, with the types of their state: for those who look at nodes from outside. */
 import { kindName } from '../../kernel/index';
-import type { BatchJobState } from './batch-job/index';
+import type { BatchJobState } from './batch-job/state';
 
 export const BATCH_JOB = kindName<BatchJobState>('batch-job');

@@ -1,6 +1,6 @@
 /** Names of the node kinds with the types of their state, for other code that reads the nodes. */
 import { kindName } from '../../kernel/index';
-import type { CollectorState } from './collector/index';
+import type { CollectorState } from './collector/state';
 import type { StoreState } from './metrics-store/state';
 
 export const COLLECTOR = kindName<CollectorState>('collector');

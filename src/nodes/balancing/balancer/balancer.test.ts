@@ -9,7 +9,7 @@ import { viewOf } from '../../../run/measuring/view';
 import type { KnobValues } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import type { Scenario } from '../../../scenario/types';
-import type { BalancerNodeState } from './index';
+import type { BalancerNodeState } from './state';
 
 const servers = ['s1', 's2', 's3'];
 

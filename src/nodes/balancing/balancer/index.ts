@@ -44,7 +44,8 @@ import {
   takeTurn,
   type ProbeEnd,
 } from './probing';
-import { beginRetirement, endRetirements, type Retirements } from './retirement';
+import { beginRetirement, endRetirements } from './retirement';
+import type { BalancerNodeState } from './state';
 import {
   createLine,
   limitOf,
@@ -53,22 +54,7 @@ import {
   passOverFull,
   waitInLine,
   type Request,
-  type WaitingLine,
 } from './waiting';
-
-export type BalancerNodeState = {
-  /** The strategy and options of the current balancer state. When they change, a new one is made. */
-  made: string;
-  /** The group from which the servers are. */
-  group: string;
-  balancer: BalancerState;
-  fleet: Fleet;
-  line: WaitingLine;
-  retiring: Retirements;
-  /** With a strategy that ties clients to servers: the last server of each client, and the time. */
-  servedBy: Map<number, string>;
-  servedAtUs: Map<number, number>;
-};
 
 function createState(ctx: BalancerContext): BalancerNodeState {
   return {

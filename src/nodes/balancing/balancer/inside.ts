@@ -6,8 +6,8 @@ import { NO_NUMBER, remark, type Remark } from '../../serving/insides/notes';
 import { triesOf, type Shares, type Try } from '../../serving/insides/tries';
 import { BALANCER } from '../kinds';
 import type { BalancerContext } from './fleet';
-import type { BalancerNodeState } from './index';
 import { balancerParams } from './params';
+import type { BalancerNodeState } from './state';
 
 type Balancer = Seen<BalancerNodeState, BalancerContext['params']>;
 

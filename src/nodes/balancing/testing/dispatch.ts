@@ -5,8 +5,8 @@ import type { TraceEntry } from '../../../kernel/trace';
 import { nodeOf, type World } from '../../../kernel/world';
 import { lab } from '../../../labs/load-balancing/lab';
 import { runFor } from '../../../labs/testing/runs';
-import type { BalancerNodeState } from '../balancer/index';
 import type { KnobValues } from '../../../scenario/build';
+import type { BalancerNodeState } from '../balancer/state';
 
 /** The load balancing lab after this many seconds. */
 export function worldAfter(seconds: number, knobs: KnobValues = {}, inputs: readonly string[] = []): World {

@@ -3,7 +3,7 @@
  * is not ready is removed from the balancer; one that is not alive is restarted.
  */
 import { counter, defineNode, gauge, ignore, isGood, US_PER_MS } from '../../../kernel/index';
-import type { Context, Ended, Face, MachineView, ModeChange, Plain, Tone } from '../../../kernel/index';
+import type { Context, Ended, Face, MachineView, Tone } from '../../../kernel/index';
 import {
   createSupervised,
   doubtsItself,
@@ -13,7 +13,6 @@ import {
   readinessEnded,
   restart,
   supervisionChart,
-  type Supervised,
   type SupervisionMode,
   type SupervisionRules,
 } from '../../../patterns/health-checks/index';
@@ -23,24 +22,9 @@ import { every } from '../../serving/traits/every';
 import { ORCHESTRATOR } from '../kinds';
 import type { HealthMessages } from '../messages';
 import { orchestratorParams } from './params';
+import type { Watched, OrchestratorState } from './state';
 
 export type OrchestratorContext = Context<typeof orchestratorParams, HealthMessages>;
-
-/** The orchestrator's knowledge about a server. */
-export type Watched = {
-  id: string;
-  known: Supervised;
-  lastChange: ModeChange | null;
-  /** The last answer of the readiness endpoint: code, status and the list of checks. */
-  report: Plain;
-};
-
-export type OrchestratorState = {
-  watched: Watched[];
-  /** The next kind of probe. Liveness and readiness alternate. */
-  asksNext: 'live' | 'ready';
-  restarts: number;
-};
 
 /** Updates the list of servers to the present members. Known servers keep their data. */
 function enrol(ctx: OrchestratorContext, state: OrchestratorState, newcomer: 'ready' | 'starting'): void {

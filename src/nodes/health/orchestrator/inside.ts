@@ -6,7 +6,8 @@ import { hasFaultyLink, NO_NUMBER, remark, type Remark } from '../../serving/ins
 import { triesOf, type Lanes } from '../../serving/insides/tries';
 import { lasting } from '../../serving/phrases';
 import { ORCHESTRATOR } from '../kinds';
-import type { OrchestratorContext, OrchestratorState } from './index';
+import type { OrchestratorContext } from './index';
+import type { OrchestratorState } from './state';
 
 type Orchestrator = Seen<OrchestratorState, OrchestratorContext['params']>;
 

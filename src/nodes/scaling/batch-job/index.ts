@@ -14,40 +14,16 @@ import {
   US_PER_S,
 } from '../../../kernel/index';
 import type { Context, Ended, Face, MetricSpec } from '../../../kernel/index';
-import { bestServers, phasesOf, speedUp as lawOf, type Phase } from '../../../patterns/batch-job/index';
+import { bestServers, phasesOf, speedUp as lawOf } from '../../../patterns/batch-job/index';
 import { counted } from '../../serving/phrases';
 import { timeout } from '../../serving/traits/timeout';
 import { every } from '../../serving/traits/every';
 import { BATCH_JOB } from '../kinds';
 import type { JobMessages, PartBody } from '../messages';
 import { batchJobParams } from './params';
+import type { Run, SystemState, BatchJobState } from './state';
 
 type JobContext = Context<typeof batchJobParams, JobMessages>;
-
-/** The job as it runs on one system. */
-type Run = {
-  startedAtUs: number;
-  servers: number;
-  phases: Phase[];
-  /** Phases that have been given out; the last of them is under way. */
-  begun: number;
-  /** Parts without an answer. */
-  open: number;
-};
-
-type SystemState = {
-  /** Servers it has, as it last said; 0 while it has not. */
-  servers: number;
-  /** Asked for, and not begun: nobody has said yet how many servers there are. */
-  isDue: boolean;
-  run: Run | null;
-  /** The last job that came to its end; null before. */
-  done: { servers: number; tookUs: number; speedUp: number } | null;
-};
-
-export type BatchJobState = {
-  systems: SystemState[];
-};
 
 const PART = 'part';
 const ASK = 'ask';

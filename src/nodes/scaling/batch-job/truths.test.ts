@@ -7,7 +7,7 @@ import { buildModel } from '../../../scenario/build';
 import { builtIn } from '../../../scenario/parts';
 import { parseInput } from '../../../scenario/words';
 import type { Scenario } from '../../../scenario/types';
-import type { BatchJobState } from './index';
+import type { BatchJobState } from './state';
 
 const BUSY = { timeout: 60_000 };
 

@@ -13,35 +13,18 @@ import type {
   Received,
   Status,
 } from '../../../kernel/index';
-import { partEnded, startGathering, type Gathering } from '../../../patterns/tail-tolerance/index';
+import { partEnded, startGathering } from '../../../patterns/tail-tolerance/index';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as hedgePolicy, type HedgePolicyState } from '../../serving/policies/hedge/index';
 import { hedgeParams } from '../../serving/policies/hedge/params';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { within } from '../../serving/traits/timeout';
 import { FAN_OUT } from '../kinds';
-import type { PartBody, PartRequest, TreeMessages } from '../messages';
+import type { PartBody, TreeMessages } from '../messages';
 import { fanOutParams } from './params';
+import type { Asked, FanOutState } from './state';
 
 export type FanOutContext = Context<typeof fanOutParams, TreeMessages>;
-
-/** A request whose parts are being collected. */
-type Asked = {
-  message: PartRequest;
-  arrivedAtUs: number;
-  gathering: Gathering;
-  /** The call for each part; 0 when the call has ended. */
-  calls: number[];
-};
-
-export type FanOutState = {
-  asked: Map<number, Asked>;
-  begun: number;
-  /** For each part in turn, the present leaves that have the part. */
-  holders: NodeId[][];
-  /** The number of hedged copies that the metric has counted. */
-  copies: number;
-};
 
 /** The data of a call for a part. */
 export type PartData = {

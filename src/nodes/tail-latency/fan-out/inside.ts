@@ -7,7 +7,8 @@ import { sampledRequests, triesOf, type Parts, type Try } from '../../serving/in
 import { counted } from '../../serving/phrases';
 import type { HedgePolicyState } from '../../serving/policies/hedge/index';
 import { FAN_OUT } from '../kinds';
-import type { FanOutContext, FanOutState } from './index';
+import type { FanOutContext } from './index';
+import type { FanOutState } from './state';
 
 type FanOut = Seen<FanOutState, FanOutContext['params']>;
 type Row = Parts['rows'][number];

@@ -3,8 +3,8 @@
  * others. A leaf stops work on a cancelled request, and drops a tied request that another leaf has started.
  */
 import { counter, defineNode, histogram, US_PER_MS } from '../../../kernel/index';
-import type { Context, EventHandle, Face, Message, Received, Work } from '../../../kernel/index';
-import { forgetsCopy, noteBegun, type Begun, type Copy } from '../../../patterns/tail-tolerance/index';
+import type { Context, Face, Message, Received, Work } from '../../../kernel/index';
+import { forgetsCopy, noteBegun, type Copy } from '../../../patterns/tail-tolerance/index';
 import { SERVING } from '../../serving/step-words';
 import {
   admit,
@@ -20,22 +20,14 @@ import {
   takeWaiting,
   waitingCount,
 } from '../../serving/station';
-import type { Job, Station } from '../../serving/station';
+import type { Job } from '../../serving/station';
 import { ownPool, serviceUs } from '../../serving/traits/worker-pool';
 import { LEAF } from '../kinds';
 import type { PartRequest, TreeMessages } from '../messages';
 import { leafParams } from './params';
+import type { LeafState } from './state';
 
 type LeafContext = Context<typeof leafParams, TreeMessages>;
-
-export type LeafState = {
-  station: Station<PartRequest>;
-  /** The current work of each worker. */
-  works: EventHandle[];
-  /** Workers with a slow request. */
-  slow: Set<number>;
-  begun: Begun;
-};
 
 function onMessage(ctx: LeafContext, state: LeafState, message: Received<TreeMessages>): void {
   const { station } = state;

@@ -1,27 +1,14 @@
 /** A collector: puts the spans of services together to traces, and keeps all of them, or those that are worth it. */
 import { counter, defineNode, gauge, US_PER_MS } from '../../../kernel/index';
-import type { Context, Picture, Received, Shared, Timer } from '../../../kernel/index';
+import type { Context, Picture, Received, Timer } from '../../../kernel/index';
 import { isWorthKeeping, rowsOf, type Span } from '../../../patterns/telemetry/index';
 import type { TelemetryMessages } from '../../serving/messages';
 import { COLLECTOR } from '../kinds';
 import type { Trace, Traces } from '../shown';
 import { collectorParams } from './params';
+import type { Kept, CollectorState } from './state';
 
 export type CollectorContext = Context<typeof collectorParams, TelemetryMessages>;
-
-type Kept = Shared & { readonly number: number; readonly spans: readonly Span[] };
-
-export type CollectorState = {
-  /** All by trace id, the oldest first. Late spans follow the decision about their trace. */
-  undecided: Map<string, Span[]>;
-  kept: Map<string, Kept>;
-  dropped: Set<string>;
-  lastNumber: number;
-  /** The last failed request whose first span was kept. */
-  lastError: number;
-  /** The service with the most own time in the last slow trace. */
-  slowest: string;
-};
 
 const DROPPED_REMEMBERED = 5000;
 /** Further spans of a trace are dropped. */

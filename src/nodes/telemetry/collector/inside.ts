@@ -7,7 +7,8 @@ import { NO_NUMBER, remark } from '../../serving/insides/notes';
 import type { Parts } from '../../serving/insides/tries';
 import { MOST_ITEMS, type Vessel } from '../../serving/insides/vessel';
 import { COLLECTOR } from '../kinds';
-import type { CollectorContext, CollectorState } from './index';
+import type { CollectorContext } from './index';
+import type { CollectorState } from './state';
 
 type Collector = Seen<CollectorState, CollectorContext['params']>;
 

@@ -3,7 +3,7 @@ import { policyStateOf, stateOf } from '../../../../kernel/index';
 import type { Message, SeenNode, SeenWorld } from '../../../../kernel/index';
 import { isUsable } from '../../../../patterns/health/index';
 import { CIRCUIT_BREAKER } from '../../../serving/kinds';
-import type { BalancerNodeState } from '../../balancer/index';
+import type { BalancerNodeState } from '../../balancer/state';
 import { BALANCER } from '../../kinds';
 
 /** A balancer, with its fleet. */

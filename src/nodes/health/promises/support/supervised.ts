@@ -1,7 +1,7 @@
 /** Orchestrators and their servers, for the promises about health checks. */
 import { stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
 import { CHECKED_SERVICE, ORCHESTRATOR } from '../../kinds';
-import type { Watched } from '../../orchestrator/index';
+import type { Watched } from '../../orchestrator/state';
 
 /** An orchestrator, and its knowledge about its servers. */
 export interface Supervisor {

@@ -1,0 +1,19 @@
+/** The state of a balancer. */
+import type { BalancerState } from '../../../patterns/balancing/index';
+import type { Fleet } from './fleet';
+import type { Retirements } from './retirement';
+import type { WaitingLine } from './waiting';
+
+export type BalancerNodeState = {
+  /** The strategy and options of the current balancer state. When they change, a new one is made. */
+  made: string;
+  /** The group from which the servers are. */
+  group: string;
+  balancer: BalancerState;
+  fleet: Fleet;
+  line: WaitingLine;
+  retiring: Retirements;
+  /** With a strategy that ties clients to servers: the last server of each client, and the time. */
+  servedBy: Map<number, string>;
+  servedAtUs: Map<number, number>;
+};

@@ -1,0 +1,19 @@
+/** The state of an orchestrator. */
+import type { ModeChange, Plain } from '../../../kernel/index';
+import type { Supervised } from '../../../patterns/health-checks/index';
+
+/** The orchestrator's knowledge about a server. */
+export type Watched = {
+  id: string;
+  known: Supervised;
+  lastChange: ModeChange | null;
+  /** The last answer of the readiness endpoint: code, status and the list of checks. */
+  report: Plain;
+};
+
+export type OrchestratorState = {
+  watched: Watched[];
+  /** The next kind of probe. Liveness and readiness alternate. */
+  asksNext: 'live' | 'ready';
+  restarts: number;
+};
