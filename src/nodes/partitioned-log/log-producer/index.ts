@@ -200,7 +200,7 @@ export const kind = defineNode({
   roots: ['arrival'],
   steps: {
     events: {
-      ...ASKING,
+      arrival: ASKING.arrival,
       linger: '{me} has gathered records long enough for one batch',
       again: 'it is time for {me} to send a batch again',
     },

@@ -221,7 +221,7 @@ export const kind = defineNode({
   roots: ['think'],
   steps: {
     events: {
-      ...ASKING,
+      think: ASKING.think,
       again: 'it is time for {me} to try a payment again',
       'second click': 'a user of {me} clicks a second time',
     },

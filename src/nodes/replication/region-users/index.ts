@@ -172,5 +172,5 @@ export const kind = defineNode({
   inspect: (state) => ({ usersAt: Object.fromEntries(byRegion(state)) }),
   unaffectedBy: { skew: 'compares no clocks', slow: 'does no processing of its own' },
   roots: ['arrival', 'lookup'],
-  steps: { events: { ...ASKING, lookup: 'a user of {me} looks the name of the service up' } },
+  steps: { events: { arrival: ASKING.arrival, lookup: 'a user of {me} looks the name of the service up' } },
 });
