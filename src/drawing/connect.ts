@@ -10,7 +10,7 @@ import { drawnLinks, isCall, portsOf, reached, type DrawnLink } from './links';
 import { merge, setCount } from './members';
 import { repointed } from './names';
 import { withCalls } from './operations';
-import { missing, refused, saying, settle, then, type Edit } from './settle';
+import { missing, refused, saying, settle, andThen, type Edit } from './settle';
 
 /** A dead cache must not hold a request for as long as a slow database may. */
 const CACHE_TIMEOUT_MS = 50;
@@ -150,7 +150,7 @@ function scaled(kinds: Kinds, scenario: Scenario, { owner, named }: Filling): Ed
   const next = changed(scenario, owner.nodes, (node) =>
     withParams(node, { extra, balancer: balancer?.id ?? '' }),
   );
-  return then(settle(kinds, scenario, next), (one) =>
+  return andThen(settle(kinds, scenario, next), (one) =>
     setCount(kinds, one, named.name, Math.max(1, named.count), extra),
   );
 }
@@ -194,7 +194,7 @@ export function connect(
     filling.spec.port ? flowing(next, drawnLinks(kinds, next), start.name, end.name) : next,
   );
   return saying(
-    chosen === 'members' ? then(edit, (one) => scaled(kinds, one, filling)) : edit,
+    chosen === 'members' ? andThen(edit, (one) => scaled(kinds, one, filling)) : edit,
     old && `This port of ${from} has one link: it now goes to ${to}, and no longer to ${old.name}.`,
   );
 }
@@ -217,6 +217,6 @@ export function disconnect(kinds: Kinds, scenario: Scenario, link: DrawnLink): E
   });
   const edit = settle(kinds, scenario, next);
   return link.type === 'members'
-    ? then(edit, (one) => setCount(kinds, one, named.name, Math.max(1, named.count), 0))
+    ? andThen(edit, (one) => setCount(kinds, one, named.name, Math.max(1, named.count), 0))
     : edit;
 }

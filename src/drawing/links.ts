@@ -1,9 +1,9 @@
 /** The links and ports that the canvas draws. They are read back from the references of the nodes. */
 import { isRelevant, type PortType } from '../kernel/params';
+import { calleesOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, cardsOf, type DrawnCard } from './cards';
 import { namedIn, refsOf, remembered, specOf, valuesOf, type Kinds } from './kinds';
-import { callsOf } from './operations';
 
 export interface DrawnPort {
   /** Its type, or a dot and the name of its reference for the type `own`. */
@@ -56,7 +56,7 @@ function linksOfNode(kinds: Kinds, scenario: Scenario, own: string, node: Scenar
       };
     });
   });
-  const called = cards(callsOf(node).map(({ to }) => to)).map((card): DrawnLink => {
+  const called = cards(calleesOf(node)).map((card): DrawnLink => {
     const type = callType(kinds, card);
     return { from: own, to: card.name, port: type, type, params: [], reversed: false };
   });

@@ -5,7 +5,7 @@ import { cardOf, changed, groupOf, namesOf, type DrawnCard } from './cards';
 import { defined, namedIn, refsOf, withParams, type Kinds } from './kinds';
 import { arranged, lanesOf } from './lanes';
 import { memberIds, nameProblem, repointed, takenNames } from './names';
-import { missing, refused, settle, then, type Edit } from './settle';
+import { missing, refused, settle, andThen, type Edit } from './settle';
 
 /** What a first zone adds to each link that leaves it. */
 const ZONE_LATENCY_MS = 1;
@@ -118,7 +118,7 @@ function withLinksOf(kinds: Kinds, node: ScenarioNode, other: ScenarioNode): Sce
 
 /** The members of `guest` join `host`. Each keeps its settings and its note, and all have the links of both. */
 export function merge(kinds: Kinds, scenario: Scenario, host: DrawnCard, guest: DrawnCard): Edit {
-  return then(settle(kinds, scenario, grouped(scenario, host)), (before) => {
+  return andThen(settle(kinds, scenario, grouped(scenario, host)), (before) => {
     const ids = memberIds(host.name, guest.members.length, takenNames(before));
     const old = guest.members.map(({ id }) => id);
     const to = (name: string): string =>

@@ -5,12 +5,6 @@ import type { ScenarioNode } from '../scenario/types';
 /** Ways that are rarer than this get no sentence. */
 const RARE = 0.02;
 
-export function callsOf({ operations = {} }: ScenarioNode): OperationCall[] {
-  return Object.values(operations)
-    .flat()
-    .flatMap(({ steps }) => steps.flatMap(({ calls = [] }) => calls));
-}
-
 /** Puts any number of calls in the place of each. */
 export function withCalls(
   node: ScenarioNode,

@@ -1,10 +1,10 @@
 /** The end of each edit: the network follows the references, and the limits of a scenario are kept. */
 import { talksOf } from '../kernel/talks';
 import { LIMITS } from '../scenario/schema';
+import { calleesOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioLink } from '../scenario/types';
 import { groupOf, nodesCalled } from './cards';
 import { refsOf, remembered, specOf, valuesOf, type Kinds } from './kinds';
-import { callsOf } from './operations';
 
 /** The new drawing, or why there is none. `says` tells of a consequence that the user did not ask for. */
 export type Edit = { ok: true; value: Scenario; says?: string } | { ok: false; problem: string };
@@ -15,7 +15,7 @@ export const saying = (edit: Edit, says: string | undefined): Edit =>
   edit.ok && says ? { ...edit, says } : edit;
 
 /** Goes on after an edit, unless it was refused. */
-export function then(edit: Edit, next: (scenario: Scenario) => Edit): Edit {
+export function andThen(edit: Edit, next: (scenario: Scenario) => Edit): Edit {
   return edit.ok ? saying(next(edit.value), edit.says) : edit;
 }
 
@@ -25,12 +25,12 @@ const LIST_LENGTH = 200;
 export const pairOf = ({ between: [a, b] }: ScenarioLink): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 /** A link for every two nodes that talk. */
-const neededLinks = remembered((kinds, scenario: Scenario): Map<string, ScenarioLink> => {
+export const neededLinks = remembered((kinds, scenario: Scenario): Map<string, ScenarioLink> => {
   const idsOf = (name: string): string[] => nodesCalled(scenario, name).map(({ id }) => id);
   const needed = new Map<string, ScenarioLink>();
   for (const node of scenario.nodes) {
     const named = talksOf(node.id, Object.fromEntries(refsOf(kinds, node)), valuesOf(kinds, node), idsOf);
-    const called = callsOf(node).flatMap(({ to }) => idsOf(to).map((id) => [node.id, id] as const));
+    const called = calleesOf(node).flatMap((to) => idsOf(to).map((id) => [node.id, id] as const));
     const latencyMs = specOf(kinds, node).isSource ? LATENCY_MS.fromClients : LATENCY_MS.inside;
     for (const between of [...named, ...called]) {
       const pair = pairOf({ between });

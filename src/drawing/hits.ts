@@ -1,0 +1,26 @@
+/** The share of reads that a warm cache answers, by arithmetic. */
+import { pow } from '../kernel/maths';
+import type { ParamValues } from '../kernel/params';
+
+/** Keys of about the same popularity: their number, and the share of requests for each. */
+function bandsOf({ keys, keySkew, hotRatio }: ParamValues): { size: number; share: number }[] {
+  const bands: { size: number; share: number }[] = [];
+  for (let rank = 1; rank <= Number(keys); rank += Math.ceil(rank / 4)) {
+    const size = Math.min(Math.ceil(rank / 4), Number(keys) - rank + 1);
+    bands.push({ size, share: 1 / pow(rank + (size - 1) / 2, Number(keySkew)) });
+  }
+  const [all, hot] = [bands.reduce((sum, { size, share }) => sum + size * share, 0), Number(hotRatio)];
+  return bands.map(({ size, share }, i) => ({ size, share: ((1 - hot) * share) / all + (i === 0 ? hot : 0) }));
+}
+
+/** A read brings a key in. It stays until it is written or its time is over, which is shorter in a full cache. */
+export function hitShare(clients: ParamValues, capacity: number, ttlMs: number): number {
+  const bands = bandsOf(clients);
+  const held = (share: number, sec: number): number => {
+    const requests = share * Number(clients.ratePerSec) * sec;
+    return (requests * (1 - Number(clients.writeRatio))) / (1 + requests);
+  };
+  let sec = ttlMs > 0 ? ttlMs / 1000 : 3600;
+  while (sec > 0.001 && bands.reduce((sum, { size, share }) => sum + size * held(share, sec), 0) > capacity) sec *= 0.9;
+  return bands.reduce((sum, { size, share }) => sum + size * share * held(share, sec), 0);
+}

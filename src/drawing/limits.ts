@@ -1,0 +1,37 @@
+/** What a challenge allows while its design is drawn. */
+import { entryOf } from '../nodes/serving/operations';
+import type { Scenario, ScenarioNode } from '../scenario/types';
+import { cardOf, cardsOf, groupOf, nodesCalled } from './cards';
+import { specOf, valuesOf, type Kinds } from './kinds';
+import { isListed, partOf } from './palette';
+
+export interface Limits {
+  /** Ids of the parts that may be added. */
+  offers: readonly string[];
+  /** Nodes and groups that can be linked. Only their `free` parameters can change. */
+  given: Readonly<Record<string, { free?: readonly string[] }>>;
+  zones?: readonly string[];
+}
+
+export const isGiven = (limits: Limits | undefined, node: ScenarioNode): boolean => entryOf(limits?.given, groupOf(node)) !== undefined;
+
+export function isFree(limits: Limits | undefined, node: ScenarioNode, param: string): boolean {
+  return !limits || isListed((entryOf(limits.given, groupOf(node)) ?? partOf(node))?.free ?? [], param);
+}
+
+/** Why an edit is not allowed, or null. */
+export function breachOf(kinds: Kinds, limits: Limits, before: Scenario, after: Scenario): string | null {
+  const resized = Object.keys(limits.given).find((name) => nodesCalled(before, name).length !== nodesCalled(after, name).length);
+  if (resized) return `${resized} is given: you can link it, but its name and count stay.`;
+  const alien = cardsOf(after).find(({ name, part }) => (!part || cardOf(before, name)?.part !== part) && !limits.offers.includes(part?.id ?? '') && !(name in limits.given));
+  if (alien) return `This challenge does not offer the part “${alien.part?.title ?? alien.name}”. Choose one from the list.`;
+  for (const node of after.nodes) {
+    const old = before.nodes.find(({ id, kind }) => id === node.id && kind === node.kind);
+    if (!old || old.params === node.params) continue;
+    const fixed = Object.entries(specOf(kinds, node).params).find(
+      ([param, { type }]) => type !== 'ref' && valuesOf(kinds, node)[param] !== valuesOf(kinds, old)[param] && !isFree(limits, node, param),
+    );
+    if (fixed) return `“${fixed[1].title}” of ${groupOf(node)} is fixed in this challenge.`;
+  }
+  return null;
+}

@@ -1,0 +1,84 @@
+/** Drawings that run without an error, and do not do what they seem to. */
+import type { Scenario } from '../scenario/types';
+import { cardOf, cardsOf, nodesCalled, type DrawnCard } from './cards';
+import { disconnect } from './connect';
+import { convert, setParam } from './edits';
+import { forMe, type Finding, type Rule } from './finding';
+import { specOf, valuesOf, type Kinds } from './kinds';
+import { callFacts, setCall } from './link-settings';
+import { drawnLinks, isCall, reached } from './links';
+import { setCount } from './members';
+import { andThen } from './settle';
+
+type Trap = (kinds: Kinds, scenario: Scenario, card: DrawnCard) => Omit<Finding, 'about'> | false;
+
+const copiesOrShards = (kinds: Kinds, scenario: Scenario, name: string): Finding['fixes'] => [
+  { title: 'Copies', edit: convert(kinds, scenario, name, 'replica') },
+  { title: 'Shards', edit: convert(kinds, scenario, name, 'shard') },
+];
+
+const separateStores: Trap = (kinds, scenario, { name, front, count }) =>
+  front.kind === 'database' && count > 1 && {
+    says: `{${name}} is ${count} separate databases, so reads can be old.`,
+    hint: 'Copies or shards? Copies survive a crash. Shards take more writes.',
+    fixes: copiesOrShards(kinds, scenario, name),
+  };
+
+const blindFallback: Trap = (kinds, scenario, { name, front }) => {
+  const { fallback, optional } = valuesOf(kinds, front);
+  if (front.kind !== 'service' || fallback !== true) return false;
+  const calls = drawnLinks(kinds, scenario)
+    .filter(({ from, to }) => from === name && (optional === '' || optional === to))
+    .map((link) => ({ link, may: callFacts(kinds, scenario, link)?.optional }));
+  const store = calls.find(({ may }) => may === 'reads' || may === 'never');
+  if (!store) return false;
+  const others = calls.filter(({ may }) => may === 'any');
+  const spared = others.length > 0 ? others : calls.filter(({ may }) => may === 'reads');
+  const off = setParam(kinds, scenario, name, 'fallback', false);
+  return {
+    says: `The fallback of {${name}} covers {${store.link.to}}: it would confirm writes that were never stored.`,
+    hint: 'Switch it off, and choose “Can do without” on single links.',
+    fixes: forMe(spared.reduce((edit, { link }) => andThen(edit, (one) => setCall(kinds, one, link, { optional: true })), off)),
+  };
+};
+
+const stubbornClients: Trap = (kinds, scenario, { name, front }) => {
+  const { to, triesOthers } = valuesOf(kinds, front);
+  return triesOthers === false && nodesCalled(scenario, String(to)).length > 1 && {
+    says: `When a server of {${cardOf(scenario, String(to))?.name ?? ''}} dies, {${name}} would go on asking it.`,
+    hint: `Switch on “${specOf(kinds, front).params.triesOthers.title}”, or put a load balancer between them.`,
+    fixes: forMe(setParam(kinds, scenario, name, 'triesOthers', true)),
+  };
+};
+
+/** It cannot be drawn, but a file can have it. Operations may call back, since they can ask for something else. */
+const circle: Trap = (kinds, scenario, { name }) => {
+  const calls = drawnLinks(kinds, scenario).filter((link) => isCall(link) && link.params.length > 0);
+  const behind = reached(calls, [name]);
+  const back = calls.find(({ from, to }) => to === name && behind.has(from));
+  return back !== undefined && {
+    says: `{${name}} and {${back.from}} wait for each other: a circle of calls answers nobody.`,
+    hint: `Remove the link from {${back.from}} to {${name}}.`,
+    fixes: forMe(disconnect(kinds, scenario, back)),
+  };
+};
+
+const tooFewCopies: Trap = (kinds, scenario, { name, front, count }) => {
+  const { replicas, group } = valuesOf(kinds, front);
+  return front.kind === 'quorum-node' && group === name && count < Number(replicas) && {
+    says: `{${name}} should keep each key on ${Number(replicas)} servers, and has only ${count}.`,
+    hint: 'Raise its count, or keep fewer copies.',
+    fixes: forMe(setCount(kinds, scenario, name, Number(replicas))),
+  };
+};
+
+export function trapOf(kinds: Kinds, scenario: Scenario, card: DrawnCard): Finding | undefined {
+  for (const trap of [separateStores, blindFallback, stubbornClients, circle, tooFewCopies]) {
+    const found = trap(kinds, scenario, card);
+    if (found) return { about: 'trap', ...found };
+  }
+  return undefined;
+}
+
+export const firstTrap: Rule = (kinds, scenario) =>
+  cardsOf(scenario).reduce<Finding | undefined>((found, card) => found ?? trapOf(kinds, scenario, card), undefined);
