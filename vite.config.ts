@@ -5,6 +5,7 @@ import react from '@vitejs/plugin-react';
 import { normalizePath, runnerImport, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { canvasWithoutGliding } from './src/build/canvas.ts';
+import { kindsAsData } from './src/build/kinds.ts';
 import { labsToRead } from './src/build/reading.ts';
 import { besideLibrary } from './src/build/library.ts';
 import { notices } from './src/build/notices.ts';
@@ -258,6 +259,7 @@ export default defineConfig(({ mode, isSsrBuild }) => ({
   plugins: [
     react(),
     labsToRead(),
+    kindsAsData(),
     canvasWithoutGliding(),
     contentSecurityPolicy(),
     stylesInTwo(),

@@ -18,7 +18,16 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   nodes: ['kernel', 'patterns'],
   scenario: ['kernel', 'patterns/reading/*', 'nodes'],
   // Edits of a scenario, and what can be said of it without a run.
-  drawing: ['kernel/params', 'kernel/talks', 'scenario', 'patterns/reading/*', 'types:kernel', 'types:nodes'],
+  drawing: [
+    'kernel/params',
+    'kernel/talks',
+    'kernel/maths',
+    'nodes/serving/operations',
+    'scenario',
+    'patterns/reading/*',
+    'types:kernel',
+    'types:nodes',
+  ],
   // Claims read the pictures that promises give, in the types that views read.
   labs: ['types:scenario', 'types:kernel', 'types:nodes/*/shown'],
   run: ['drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
@@ -30,7 +39,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   bench: ['drawing', 'run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
   tools: [],
   // Plugins of the build.
-  build: ['scenario/story', 'types:scenario'],
+  build: ['nodes/index', 'types:drawing', 'scenario/story', 'types:scenario'],
   // The service worker.
   offline: [],
   ui: ['types:protocol'],

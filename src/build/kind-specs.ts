@@ -4,6 +4,9 @@ import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 
 await loadKinds(kindNames);
 
-export const specs = [...nodeKinds].map(([name, { title, glyph, params, groups, takes, isSource, hasTables }]): [string, KindSpec] => [
-  name, { title, glyph, params, groups, takes, isSource, hasTables },
-]);
+export const specs = [...nodeKinds].map(
+  ([name, { title, glyph, params, groups, takes, isSource, hasTables }]): [string, KindSpec] => [
+    name,
+    { title, glyph, params, groups, takes, isSource, hasTables },
+  ],
+);

@@ -8,7 +8,6 @@ import { specOf, valuesOf, type Kinds } from './kinds';
 import { drawnLinks, portsOf, reached } from './links';
 import { loadsOf } from './load';
 import { setCount } from './members';
-import { partById } from './palette';
 import { andThen, type Edit } from './settle';
 import { firstTrap } from './traps';
 
@@ -19,19 +18,35 @@ const CALM = 0.7;
 const TRIED = 4;
 
 const rankOf = ({ part }: DrawnCard): number => part?.rank ?? 0;
-const isWorker = (card: DrawnCard): boolean => rankOf(card) === partById('worker')?.rank;
-const gap = (says: string, hint: string, edit?: Edit): Finding => ({ about: 'gap', says, hint, fixes: forMe(edit) });
+const isWorker = (card: DrawnCard): boolean => card.part?.isFed ?? false;
+const gap = (says: string, hint: string, edit?: Edit): Finding => ({
+  about: 'gap',
+  says,
+  hint,
+  fixes: forMe(edit),
+});
 
 /** The cards that the requests of clients can reach. */
 export function usedCards(kinds: Kinds, scenario: Scenario): Set<string> {
   // The parts of a lab's protocol, and an autoscaler, may act by themselves.
   const starts = cardsOf(scenario).filter(({ front, part }) => !part || !specOf(kinds, front).takes);
-  const links = drawnLinks(kinds, scenario).filter(({ from }) => cardOf(scenario, from)?.front.kind !== 'autoscaler');
-  return reached(links, starts.map(({ name }) => name));
+  const links = drawnLinks(kinds, scenario).filter(
+    ({ from }) => cardOf(scenario, from)?.front.kind !== 'autoscaler',
+  );
+  return reached(
+    links,
+    starts.map(({ name }) => name),
+  );
 }
 
 /** Adds a part, and links it: null stands for it. */
-function withNew(kinds: Kinds, scenario: Scenario, part: string, from: string | null, to: string | null): Edit {
+function withNew(
+  kinds: Kinds,
+  scenario: Scenario,
+  part: string,
+  from: string | null,
+  to: string | null,
+): Edit {
   return andThen(add(kinds, scenario, part), (next) => {
     const name = cardsOf(next).at(-1)?.name ?? '';
     return connect(kinds, next, from ?? name, null, to ?? name);
@@ -55,35 +70,62 @@ const freePort: Rule = (kinds, scenario) => {
     if (!port || valuesOf(kinds, card.front).isOrigin === true) continue;
     if (links.some((link) => link.from === card.name && [port, '.routes'].includes(link.port))) continue;
     const to = cards.find(
-      (other) => rankOf(other) > rankOf(card) && !isWorker(other) && other.part?.id !== 'partner' &&
-        specOf(kinds, other.front).takes === 'requests' && linkProblem(kinds, scenario, card, port, other) === null,
+      (other) =>
+        rankOf(other) > rankOf(card) &&
+        !isWorker(other) &&
+        other.part?.id !== 'partner' &&
+        specOf(kinds, other.front).takes === 'requests' &&
+        linkProblem(kinds, scenario, card, port, other) === null,
     );
-    const says = port === 'members' ? `{${card.name}} has no group to scale.` : `The requests of {${card.name}} have nowhere to go, and would fail.`;
+    const says =
+      port === 'members'
+        ? `{${card.name}} has no group to scale.`
+        : `The requests of {${card.name}} have nowhere to go, and would fail.`;
     return to
-      ? gap(says, `Draw a link from its ${port} port to {${to.name}}.`, connect(kinds, scenario, card.name, port, to.name))
-      : gap(says, `Add a Service, and draw a link from the ${port} port to it.`, withNew(kinds, scenario, 'service', card.name, null));
+      ? gap(
+          says,
+          `Draw a link from its ${port} port to {${to.name}}.`,
+          connect(kinds, scenario, card.name, port, to.name),
+        )
+      : gap(
+          says,
+          `Add a Service, and draw a link from the ${port} port to it.`,
+          withNew(kinds, scenario, 'service', card.name, null),
+        );
   }
   return undefined;
 };
 
 const noWorkers: Rule = (kinds, scenario) => {
   const [links, cards] = [drawnLinks(kinds, scenario), cardsOf(scenario)];
-  const isTaken = (name: string): boolean => links.some(({ from, to, type }) => from === name || (to === name && type === 'own'));
-  const queue = cards.find(({ name, front }) => specOf(kinds, front).takes === 'events' && !isTaken(name))?.name;
+  const isTaken = (name: string): boolean =>
+    links.some(({ from, to, type }) => from === name || (to === name && type === 'own'));
+  const queue = cards.find(
+    ({ name, front }) => specOf(kinds, front).takes === 'events' && !isTaken(name),
+  )?.name;
   if (!queue) return undefined;
   const idle = cards.find((card) => isWorker(card) && !links.some(({ to }) => to === card.name))?.name;
   const says = `Nobody takes the messages of {${queue}}.`;
   return idle
     ? gap(says, `Draw a link from its events port to {${idle}}.`, connect(kinds, scenario, queue, null, idle))
-    : gap(says, 'Add a Worker, and draw a link from the events port to it.', withNew(kinds, scenario, 'worker', queue, null));
+    : gap(
+        says,
+        'Add a Worker, and draw a link from the events port to it.',
+        withNew(kinds, scenario, 'worker', queue, null),
+      );
 };
 
 /** The likeliest callers of a card first: those that usually stand just before it. */
 function callersFor(kinds: Kinds, scenario: Scenario, card: DrawnCard, used: Set<string>): DrawnCard[] {
-  const distance = (other: DrawnCard): number => (rankOf(other) < rankOf(card) ? 0 : 10) + Math.abs(rankOf(card) - rankOf(other));
+  const distance = (other: DrawnCard): number =>
+    (rankOf(other) < rankOf(card) ? 0 : 10) + Math.abs(rankOf(card) - rankOf(other));
   return cardsOf(scenario)
-    .filter(({ name, front }) => used.has(name) && (specOf(kinds, front).takes === 'events') === isWorker(card))
-    .filter((other) => linkProblem(kinds, scenario, other, portFor(kinds, scenario, other, card), card) === null)
+    .filter(
+      ({ name, front }) => used.has(name) && (specOf(kinds, front).takes === 'events') === isWorker(card),
+    )
+    .filter(
+      (other) => linkProblem(kinds, scenario, other, portFor(kinds, scenario, other, card), card) === null,
+    )
     .sort((a, b) => distance(a) - distance(b));
 }
 
@@ -103,7 +145,11 @@ const unused: Rule = (kinds, scenario) => {
       return gap(says, `Draw a link from the ${port} port of {${caller.name}} to it.`, edit);
   }
   return isWorker(card)
-    ? gap(says, 'Add a Queue, and draw a link from its events port.', withNew(kinds, scenario, 'queue', null, card.name))
+    ? gap(
+        says,
+        'Add a Queue, and draw a link from its events port.',
+        withNew(kinds, scenario, 'queue', null, card.name),
+      )
     : gap(says, 'Draw a link to it, or delete it.');
 };
 
@@ -116,15 +162,24 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
   if (!card) return { about: 'ready', says: 'It is ready.', hint, fixes: [] };
   const { name, perSec, share } = load;
   const numbers = `it gets ${rounded(perSec)} requests a second, and can do about ${rounded(perSec / share)}`;
-  if (share < BUSY) return { about: 'ready', says: `{${name}} would be full first: ${numbers}.`, hint, fixes: [] };
+  if (share < BUSY)
+    return { about: 'ready', says: `{${name}} would be full first: ${numbers}.`, hint, fixes: [] };
   const says = `{${name}} would be ${share < 1 ? 'nearly full' : 'overloaded'}: ${numbers}.`;
   if (!['service', 'shard'].includes(card.members[0].kind))
     return { about: 'overload', says, hint: 'A cache spares it reads. Shards share its writes.', fixes: [] };
   const count = Math.ceil((card.count * share) / CALM);
-  return { about: 'overload', says, hint: `A count of ${count.toLocaleString('en')} would leave room.`, fixes: forMe(setCount(kinds, scenario, name, count)) };
+  return {
+    about: 'overload',
+    says,
+    hint: `A count of ${count.toLocaleString('en')} would leave room.`,
+    fixes: forMe(setCount(kinds, scenario, name, count)),
+  };
 }
 
 export function check(kinds: Kinds, scenario: Scenario): Finding {
   const rules = [nobodyAsks, freePort, noWorkers, unused, firstTrap];
-  return rules.reduce<Finding | undefined>((found, rule) => found ?? rule(kinds, scenario), undefined) ?? fullest(kinds, scenario);
+  return (
+    rules.reduce<Finding | undefined>((found, rule) => found ?? rule(kinds, scenario), undefined) ??
+    fullest(kinds, scenario)
+  );
 }

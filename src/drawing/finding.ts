@@ -12,4 +12,5 @@ export interface Finding {
 
 export type Rule = (kinds: Kinds, scenario: Scenario) => Finding | undefined;
 
-export const forMe = (edit: Edit | undefined): Finding['fixes'] => (edit?.ok ? [{ title: 'Do it for me', edit }] : []);
+export const forMe = (edit: Edit | undefined): Finding['fixes'] =>
+  edit?.ok ? [{ title: 'Do it for me', edit }] : [];

@@ -10,7 +10,10 @@ function bandsOf({ keys, keySkew, hotRatio }: ParamValues): { size: number; shar
     bands.push({ size, share: 1 / pow(rank + (size - 1) / 2, Number(keySkew)) });
   }
   const [all, hot] = [bands.reduce((sum, { size, share }) => sum + size * share, 0), Number(hotRatio)];
-  return bands.map(({ size, share }, i) => ({ size, share: ((1 - hot) * share) / all + (i === 0 ? hot : 0) }));
+  return bands.map(({ size, share }, i) => ({
+    size,
+    share: ((1 - hot) * share) / all + (i === 0 ? hot : 0),
+  }));
 }
 
 /** A read brings a key in. It stays until it is written or its time is over, which is shorter in a full cache. */
@@ -21,6 +24,7 @@ export function hitShare(clients: ParamValues, capacity: number, ttlMs: number):
     return (requests * (1 - Number(clients.writeRatio))) / (1 + requests);
   };
   let sec = ttlMs > 0 ? ttlMs / 1000 : 3600;
-  while (sec > 0.001 && bands.reduce((sum, { size, share }) => sum + size * held(share, sec), 0) > capacity) sec *= 0.9;
+  while (sec > 0.001 && bands.reduce((sum, { size, share }) => sum + size * held(share, sec), 0) > capacity)
+    sec *= 0.9;
   return bands.reduce((sum, { size, share }) => sum + size * share * held(share, sec), 0);
 }

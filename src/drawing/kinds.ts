@@ -3,7 +3,10 @@ import type { AnyNodeKind } from '../kernel/contract';
 import { defaultParams, namesIn, type ParamValues, type RefSpec } from '../kernel/params';
 import type { ScenarioNode } from '../scenario/types';
 
-export type KindSpec = Pick<AnyNodeKind, 'title' | 'glyph' | 'params' | 'groups' | 'takes' | 'isSource' | 'hasTables'>;
+export type KindSpec = Pick<
+  AnyNodeKind,
+  'title' | 'glyph' | 'params' | 'groups' | 'takes' | 'isSource' | 'hasTables'
+>;
 
 /** A catalogue fits. */
 export interface Kinds {

@@ -3,6 +3,7 @@ import { entryOf } from '../nodes/serving/operations';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, cardsOf, groupOf, nodesCalled } from './cards';
 import { specOf, valuesOf, type Kinds } from './kinds';
+import { drawnLinks, isCall, keyOf } from './links';
 import { isListed, partOf } from './palette';
 
 export interface Limits {
@@ -13,7 +14,8 @@ export interface Limits {
   zones?: readonly string[];
 }
 
-export const isGiven = (limits: Limits | undefined, node: ScenarioNode): boolean => entryOf(limits?.given, groupOf(node)) !== undefined;
+export const isGiven = (limits: Limits | undefined, node: ScenarioNode): boolean =>
+  entryOf(limits?.given, groupOf(node)) !== undefined;
 
 export function isFree(limits: Limits | undefined, node: ScenarioNode, param: string): boolean {
   return !limits || isListed((entryOf(limits.given, groupOf(node)) ?? partOf(node))?.free ?? [], param);
@@ -21,17 +23,41 @@ export function isFree(limits: Limits | undefined, node: ScenarioNode, param: st
 
 /** Why an edit is not allowed, or null. */
 export function breachOf(kinds: Kinds, limits: Limits, before: Scenario, after: Scenario): string | null {
-  const resized = Object.keys(limits.given).find((name) => nodesCalled(before, name).length !== nodesCalled(after, name).length);
+  const resized = Object.keys(limits.given).find(
+    (name) => nodesCalled(before, name).length !== nodesCalled(after, name).length,
+  );
   if (resized) return `${resized} is given: you can link it, but its name and count stay.`;
-  const alien = cardsOf(after).find(({ name, part }) => (!part || cardOf(before, name)?.part !== part) && !limits.offers.includes(part?.id ?? '') && !(name in limits.given));
-  if (alien) return `This challenge does not offer the part “${alien.part?.title ?? alien.name}”. Choose one from the list.`;
+  const alien = cardsOf(after).find(
+    ({ name, part }) =>
+      (!part || cardOf(before, name)?.part !== part) &&
+      !limits.offers.includes(part?.id ?? '') &&
+      !(name in limits.given),
+  );
+  if (alien)
+    return `This challenge does not offer the part “${alien.part?.title ?? alien.name}”. Choose one from the list.`;
   for (const node of after.nodes) {
     const old = before.nodes.find(({ id, kind }) => id === node.id && kind === node.kind);
     if (!old || old.params === node.params) continue;
     const fixed = Object.entries(specOf(kinds, node).params).find(
-      ([param, { type }]) => type !== 'ref' && valuesOf(kinds, node)[param] !== valuesOf(kinds, old)[param] && !isFree(limits, node, param),
+      ([param, { type }]) =>
+        type !== 'ref' &&
+        valuesOf(kinds, node)[param] !== valuesOf(kinds, old)[param] &&
+        !isFree(limits, node, param),
     );
     if (fixed) return `“${fixed[1].title}” of ${groupOf(node)} is fixed in this challenge.`;
+  }
+  return linkBreach(kinds, before, after);
+}
+
+/** Workers and external services cost less than services, so they may not do their work. */
+function linkBreach(kinds: Kinds, before: Scenario, after: Scenario): string | null {
+  const old = drawnLinks(kinds, before).map(keyOf);
+  for (const link of drawnLinks(kinds, after).filter((one) => !old.includes(keyOf(one)))) {
+    const owner = link.reversed ? link.to : link.from;
+    if (cardOf(after, owner)?.part?.id === 'partner')
+      return `${owner} belongs to somebody else: you can only call it.`;
+    if (isCall(link) && cardOf(after, link.to)?.part?.isFed)
+      return `${link.to} takes only messages. Put a queue before it.`;
   }
   return null;
 }

@@ -62,15 +62,20 @@ export function setCarried(kinds: Kinds, scenario: Scenario, link: DrawnLink, ca
       return [param, [...others, ...(param === target ? names : [])].join(' ')] as const;
     });
     const needed = isStore && carried === 'writes' ? names : [];
-    return needed.reduce((one, name) => withSettings(one, name, { optional: undefined }), withParams(node, Object.fromEntries(params)));
+    return needed.reduce(
+      (one, name) => withSettings(one, name, { optional: undefined }),
+      withParams(node, Object.fromEntries(params)),
+    );
   });
   return settle(kinds, scenario, next);
 }
 
-const joins = (scenario: Scenario, from: string, to: string) => ({ between }: ScenarioLink): boolean => {
-  const [a, b] = between.map((id) => cardOf(scenario, id)?.name);
-  return (a === from && b === to) || (a === to && b === from);
-};
+const joins =
+  (scenario: Scenario, from: string, to: string) =>
+  ({ between }: ScenarioLink): boolean => {
+    const [a, b] = between.map((id) => cardOf(scenario, id)?.name);
+    return (a === from && b === to) || (a === to && b === from);
+  };
 
 /** The first of the network's links between two cards. */
 export function wireOf(scenario: Scenario, from: string, to: string): ScenarioLink | undefined {
@@ -79,7 +84,9 @@ export function wireOf(scenario: Scenario, from: string, to: string): ScenarioLi
 
 export function setDelay(kinds: Kinds, scenario: Scenario, { from, to }: DrawnLink, latencyMs: number): Edit {
   const [isOwn, there] = [joins(scenario, from, to), new Set(scenario.links.map(pairOf))];
-  const leftOut = [...neededLinks(kinds, scenario).values()].filter((link) => isOwn(link) && !there.has(pairOf(link)));
+  const leftOut = [...neededLinks(kinds, scenario).values()].filter(
+    (link) => isOwn(link) && !there.has(pairOf(link)),
+  );
   const links = [...scenario.links, ...leftOut].map((link) => (isOwn(link) ? { ...link, latencyMs } : link));
   return { ok: true, value: { ...scenario, links } };
 }

@@ -42,18 +42,24 @@ interface Visit {
 function missShare({ kinds, clients }: Walk, card: DrawnCard | undefined): number {
   if (!card) return 1;
   const { capacity, ttlMs, on } = valuesOf(kinds, card.front);
-  return on === false ? 1 : 1 - hitShare(clients, Number(capacity) * (card.front.kind === 'cache' ? card.count : 1), Number(ttlMs));
+  return on === false
+    ? 1
+    : 1 - hitShare(clients, Number(capacity) * (card.front.kind === 'cache' ? card.count : 1), Number(ttlMs));
 }
 
 function serviceSteps(walk: Walk, { front }: DrawnCard, isWrite: boolean): OperationStep[] {
   const { kinds, scenario } = walk;
   const named = (param: string): string[] => namedIn(kinds, front, param);
-  const each = (names: string[], share = 1): OperationCall[] => names.map((to) => ({ to, share: share * (front.callSettings?.[to]?.share ?? 1) }));
+  const each = (names: string[], share = 1): OperationCall[] =>
+    names.map((to) => ({ to, share: share * (front.callSettings?.[to]?.share ?? 1) }));
   const stores = named('data').filter((name) => cardOf(scenario, name)?.front.kind !== 'cache');
   const caches = named('data').filter((name) => !stores.includes(name));
   const misses = isWrite ? 1 : missShare(walk, cardOf(scenario, caches[0]));
   // A cache beside a store only looks, which takes about as long as the way there and back.
-  const looks = stores.length === 0 ? each(caches) : each(caches, isWrite ? 1 : 1 + misses).map((call) => ({ ...call, operation: LOOK }));
+  const looks =
+    stores.length === 0
+      ? each(caches)
+      : each(caches, isWrite ? 1 : 1 + misses).map((call) => ({ ...call, operation: LOOK }));
   const calls = [
     ...each(named('downstream'), Number(valuesOf(kinds, front).downstreamRatio)),
     ...each((isWrite ? ['calls', 'callsOnWrite', 'events'] : ['calls', 'callsOnRead']).flatMap(named)),
@@ -73,13 +79,16 @@ function passedOn(walk: Walk, card: DrawnCard, isWrite: boolean): OperationCall[
   const links = drawnLinks(kinds, scenario).filter(({ from }) => from === card.name);
   if (specOf(kinds, card.front).takes === 'events') {
     const takers = links.filter(({ reversed }) => reversed);
-    const shareOf = (to: string): number => (kind === 'queue' ? 1 / takers.length : (cardOf(scenario, to)?.count ?? 1));
+    const shareOf = (to: string): number =>
+      kind === 'queue' ? 1 / takers.length : (cardOf(scenario, to)?.count ?? 1);
     return takers.map(({ to }) => ({ to, operation: 'write', waits: false, share: shareOf(to) }));
   }
   const routes = namedIn(kinds, card.front, 'routes');
   if (routes.length > 0) return [{ to: routes.find((to) => to === clients.route) ?? routes[0] }];
   const share = !isWrite && kind.startsWith('cache') ? missShare(walk, card) : 1;
-  return links.filter((link) => isCall(link) || ['.replicas', '.shards'].includes(link.port)).map(({ to }) => ({ to, share }));
+  return links
+    .filter((link) => isCall(link) || ['.replicas', '.shards'].includes(link.port))
+    .map(({ to }) => ({ to, share }));
 }
 
 function waysOf(walk: Walk, card: DrawnCard, isWrite: boolean, operation: string): readonly Way[] {
@@ -87,8 +96,17 @@ function waysOf(walk: Walk, card: DrawnCard, isWrite: boolean, operation: string
   const own = entryOf(operations, operation) ?? entryOf(operations, isWrite ? 'write' : 'read');
   if (own) return own;
   const values: Partial<ParamValues> = valuesOf(walk.kinds, card.members[0]);
-  const workMs = Number((isWrite ? values.writeTimeMs : undefined) ?? values.serviceTimeMs ?? values.lookupTimeMs ?? values.storeTimeMs ?? 0);
-  const steps = kind === 'service' ? serviceSteps(walk, card, isWrite) : [{ calls: operation === LOOK ? [] : passedOn(walk, card, isWrite) }];
+  const workMs = Number(
+    (isWrite ? values.writeTimeMs : undefined) ??
+      values.serviceTimeMs ??
+      values.lookupTimeMs ??
+      values.storeTimeMs ??
+      0,
+  );
+  const steps =
+    kind === 'service'
+      ? serviceSteps(walk, card, isWrite)
+      : [{ calls: operation === LOOK ? [] : passedOn(walk, card, isWrite) }];
   return [{ steps: [{ workMs }, ...steps] }];
 }
 
@@ -100,7 +118,10 @@ function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string
   const visit: Visit = { card, isWrite, workMs: 0, timeMs: 0, perSec: 0, next: [] };
   walk.visits.set(key, visit);
   const waitMs = (call: OperationCall, ofWay: number): number => {
-    const [to, share] = [cardOf(walk.scenario, call.to), call.share ?? card.front.callSettings?.[call.to]?.share ?? 1];
+    const [to, share] = [
+      cardOf(walk.scenario, call.to),
+      call.share ?? card.front.callSettings?.[call.to]?.share ?? 1,
+    ];
     if (!to) return 0;
     const next = visitOf(walk, to, isWrite, call.operation ?? operation);
     visit.next.push({ visit: next, share: share * ofWay });
@@ -111,7 +132,8 @@ function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string
     for (const { workMs, calls = [], atOnce = Infinity } of steps) {
       const waits = calls.map((call) => waitMs(call, share));
       visit.workMs += share * meanMs(workMs);
-      visit.timeMs += share * (meanMs(workMs) + Math.max(...waits, waits.reduce((a, b) => a + b, 0) / atOnce));
+      visit.timeMs +=
+        share * (meanMs(workMs) + Math.max(...waits, waits.reduce((a, b) => a + b, 0) / atOnce));
     }
   }
   walk.order.unshift(visit);
@@ -123,10 +145,15 @@ function visitsFrom(kinds: Kinds, scenario: Scenario, source: DrawnCard): Visit[
   const walk: Walk = { kinds, scenario, clients, visits: new Map(), order: [] };
   for (const isWrite of [false, true]) {
     const visit = visitOf(walk, source, isWrite, String(clients.operation));
-    const perSec = clients.mode === 'open' ? Number(clients.ratePerSec) : (Number(clients.users) * 1000) / Math.max(1, Number(clients.thinkTimeMs) + visit.timeMs);
-    visit.perSec += source.count * perSec * (isWrite ? Number(clients.writeRatio) : 1 - Number(clients.writeRatio));
+    const perSec =
+      clients.mode === 'open'
+        ? Number(clients.ratePerSec)
+        : (Number(clients.users) * 1000) / Math.max(1, Number(clients.thinkTimeMs) + visit.timeMs);
+    visit.perSec +=
+      source.count * perSec * (isWrite ? Number(clients.writeRatio) : 1 - Number(clients.writeRatio));
   }
-  for (const { perSec, next } of walk.order) for (const { visit, share } of next) visit.perSec += perSec * share;
+  for (const { perSec, next } of walk.order)
+    for (const { visit, share } of next) visit.perSec += perSec * share;
   return walk.order;
 }
 
@@ -138,20 +165,38 @@ function loadOf(kinds: Kinds, card: DrawnCard, visits: readonly Visit[]): Load {
   if (card.members[0].kind === 'replica') {
     // The primary takes all writes.
     const { readsFrom } = valuesOf(kinds, card.front);
-    const [writes, reads] = [true, false].map((is) => busy('timeMs', Number(workers), visits.filter(({ isWrite }) => isWrite === is)));
+    const [writes, reads] = [true, false].map((is) =>
+      busy(
+        'timeMs',
+        Number(workers),
+        visits.filter(({ isWrite }) => isWrite === is),
+      ),
+    );
     if (readsFrom === 'replicas' && card.count > 1) shares.push(writes, reads / (card.count - 1));
     else shares.push(writes + reads / (readsFrom === 'primary' ? 1 : card.count));
   }
-  return { name: card.name, perSec: visits.reduce((sum, { perSec }) => sum + perSec, 0), share: Math.max(...shares) };
+  return {
+    name: card.name,
+    perSec: visits.reduce((sum, { perSec }) => sum + perSec, 0),
+    share: Math.max(...shares),
+  };
 }
 
 /** The parts that get work and can be full, the fullest first. */
 export const loadsOf = remembered((kinds, scenario: Scenario): readonly Load[] => {
   const cards = cardsOf(scenario);
-  const visits = cards.filter(({ front }) => front.kind === 'traffic-source').flatMap((source) => visitsFrom(kinds, scenario, source));
+  const visits = cards
+    .filter(({ front }) => front.kind === 'traffic-source')
+    .flatMap((source) => visitsFrom(kinds, scenario, source));
   return cards
     .filter(({ part }) => part)
-    .map((card) => loadOf(kinds, card, visits.filter((visit) => visit.card === card)))
+    .map((card) =>
+      loadOf(
+        kinds,
+        card,
+        visits.filter((visit) => visit.card === card),
+      ),
+    )
     .filter(({ share }) => share > 0)
     .sort((a, b) => b.share - a.share);
 });

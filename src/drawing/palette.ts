@@ -24,6 +24,8 @@ export interface Part {
   unit?: readonly [one: string, many: string];
   /** A part with a higher rank stands further from the clients. */
   rank: number;
+  /** It is meant to take messages, and no requests. */
+  isFed?: true;
   /** A part of three kinds. Router and helper name the members in `members`; these name the helper in `back`. */
   trio?: { router: string; helper: string; members: string; back: string };
 }
@@ -151,6 +153,7 @@ export const PALETTE: readonly Part[] = [
     help: 'Takes messages from a queue or a topic.',
     price: 30,
     rank: 6,
+    isFed: true,
     params: { workers: 8, serviceTimeMs: 5 },
   },
   {
@@ -173,6 +176,7 @@ export const PALETTE: readonly Part[] = [
     help: 'Takes the messages of a topic, many at a time.',
     price: 30,
     rank: 6,
+    isFed: true,
     params: { workers: 64, serviceTimeMs: 2, queueCapacity: 1000 },
   },
   {

@@ -18,7 +18,8 @@ const copiesOrShards = (kinds: Kinds, scenario: Scenario, name: string): Finding
 ];
 
 const separateStores: Trap = (kinds, scenario, { name, front, count }) =>
-  front.kind === 'database' && count > 1 && {
+  front.kind === 'database' &&
+  count > 1 && {
     says: `{${name}} is ${count} separate databases, so reads can be old.`,
     hint: 'Copies or shards? Copies survive a crash. Shards take more writes.',
     fixes: copiesOrShards(kinds, scenario, name),
@@ -38,17 +39,25 @@ const blindFallback: Trap = (kinds, scenario, { name, front }) => {
   return {
     says: `The fallback of {${name}} covers {${store.link.to}}: it would confirm writes that were never stored.`,
     hint: 'Switch it off, and choose “Can do without” on single links.',
-    fixes: forMe(spared.reduce((edit, { link }) => andThen(edit, (one) => setCall(kinds, one, link, { optional: true })), off)),
+    fixes: forMe(
+      spared.reduce(
+        (edit, { link }) => andThen(edit, (one) => setCall(kinds, one, link, { optional: true })),
+        off,
+      ),
+    ),
   };
 };
 
 const stubbornClients: Trap = (kinds, scenario, { name, front }) => {
   const { to, triesOthers } = valuesOf(kinds, front);
-  return triesOthers === false && nodesCalled(scenario, String(to)).length > 1 && {
-    says: `When a server of {${cardOf(scenario, String(to))?.name ?? ''}} dies, {${name}} would go on asking it.`,
-    hint: `Switch on “${specOf(kinds, front).params.triesOthers.title}”, or put a load balancer between them.`,
-    fixes: forMe(setParam(kinds, scenario, name, 'triesOthers', true)),
-  };
+  return (
+    triesOthers === false &&
+    nodesCalled(scenario, String(to)).length > 1 && {
+      says: `When a server of {${cardOf(scenario, String(to))?.name ?? ''}} dies, {${name}} would go on asking it.`,
+      hint: `Switch on “${specOf(kinds, front).params.triesOthers.title}”, or put a load balancer between them.`,
+      fixes: forMe(setParam(kinds, scenario, name, 'triesOthers', true)),
+    }
+  );
 };
 
 /** It cannot be drawn, but a file can have it. Operations may call back, since they can ask for something else. */
@@ -56,29 +65,39 @@ const circle: Trap = (kinds, scenario, { name }) => {
   const calls = drawnLinks(kinds, scenario).filter((link) => isCall(link) && link.params.length > 0);
   const behind = reached(calls, [name]);
   const back = calls.find(({ from, to }) => to === name && behind.has(from));
-  return back !== undefined && {
-    says: `{${name}} and {${back.from}} wait for each other: a circle of calls answers nobody.`,
-    hint: `Remove the link from {${back.from}} to {${name}}.`,
-    fixes: forMe(disconnect(kinds, scenario, back)),
-  };
+  return (
+    back !== undefined && {
+      says: `{${name}} and {${back.from}} wait for each other: a circle of calls answers nobody.`,
+      hint: `Remove the link from {${back.from}} to {${name}}.`,
+      fixes: forMe(disconnect(kinds, scenario, back)),
+    }
+  );
 };
 
 const tooFewCopies: Trap = (kinds, scenario, { name, front, count }) => {
   const { replicas, group } = valuesOf(kinds, front);
-  return front.kind === 'quorum-node' && group === name && count < Number(replicas) && {
-    says: `{${name}} should keep each key on ${Number(replicas)} servers, and has only ${count}.`,
-    hint: 'Raise its count, or keep fewer copies.',
-    fixes: forMe(setCount(kinds, scenario, name, Number(replicas))),
-  };
+  return (
+    front.kind === 'quorum-node' &&
+    group === name &&
+    count < Number(replicas) && {
+      says: `{${name}} should keep each key on ${Number(replicas)} servers, and has only ${count}.`,
+      hint: 'Raise its count, or keep fewer copies.',
+      fixes: forMe(setCount(kinds, scenario, name, Number(replicas))),
+    }
+  );
 };
 
-export function trapOf(kinds: Kinds, scenario: Scenario, card: DrawnCard): Finding | undefined {
+export function trapOf(kinds: Kinds, scenario: Scenario, name: string): Finding | undefined {
+  const card = cardOf(scenario, name);
   for (const trap of [separateStores, blindFallback, stubbornClients, circle, tooFewCopies]) {
-    const found = trap(kinds, scenario, card);
+    const found = card && trap(kinds, scenario, card);
     if (found) return { about: 'trap', ...found };
   }
   return undefined;
 }
 
 export const firstTrap: Rule = (kinds, scenario) =>
-  cardsOf(scenario).reduce<Finding | undefined>((found, card) => found ?? trapOf(kinds, scenario, card), undefined);
+  cardsOf(scenario).reduce<Finding | undefined>(
+    (found, card) => found ?? trapOf(kinds, scenario, card.name),
+    undefined,
+  );

@@ -1,12 +1,47 @@
-import { EditBar } from './edit-bar';
+import { useMemo, useState } from 'react';
+import { Button } from '../../ui/button';
+import { Builder } from '../builder/builder';
+import { goingOn } from './going-on';
+import { ShareButton } from './share-button';
 import { Starts } from './starts';
+import { changeScenario, runSystem, useOwn } from './store';
+import { TitleMenu } from './title-menu';
 
 /** The open system while it is edited. */
 export function Editor() {
-  return (
+  const {
+    system: { id, scenario },
+    left,
+  } = useOwn();
+  const [before] = useState(scenario);
+  const next = useMemo(() => left && goingOn(left, before, scenario), [left, before, scenario]);
+  const banner = next && scenario.nodes.length > 0 && (
     <>
-      <EditBar />
-      <Starts />
+      <p role="status">{next.says}</p>
+      {next.from && (
+        <Button
+          size="small"
+          onClick={() => {
+            runSystem();
+          }}
+        >
+          Run from the start
+        </Button>
+      )}
     </>
+  );
+  return (
+    <Builder
+      id={id}
+      scenario={scenario}
+      onChange={changeScenario}
+      onRun={() => {
+        runSystem(next?.from);
+      }}
+      title={<TitleMenu />}
+      actions={<ShareButton scenario={scenario} />}
+      empty={<Starts />}
+      banner={banner}
+    />
   );
 }

@@ -1,0 +1,96 @@
+import { ZoomIn, ZoomOut } from 'lucide-react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { usedCards } from '../../drawing/check';
+import { keyOf } from '../../drawing/links';
+import { IconButton } from '../../ui/button';
+import { useSize } from '../charts/use-size';
+import { linkIn } from './acts';
+import styles from './canvas.module.css';
+import { Card } from './card';
+import { select, useDesk, useDoing, useShown } from './desk';
+import { inPicture, usePointer } from './dragging';
+import { kinds } from './kinds';
+import { layOut } from './layout';
+import { LinkBar } from './link-bar';
+import { Handles, Preview, Wires } from './wires';
+
+/** A picture that would have to be smaller than this scrolls. */
+const READABLE = 0.72;
+
+/** The picture of the drawing. @param empty what stands there while it has no parts */
+export function Canvas({ empty }: { empty: ReactNode }) {
+  const { scenario, isPhone } = useDesk();
+  const frame = useRef<HTMLDivElement>(null);
+  const picture = useRef<HTMLDivElement>(null);
+  const { width = 0, height = 0 } = useSize(frame) ?? {};
+  const layout = useMemo(() => layOut(kinds, scenario, width, isPhone), [scenario, width, isPhone]);
+  const [showsAll, setShowsAll] = useState(false);
+  const chosen = useDoing(({ link }) => linkIn(scenario, link));
+  useEffect(() => {
+    useShown.setState({ picture: picture.current && { layout, element: picture.current } });
+  }, [layout]);
+  const fit = Math.min(1, width / layout.width, isPhone && !showsAll ? 1 : height / layout.height);
+  const scale = showsAll ? fit : Math.max(READABLE, fit);
+  const used = usedCards(kinds, scenario);
+  const scaled = layout.links.filter(({ link }) => link.type === 'members').map(({ link }) => link.to);
+  return (
+    <div ref={frame} className={styles.frame}>
+      <section
+        className={styles.canvas}
+        aria-label="Drawing"
+        tabIndex={-1}
+        data-canvas
+        data-turned={isPhone || undefined}
+        onClick={({ target }) => {
+          if (target instanceof Element && !target.closest('button, g')) select();
+        }}
+        onPointerMove={({ nativeEvent, buttons }) => {
+          if (buttons === 0 && useDoing.getState().linking)
+            usePointer.setState({ point: inPicture(nativeEvent) });
+        }}
+        onPointerUp={() => {
+          usePointer.setState({ point: null });
+        }}
+      >
+        <div
+          className={styles.room}
+          style={{ width: Math.floor(layout.width * scale), height: Math.floor(layout.height * scale) }}
+        >
+          <div
+            ref={picture}
+            className={styles.picture}
+            style={{ width: layout.width, height: layout.height, scale }}
+          >
+            {width > 0 && (
+              <>
+                <Wires layout={layout} chosen={chosen} />
+                {layout.cards.map((one) => (
+                  <Card
+                    key={one.card.name}
+                    placed={one}
+                    isIdle={!used.has(one.card.name)}
+                    isScaled={scaled.includes(one.card.name)}
+                  />
+                ))}
+                <Handles layout={layout} chosen={chosen} />
+                <Preview layout={layout} />
+              </>
+            )}
+          </div>
+        </div>
+        {layout.cards.length === 0 && <div className={styles.empty}>{empty}</div>}
+      </section>
+      {width > 0 && (fit < READABLE || showsAll) && (
+        <IconButton
+          className={styles.zoom}
+          label={showsAll ? 'Zoom in' : 'Show all'}
+          icon={showsAll ? <ZoomIn size={16} /> : <ZoomOut size={16} />}
+          onClick={() => {
+            setShowsAll(!showsAll);
+          }}
+        />
+      )}
+      {chosen && <LinkBar key={keyOf({ ...chosen, port: '' })} link={chosen} />}
+    </div>
+  );
+}

@@ -1,0 +1,249 @@
+/**
+ * The places of cards, ports and links. Lanes are columns, and rows on a phone. So places are found *along* the way of
+ * a request and *across* it, and turned into x and y at the end.
+ */
+import { cardOf, cardsOf, type DrawnCard } from '../../drawing/cards';
+import { noteOf } from '../../drawing/edits';
+import { specOf, type Kinds } from '../../drawing/kinds';
+import { arranged, isArranged, lanesOf, type Spot } from '../../drawing/lanes';
+import { drawnLinks, portsOf, type DrawnLink, type DrawnPort } from '../../drawing/links';
+import { zonesOf } from '../../drawing/members';
+import type { Scenario } from '../../scenario/types';
+import type { Box, Point } from '../canvas/geometry';
+import { findGroups, neighboursOf } from '../picture/groups';
+import { findLanes } from '../picture/lanes';
+import { nameWidth } from '../picture/sizes';
+
+export interface PlacedPort extends Point, DrawnPort {
+  isUsed: boolean;
+}
+
+export interface PlacedCard extends Box {
+  card: DrawnCard;
+  lane: number;
+  /** Where links end. Clients have none. */
+  inlet: PlacedPort | null;
+  ports: readonly PlacedPort[];
+  /** Its zones, operations and note. */
+  remarks: readonly string[];
+}
+
+export interface Layout {
+  cards: readonly PlacedCard[];
+  links: readonly { link: DrawnLink; path: string; middle: Point }[];
+  width: number;
+  height: number;
+  isTurned: boolean;
+}
+
+const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK] = [28, 32, 84, 28, 20];
+const LANE_GAP = { least: 44, most: 112, turned: 56 };
+const LEAST = { width: 156, height: 112 };
+
+/** A lab or a file gets the lanes that its running picture has. Only places change, and no run depends on them. */
+export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
+  if (isArranged(scenario)) return scenario;
+  const nodes = cardsOf(scenario).map(({ name, front }) => ({
+    id: name,
+    at: front.at,
+    isSource: specOf(kinds, front).isSource ?? false,
+    present: true,
+  }));
+  const links = drawnLinks(kinds, scenario);
+  const spots = [...findLanes(nodes, links, findGroups(nodes, neighboursOf(nodes, links), [])).spots];
+  spots.sort(([, a], [, b]) => a.lane - b.lane || a.order - b.order);
+  const lanes = [...new Set(spots.map(([, { lane }]) => lane))];
+  return arranged(
+    scenario,
+    lanes.map((lane) => spots.filter(([, spot]) => spot.lane === lane).map(([name]) => name)),
+  );
+}
+
+/** Between x and y, and along and across. It is its own reverse. */
+function turned<T extends Point>(isTurned: boolean, one: T & Partial<Box>): T {
+  return isTurned ? { ...one, x: one.y, y: one.x, width: one.height, height: one.width } : one;
+}
+
+/** A card at 0, 0. */
+function sized(
+  kinds: Kinds,
+  scenario: Scenario,
+  card: DrawnCard,
+  isTurned: boolean,
+): Omit<PlacedCard, 'lane'> {
+  const links = drawnLinks(kinds, scenario);
+  const [ending, own] = [links.filter(({ to }) => to === card.name), portsOf(kinds, scenario, card)];
+  const { takes, isSource } = specOf(kinds, card.front);
+  const isFed = ending.length > 0 ? ending.every(({ reversed }) => reversed) : card.part?.isFed;
+  const type = isFed ? 'events' : (takes ?? 'own');
+  const hasInlet = ending.length > 0 || takes !== undefined || (!card.part && !isSource);
+  const remarks = [
+    zonesOf(card).join(' · '),
+    Object.keys(card.front.operations ?? {}).join(', '),
+    noteOf(card),
+  ].filter((text) => text !== '');
+  const labels = own.map(({ title }) => nameWidth(title) * 0.76);
+  const needed = isTurned
+    ? Math.max(0, ...labels) * own.length
+    : Math.max(0, (labels[0] ?? 0) + (takes ? 56 : 0), ...labels) + 40;
+  const width = Math.ceil(Math.max(LEAST.width, nameWidth(card.name) + 56, needed));
+  const height =
+    (isTurned ? LEAST.height - 8 : LEAST.height + Math.max(0, own.length - 1) * PORT_STEP) +
+    remarks.length * REMARK;
+  const ports = own.map((port, i) => ({
+    ...port,
+    ...(isTurned
+      ? { x: (width * (i + 0.5)) / own.length, y: height }
+      : { x: width, y: FIRST_PORT + i * PORT_STEP }),
+    isUsed: links.some((link) => link.from === card.name && link.port === port.id),
+  }));
+  const place = isTurned ? { x: width / 2, y: 0 } : { x: 0, y: FIRST_PORT };
+  const inlet: PlacedPort = {
+    ...place,
+    id: '',
+    type,
+    title: type === 'own' ? '' : type,
+    required: false,
+    isUsed: ending.length > 0,
+  };
+  return { card, x: 0, y: 0, width, height, ports, remarks, inlet: hasInlet ? inlet : null };
+}
+
+export const pointOf = (card: Box, port: Point | null | undefined): Point => ({
+  x: card.x + (port?.x ?? 0),
+  y: card.y + (port?.y ?? 0),
+});
+
+/** A smooth line through points, each of which it passes forwards, or backwards with `heading` −1. */
+export function pathThrough(points: readonly (Point & { heading?: number })[], isTurned: boolean): string {
+  const text = (x: number, y: number): string => (isTurned ? `${y},${x}` : `${x},${y}`);
+  return points
+    .map((point) => turned(isTurned, point))
+    .map(({ x, y, heading = 1 }, i, all) => {
+      const before = all[i - 1];
+      if (!before) return `M${text(x, y)}`;
+      const pull = Math.max(Math.abs(x - before.x) / 2, 26);
+      return `C${text(before.x + pull * (before.heading ?? 1), before.y)} ${text(x - pull * heading, y)} ${text(x, y)}`;
+    })
+    .join('');
+}
+
+const extentOf = (lane: readonly Box[]) => ({
+  begin: Math.min(...lane.map(({ x }) => x)),
+  end: Math.max(...lane.map(({ x, width }) => x + width)),
+});
+
+/** The points of a link, along and across. It passes each lane on its way through the nearest gap between cards. */
+function route(start: Point, end: Point, passed: readonly (readonly Box[])[], heading: number) {
+  const between = passed.flatMap((lane, i) => {
+    const wish = start.y + ((end.y - start.y) * (i + 1)) / (passed.length + 1);
+    const box = lane.find(({ y, height }) => wish > y - CARD_GAP / 2 && wish < y + height + CARD_GAP / 2);
+    const y = !box
+      ? wish
+      : wish < box.y + box.height / 2
+        ? box.y - CARD_GAP / 2
+        : box.y + box.height + CARD_GAP / 2;
+    const { begin, end: last } = extentOf(lane);
+    return (heading > 0 ? [begin, last] : [last, begin]).map((x) => ({ x, y, heading }));
+  });
+  return [start, ...between, end];
+}
+
+function lanesIn({ cards, isTurned }: Pick<Layout, 'cards' | 'isTurned'>): Box[][] {
+  const lanes: Box[][] = [];
+  for (const card of cards) (lanes[card.lane] ??= []).push(turned(isTurned, card));
+  return lanes;
+}
+
+function placeLinks(
+  links: readonly DrawnLink[],
+  cards: readonly PlacedCard[],
+  isTurned: boolean,
+): Layout['links'] {
+  const [lanes, byName] = [lanesIn({ cards, isTurned }), new Map(cards.map((one) => [one.card.name, one]))];
+  return links.flatMap((link) => {
+    const [from, to] = [byName.get(link.from), byName.get(link.to)];
+    if (!from || !to) return [];
+    const [start, end] = [
+      pointOf(
+        from,
+        from.ports.find(({ id }) => id === link.port),
+      ),
+      pointOf(to, to.inlet),
+    ];
+    const passed =
+      from.lane < to.lane
+        ? lanes.slice(from.lane + 1, to.lane)
+        : lanes.slice(to.lane, from.lane + 1).reverse();
+    const points = route(
+      turned(isTurned, start),
+      turned(isTurned, end),
+      passed,
+      from.lane < to.lane ? 1 : -1,
+    ).map((point) => turned(isTurned, point));
+    const [a = start, b = end] = points.slice(from.lane < to.lane ? -2 : 1);
+    return { link, path: pathThrough(points, isTurned), middle: { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } };
+  });
+}
+
+/** @param room the width that the lanes may spread over */
+export function layOut(kinds: Kinds, scenario: Scenario, room: number, isTurned: boolean): Layout {
+  const lanes = lanesOf(scenario).map((names) =>
+    names
+      .flatMap((name) => cardOf(scenario, name) ?? [])
+      .map((card) => turned(isTurned, sized(kinds, scenario, card, isTurned))),
+  );
+  const free =
+    (room - 2 * MARGIN - lanes.reduce((sum, lane) => sum + extentOf(lane).end, 0)) /
+    Math.max(1, lanes.length - 1);
+  const gap = isTurned
+    ? LANE_GAP.turned
+    : Math.floor(Math.min(LANE_GAP.most, Math.max(LANE_GAP.least, free)));
+  // The last card of a column counts as a low one, so that the ports of single cards are in one line.
+  const spanOf = (lane: readonly Box[]): number =>
+    lane.reduce(
+      (sum, { height }, i) => sum + CARD_GAP + (isTurned || i < lane.length - 1 ? height : LEAST.height),
+      0,
+    );
+  const widest = Math.max(...lanes.map(spanOf));
+  const cards: PlacedCard[] = [];
+  let x = MARGIN;
+  for (const [index, lane] of lanes.entries()) {
+    let y = MARGIN + Math.round((widest - spanOf(lane)) / 2);
+    for (const card of lane) {
+      cards.push(turned(isTurned, { ...card, x, y, lane: index }));
+      y += card.height + CARD_GAP;
+    }
+    x += extentOf(lane).end + gap;
+  }
+  return {
+    cards,
+    isTurned,
+    links: placeLinks(drawnLinks(kinds, scenario), cards, isTurned),
+    width: Math.max(0, ...cards.map((card) => card.x + card.width)) + MARGIN,
+    height: Math.max(0, ...cards.map((card) => card.y + card.height)) + MARGIN,
+  };
+}
+
+/** Where a card goes that is dropped at a point: into a lane or between two. `mark` shows that beforehand. */
+export function spotAt(layout: Layout, point: Point): { spot: Spot; mark: Box | null } {
+  const { isTurned } = layout;
+  const [lanes, { x, y }] = [lanesIn(layout), turned(isTurned, point)];
+  const lane = lanes.filter((boxes) => extentOf(boxes).end < x).length;
+  const boxes = lanes[lane] ?? lanes.at(-1);
+  if (!boxes) return { spot: { lane }, mark: null };
+  const { begin, end } = extentOf(boxes);
+  if (x < begin || x > end) {
+    const height = (isTurned ? layout.width : layout.height) - 2 * MARGIN;
+    return {
+      spot: { lane },
+      mark: turned(isTurned, { x: x < begin ? begin - 24 : end + 20, y: MARGIN, width: 4, height }),
+    };
+  }
+  const row = boxes.filter((box) => box.y + box.height / 2 < y).length;
+  const below = boxes[row]?.y ?? Math.max(...boxes.map((box) => box.y + box.height)) + CARD_GAP;
+  return {
+    spot: { lane, row },
+    mark: turned(isTurned, { x: begin, y: below - CARD_GAP / 2 - 2, width: end - begin, height: 4 }),
+  };
+}

@@ -1,0 +1,184 @@
+import { Trash2, X } from 'lucide-react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import { cardOf } from '../../drawing/cards';
+import { valuesOf } from '../../drawing/kinds';
+import {
+  callFacts,
+  setCall,
+  setCarried,
+  setDelay,
+  wireOf,
+  type CallFacts,
+} from '../../drawing/link-settings';
+import type { DrawnLink } from '../../drawing/links';
+import { onOff } from '../../kernel/params';
+import { Button, IconButton } from '../../ui/button';
+import { removeSelected } from './acts';
+import { attempt, select, useDesk } from './desk';
+import { Field, NumberField } from './fields';
+import { kinds } from './kinds';
+import styles from './settings.module.css';
+
+const TIME = { unit: 'ms', min: 0, max: 600_000 };
+const WHOLE = { unit: '', min: 1, integer: true };
+const DELAY = { ...TIME, title: 'Network delay', help: 'The time that a message takes, one way.' };
+const SHARE = {
+  title: 'Share',
+  help: 'So many of the requests make this call.',
+  unit: '%',
+  min: 0,
+  max: 100,
+};
+const NUMBERS = {
+  timeoutMs: { ...TIME, title: 'Timeout', help: 'How long one attempt may take. 0 sets no limit.' },
+  attempts: { ...WHOLE, title: 'Attempts', help: 'The first try and its retries.', max: 10 },
+  connections: {
+    ...WHOLE,
+    title: 'Own connections',
+    help: 'So many of these calls may be open. Further ones are refused at once.',
+    max: 1000,
+  },
+};
+const OPTIONAL = onOff({
+  title: 'Can do without',
+  help: 'The request goes on when this call fails.',
+  default: false,
+});
+const SIDE_BY_SIDE = onOff({
+  title: 'Side by side',
+  help: 'All calls with this switch begin together.',
+  default: false,
+});
+
+/** Puts the bar below the button of its link, or above it, and keeps it in the window. */
+function standAtLink(bar: HTMLElement): void {
+  const at = document.querySelector('[data-canvas] [aria-expanded="true"]')?.getBoundingClientRect();
+  if (!at) return;
+  const { offsetWidth: width, offsetHeight: height } = bar;
+  const top = at.bottom + height + 32 < innerHeight ? at.bottom + 20 : at.top - height - 20;
+  bar.style.setProperty(
+    '--x',
+    `${Math.max(8, Math.min(innerWidth - width - 8, at.x + (at.width - width) / 2))}px`,
+  );
+  bar.style.setProperty('--y', `${Math.max(8, top)}px`);
+}
+
+/** The bar of the selected link. */
+export function LinkBar({ link }: { link: DrawnLink }) {
+  const desk = useDesk();
+  const { scenario, limits, apply } = desk;
+  const bar = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    if (bar.current) standAtLink(bar.current);
+  }, []);
+  useEffect(() => bar.current?.focus(), []);
+  const facts = callFacts(kinds, scenario, link);
+  return (
+    <section
+      ref={bar}
+      className={styles.bar}
+      tabIndex={-1}
+      aria-label={`Settings of the link from ${link.from} to ${link.to}`}
+    >
+      <header className={styles.head}>
+        <h2>
+          {link.from} → {link.to}
+        </h2>
+        {facts?.carries && (
+          <span role="group" aria-label="Requests that make this call">
+            {(['all', 'reads', 'writes'] as const).map((carried) => (
+              <Button
+                key={carried}
+                size="small"
+                look={facts.carries === carried ? 'chosen' : 'plain'}
+                aria-pressed={facts.carries === carried}
+                onClick={() =>
+                  facts.carries !== carried && attempt(desk, setCarried(kinds, scenario, link, carried))
+                }
+              >
+                {carried}
+              </Button>
+            ))}
+          </span>
+        )}
+        <IconButton
+          look="ghost"
+          label="Delete the link"
+          icon={<Trash2 size={16} />}
+          onClick={() => {
+            removeSelected(desk);
+          }}
+        />
+        <IconButton
+          look="ghost"
+          label="Close"
+          icon={<X size={16} />}
+          onClick={() => {
+            select();
+          }}
+        />
+      </header>
+      <div className={facts ? styles.columns : undefined}>
+        {facts && <CallFields link={link} facts={facts} />}
+        {!limits && link.type !== 'members' && (
+          <NumberField
+            spec={DELAY}
+            value={wireOf(scenario, link.from, link.to)?.latencyMs ?? 0}
+            set={(ms) => apply(setDelay(kinds, scenario, link, ms))}
+          />
+        )}
+      </div>
+    </section>
+  );
+}
+
+function CallFields({ link, facts: { settings, optional } }: { link: DrawnLink; facts: CallFacts }) {
+  const { scenario, limits, apply } = useDesk();
+  const set = (some: CallFacts['settings']): string | null => apply(setCall(kinds, scenario, link, some));
+  const caller = cardOf(scenario, link.from)?.front;
+  const own = caller ? valuesOf(kinds, caller) : {};
+  const usual = {
+    timeoutMs: own.downstreamTimeout ? own.downstreamTimeoutMs : 'none',
+    attempts: own.retry ? own.retryAttempts : 1,
+    connections: 'shared',
+  };
+  return (
+    <>
+      {(['timeoutMs', 'attempts', 'connections'] as const).map((name) => (
+        <NumberField
+          key={name}
+          spec={NUMBERS[name]}
+          value={settings[name]}
+          placeholder={String(usual[name])}
+          set={(value) => set({ [name]: value })}
+          clear={() => set({ [name]: undefined })}
+        />
+      ))}
+      {!limits && (
+        <NumberField
+          spec={SHARE}
+          value={settings.share && settings.share * 100}
+          placeholder="100"
+          set={(value) => set({ share: value / 100 })}
+          clear={() => set({ share: undefined })}
+        />
+      )}
+      <Field
+        spec={OPTIONAL}
+        value={optional === 'always' || settings.optional === true}
+        note={optional === 'reads' && settings.optional ? 'For reads. A write must be stored.' : undefined}
+        set={(on) => {
+          if (optional === 'always') return 'Without its cache, a service always asks the store.';
+          return optional === 'never' && on
+            ? 'A write must be stored before it is confirmed.'
+            : set({ optional: on === true || undefined });
+        }}
+      />
+      <Field
+        spec={SIDE_BY_SIDE}
+        value={settings.sideBySide === true}
+        set={(on) => set({ sideBySide: on === true || undefined })}
+      />
+    </>
+  );
+}

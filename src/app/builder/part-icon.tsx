@@ -1,0 +1,45 @@
+import {
+  Archive,
+  BellRing,
+  Blocks,
+  Clock,
+  Cloud,
+  Cog,
+  Gauge,
+  Globe,
+  KeyRound,
+  Layers,
+  Radio,
+  Scaling,
+  Search,
+  type LucideIcon,
+} from 'lucide-react';
+import type { Part } from '../../drawing/palette';
+import { GlyphMark } from '../../ui/glyph';
+import { kinds } from './kinds';
+
+/** For the parts that the glyph of their kind would not tell apart. */
+const ICONS: Readonly<Record<string, LucideIcon>> = {
+  cdn: Globe,
+  limiter: Gauge,
+  job: Clock,
+  worker: Cog,
+  partner: Cloud,
+  push: BellRing,
+  autoscaler: Scaling,
+  replica: Layers,
+  shard: Blocks,
+  'key-value': KeyRound,
+  'object-store': Archive,
+  search: Search,
+  topic: Radio,
+};
+
+export function PartIcon({ part, kind = part?.kind ?? '' }: { part: Part | undefined; kind?: string }) {
+  const Icon = ICONS[part?.id ?? ''];
+  return Icon ? (
+    <Icon size={16} aria-hidden="true" />
+  ) : (
+    <GlyphMark glyph={kinds.kind(kind)?.glyph ?? 'server'} />
+  );
+}
