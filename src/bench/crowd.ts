@@ -36,3 +36,15 @@ export function crowd(): Scenario {
   }
   return { version: 1, title: 'A crowd', seed: 7, pace: 1, nodes, links };
 }
+
+/** Ten chains of clients, eight services and a database. */
+export function hundredParts(): Scenario {
+  const nodes = Array.from({ length: 100 }, (_, i): ScenarioNode => {
+    const node = { id: `p${i}`, at: [(i % 10) * 330, i] as const };
+    if (i % 10 === 0) return { ...node, kind: 'traffic-source', params: { to: `p${i + 1}`, ratePerSec: 1 } };
+    return i % 10 === 9
+      ? { ...node, kind: 'database' }
+      : { ...node, kind: 'service', params: { calls: `p${i + 1}` } };
+  });
+  return { version: 1, title: 'A hundred parts', seed: 1, pace: 1, nodes, links: [] };
+}

@@ -77,3 +77,9 @@ export function takeDoings(): Doings {
   Object.assign(globalThis.doings, { frames: 0, messages: 0, pictures: 0, longTasks: [] });
   return taken;
 }
+
+export function pasteText(text: string): void {
+  const clipboardData = new DataTransfer();
+  clipboardData.setData('text/plain', text);
+  document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+}

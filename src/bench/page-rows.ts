@@ -1,8 +1,8 @@
 /** Rows about the built page in Chromium: smooth animation, no long blocking, and no work while paused. */
 import type { Page } from 'playwright';
 import { MESSAGE_STRIDE } from '../protocol/messages';
-import { crowd } from './crowd';
-import { takeDoings, timeFrames, watch } from './in-page';
+import { crowd, hundredParts } from './crowd';
+import { pasteText, takeDoings, timeFrames, watch } from './in-page';
 import type { Stage } from './places';
 import type { SingleRow } from './row';
 
@@ -88,6 +88,41 @@ export function beliefMatrix(stage: Stage): SingleRow {
       await knobs.click();
       await page.waitForTimeout(SETTLE_MS);
       return framesAtRealTime(page, FRAMES_MS);
+    },
+  };
+}
+
+/** A hundred linked parts, all in sight. Cards are carried to other lanes, one a second, and the others make room. */
+export function manyParts(stage: Stage): SingleRow {
+  return {
+    name: 'page: builder with 100 parts, while cards are moved',
+    goal: `≥ ${FRAMES_PER_SEC} frames/s`,
+    measure: async () => {
+      const page = await stage.newPage();
+      await page.goto(`${(await stage.builtApp()).address}#/build`);
+      await page.locator('[data-canvas]').waitFor();
+      await page.evaluate(pasteText, JSON.stringify(hundredParts()));
+      await page.getByRole('button', { name: 'Show all' }).click();
+      await page.keyboard.press('Escape');
+      const devTools = await page.context().newCDPSession(page);
+      await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
+      const before = await spentMs(devTools, 'TaskDuration');
+      const frames = page.evaluate(timeFrames, FRAMES_MS);
+      for (let card = 1, end = Date.now() + FRAMES_MS; Date.now() < end; card++) {
+        await page
+          .locator('[data-card]')
+          .nth(card)
+          .hover({ position: { x: 20, y: 8 } });
+        await page.mouse.down();
+        await page.mouse.move(800 - card * 20, 300, { steps: 60 });
+        await page.mouse.up();
+      }
+      const gaps = await frames;
+      const busyMs = (await spentMs(devTools, 'TaskDuration')) - before;
+      await page.context().close();
+      const rate = (gaps.length * 1000) / gaps.reduce((sum, ms) => sum + ms, 0);
+      const says = `${rate.toFixed(1)} frames/s, ${(busyMs / gaps.length).toFixed(1)} ms of processor time a frame, longest ${Math.max(...gaps).toFixed(0)} ms`;
+      return { says, met: rate >= FRAMES_PER_SEC };
     },
   };
 }

@@ -1,7 +1,7 @@
 /** The rows of the benchmark's table: the measured number, its comparison, and the goal. */
 import { labRows } from './lab-rows';
 import { median } from './measure';
-import { beliefMatrix, longTasks, openedCards, smoothness, workWhilePaused } from './page-rows';
+import { beliefMatrix, longTasks, manyParts, openedCards, smoothness, workWhilePaused } from './page-rows';
 import type { Place, Stage } from './places';
 import { inNode } from './places';
 import type { PairRow, SingleRow } from './row';
@@ -120,6 +120,7 @@ export function singleRows(stage: Stage): SingleRow[] {
     seek('Node', inNode(stage.setting)),
     seek('Chromium worker', stage.inChromium),
     smoothness(stage),
+    manyParts(stage),
     beliefMatrix(stage),
     ...openedCards(stage),
     longTasks(stage),

@@ -84,7 +84,7 @@ const freePort: Rule = (kinds, scenario) => {
     return to
       ? gap(
           says,
-          `Draw a link from its ${port} port to {${to.name}}.`,
+          `Drag from its ${port} port to {${to.name}}.`,
           connect(kinds, scenario, card.name, port, to.name),
         )
       : gap(
@@ -107,7 +107,7 @@ const noWorkers: Rule = (kinds, scenario) => {
   const idle = cards.find((card) => isWorker(card) && !links.some(({ to }) => to === card.name))?.name;
   const says = `Nobody takes the messages of {${queue}}.`;
   return idle
-    ? gap(says, `Draw a link from its events port to {${idle}}.`, connect(kinds, scenario, queue, null, idle))
+    ? gap(says, `Drag from its events port to {${idle}}.`, connect(kinds, scenario, queue, null, idle))
     : gap(
         says,
         'Add a Worker, and draw a link from the events port to it.',
@@ -142,7 +142,7 @@ const unused: Rule = (kinds, scenario) => {
     const port = portFor(kinds, scenario, caller, card);
     const edit = connect(kinds, scenario, caller.name, port, card.name);
     if (edit.ok && !port.startsWith('.') && idleIn(edit.value).length < idle.length)
-      return gap(says, `Draw a link from the ${port} port of {${caller.name}} to it.`, edit);
+      return gap(says, `Drag from the ${port} port of {${caller.name}} to {${card.name}}.`, edit);
   }
   return isWorker(card)
     ? gap(

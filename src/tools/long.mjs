@@ -41,6 +41,7 @@ run(
   'src/patterns/consistent-hashing/truths.test.ts',
   'src/labs/load-balancing/theory.test.ts',
   'src/labs/random-scenarios.test.ts',
+  'src/drawing/random.test.ts',
   'src/labs/real-programs.test.ts',
 );
 run('src/labs', '--testNamePattern', 'used at random');

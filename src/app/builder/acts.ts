@@ -36,6 +36,13 @@ export function reveal(name: string): void {
   });
 }
 
+export function focusCard(name: string | undefined): void {
+  if (name !== undefined)
+    atCard(name, (button) => {
+      button.focus();
+    });
+}
+
 function addCards(desk: Desk, edit: Edit): void {
   if (!attempt(desk, edit) || !edit.ok) return;
   const names = cardsOf(edit.value)
@@ -43,6 +50,8 @@ function addCards(desk: Desk, edit: Edit): void {
     .filter((name) => !cardOf(desk.scenario, name));
   select(...(desk.isTight ? [] : names));
   reveal(names[0] ?? '');
+  // Keys act on the card with the focus, and the next one is meant for the copy.
+  if (document.activeElement?.closest('[data-card]')) focusCard(names[0]);
 }
 
 export function addPart(desk: Desk, id: string, spot?: Spot): void {

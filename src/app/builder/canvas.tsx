@@ -40,6 +40,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
         aria-label="Drawing"
         tabIndex={-1}
         data-canvas
+        data-slim={layout.isSlim || undefined}
         data-turned={isPhone || undefined}
         onClick={({ target }) => {
           if (target instanceof Element && !target.closest('button, g')) select();
@@ -78,7 +79,12 @@ export function Canvas({ empty }: { empty: ReactNode }) {
             )}
           </div>
         </div>
-        {layout.cards.length === 0 && <div className={styles.empty}>{empty}</div>}
+        {layout.cards.length === 0 && (
+          <div className={styles.empty}>
+            <p>Your first part goes here</p>
+            {empty}
+          </div>
+        )}
       </section>
       {width > 0 && (fit < READABLE || showsAll) && (
         <IconButton

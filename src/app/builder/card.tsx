@@ -138,7 +138,7 @@ function Port({
       linking: { card, port },
       link: null,
       told: null,
-      ...(desk.isTight && { cards: [] }),
+      cards: [],
     });
   };
   return (

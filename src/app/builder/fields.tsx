@@ -122,6 +122,17 @@ export function Field({
   const id = useId();
   const [problem, setProblem] = useState<string | null>(null);
   const row = { title: spec.title, help: spec.help, note };
+  if (spec.type === 'number' && /\b0 (sets|means) no limit/.test(spec.help))
+    return (
+      <NumberField
+        spec={spec}
+        value={Number(value) || undefined}
+        placeholder="no limit"
+        set={set}
+        clear={() => set(0)}
+        note={note}
+      />
+    );
   if (spec.type === 'number') return <NumberField spec={spec} value={Number(value)} set={set} note={note} />;
   if (spec.type === 'ref' || spec.type === 'name')
     return <TextField {...row} placeholder="none" value={String(value)} set={set} />;

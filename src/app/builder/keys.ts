@@ -6,8 +6,8 @@ import { lanesOf } from '../../drawing/lanes';
 import { refused } from '../../drawing/settle';
 import { readJson } from '../../patterns/reading/json';
 import { checkScenario } from '../../scenario/schema';
-import { moveCard, pasteParts, removeSelected } from './acts';
-import { atCard, attempt, select, useDoing, type Desk } from './desk';
+import { focusCard, moveCard, pasteParts, removeSelected } from './acts';
+import { attempt, select, useDoing, type Desk } from './desk';
 import type { History } from './history';
 
 const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
@@ -21,13 +21,6 @@ const isElsewhere = (): boolean =>
   Boolean(document.activeElement?.closest('input, textarea, select, [role="dialog"], [role="menu"]'));
 const focusedCard = (): string | undefined =>
   document.activeElement?.closest<HTMLElement>('[data-card]')?.dataset.card;
-
-function focusCard(name: string | undefined): void {
-  if (name !== undefined)
-    atCard(name, (button) => {
-      button.focus();
-    });
-}
 
 /** Keys act on the card with the focus, unless it is one of several that are selected. */
 function aimed(): readonly string[] {

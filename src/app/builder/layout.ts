@@ -34,11 +34,15 @@ export interface Layout {
   width: number;
   height: number;
   isTurned: boolean;
+  /** Cards say less before they are drawn smaller. */
+  isSlim: boolean;
 }
 
 const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK] = [28, 32, 84, 28, 20];
+/** At this scale, nobody sees that the picture is smaller. */
+const NEARLY = 0.92;
 const LANE_GAP = { least: 44, most: 112, turned: 56 };
-const LEAST = { width: 156, height: 112 };
+const LEAST = { width: 156, slim: 108, height: 112 };
 
 /** A lab or a file gets the lanes that its running picture has. Only places change, and no run depends on them. */
 export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
@@ -70,6 +74,7 @@ function sized(
   scenario: Scenario,
   card: DrawnCard,
   isTurned: boolean,
+  isSlim: boolean,
 ): Omit<PlacedCard, 'lane'> {
   const links = drawnLinks(kinds, scenario);
   const [ending, own] = [links.filter(({ to }) => to === card.name), portsOf(kinds, scenario, card)];
@@ -84,9 +89,9 @@ function sized(
   ].filter((text) => text !== '');
   const labels = own.map(({ title }) => nameWidth(title) * 0.76);
   const needed = isTurned
-    ? Math.max(0, ...labels) * own.length
-    : Math.max(0, (labels[0] ?? 0) + (takes ? 56 : 0), ...labels) + 40;
-  const width = Math.ceil(Math.max(LEAST.width, nameWidth(card.name) + 56, needed));
+    ? (Math.max(0, ...labels) + 4) * own.length
+    : Math.max(0, (labels[0] ?? 0) + (takes && !isSlim ? 56 : 0), ...labels) + 40;
+  const width = Math.ceil(Math.max(isSlim ? LEAST.slim : LEAST.width, nameWidth(card.name) + 48, needed));
   const height =
     (isTurned ? LEAST.height - 8 : LEAST.height + Math.max(0, own.length - 1) * PORT_STEP) +
     remarks.length * REMARK;
@@ -188,10 +193,22 @@ function placeLinks(
 
 /** @param room the width that the lanes may spread over */
 export function layOut(kinds: Kinds, scenario: Scenario, room: number, isTurned: boolean): Layout {
+  const roomy = placeCards(kinds, scenario, room, isTurned, false);
+  const layout = roomy.width * NEARLY <= room ? roomy : placeCards(kinds, scenario, room, isTurned, true);
+  return { ...layout, links: placeLinks(drawnLinks(kinds, scenario), layout.cards, isTurned) };
+}
+
+function placeCards(
+  kinds: Kinds,
+  scenario: Scenario,
+  room: number,
+  isTurned: boolean,
+  isSlim: boolean,
+): Omit<Layout, 'links'> {
   const lanes = lanesOf(scenario).map((names) =>
     names
       .flatMap((name) => cardOf(scenario, name) ?? [])
-      .map((card) => turned(isTurned, sized(kinds, scenario, card, isTurned))),
+      .map((card) => turned(isTurned, sized(kinds, scenario, card, isTurned, isSlim))),
   );
   const free =
     (room - 2 * MARGIN - lanes.reduce((sum, lane) => sum + extentOf(lane).end, 0)) /
@@ -219,7 +236,7 @@ export function layOut(kinds: Kinds, scenario: Scenario, room: number, isTurned:
   return {
     cards,
     isTurned,
-    links: placeLinks(drawnLinks(kinds, scenario), cards, isTurned),
+    isSlim,
     width: Math.max(0, ...cards.map((card) => card.x + card.width)) + MARGIN,
     height: Math.max(0, ...cards.map((card) => card.y + card.height)) + MARGIN,
   };

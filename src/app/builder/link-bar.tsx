@@ -50,12 +50,20 @@ const SIDE_BY_SIDE = onOff({
   default: false,
 });
 
-/** Puts the bar below the button of its link, or above it, and keeps it in the window. */
-function standAtLink(bar: HTMLElement): void {
+/** Puts the bar below the cards of its link, or above them, and keeps it in the window. */
+function standAtLink(bar: HTMLElement, ends: readonly string[]): void {
   const at = document.querySelector('[data-canvas] [aria-expanded="true"]')?.getBoundingClientRect();
   if (!at) return;
   const { offsetWidth: width, offsetHeight: height } = bar;
-  const top = at.bottom + height + 32 < innerHeight ? at.bottom + 20 : at.top - height - 20;
+  const boxes = ends.map(
+    (name) => document.querySelector(`[data-card="${name}"]`)?.getBoundingClientRect() ?? at,
+  );
+  const tops = [
+    Math.max(...boxes.map((box) => box.bottom)) + 12,
+    Math.min(...boxes.map((box) => box.top)) - height - 12,
+    at.bottom + 12,
+  ];
+  const top = tops.find((y) => y > 0 && y + height < innerHeight) ?? at.top - height - 12;
   bar.style.setProperty(
     '--x',
     `${Math.max(8, Math.min(innerWidth - width - 8, at.x + (at.width - width) / 2))}px`,
@@ -69,8 +77,8 @@ export function LinkBar({ link }: { link: DrawnLink }) {
   const { scenario, limits, apply } = desk;
   const bar = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    if (bar.current) standAtLink(bar.current);
-  }, []);
+    if (bar.current) standAtLink(bar.current, [link.from, link.to]);
+  }, [link.from, link.to]);
   useEffect(() => bar.current?.focus(), []);
   const facts = callFacts(kinds, scenario, link);
   return (

@@ -1,0 +1,80 @@
+/** Drawing a system with the pointer and with keys. */
+import type { Page } from '@playwright/test';
+import { barriers, expect, node, test } from './support';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
+const card = (page: Page, name: string) => page.locator(`[data-card="${name}"] > button`).first();
+const part = (page: Page, id: string) => page.locator(`[data-part="${id}"]`);
+const line = (page: Page) => page.getByRole('region', { name: 'What the drawing needs' });
+
+async function type(page: Page, name: string, text: string): Promise<void> {
+  await page.getByRole('textbox', { name, exact: true }).fill(text);
+  await page.keyboard.press('Enter');
+}
+
+test('a shop is drawn, runs, takes a cache while it runs, and is undone to the empty canvas', async ({
+  page,
+}) => {
+  await page.goto('/#/build');
+  await part(page, 'clients').dragTo(page.getByText('Your first part goes here'));
+  for (const id of ['balancer', 'service', 'service', 'database']) await part(page, id).click();
+  for (const [from, to] of [
+    ['clients', 'lb'],
+    ['lb', 'api'],
+    ['lb', 'api-b'],
+  ])
+    await button(page, `Draw a link from ${from}: requests`).dragTo(card(page, to));
+  await expect(line(page)).toContainText('api-b has joined api');
+  await button(page, 'Do it for me').click();
+  await expect(line(page)).toContainText('api would be full first: it gets 60 requests a second');
+
+  await button(page, 'Link from api to db').click();
+  await type(page, 'Timeout', 'soon');
+  await expect(page.getByRole('alert')).toContainText('Timeout must be a number');
+  await type(page, 'Timeout', '0.5 s');
+  await expect(button(page, 'Link from api to db')).toHaveText('500 ms');
+  expect(await barriers(page)).toEqual([]);
+
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(node(page, 'db')).toBeVisible();
+  await button(page, 'Edit').click();
+  await part(page, 'cache').click();
+  await button(page, 'Do it for me').click();
+  await expect(page.getByText('Your changes will join the run at')).toBeVisible();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(node(page, 'cache')).toBeVisible();
+  await button(page, 'Edit').click();
+  await card(page, 'db').click();
+  await type(page, 'Name', 'orders');
+  await expect(page.getByText('The run will start anew: db was renamed')).toBeVisible();
+  expect(await barriers(page)).toEqual([]);
+
+  await page.reload();
+  await expect(card(page, 'orders')).toBeVisible();
+  for (let step = 0; step < 13; step++) await page.keyboard.press('Control+z');
+  await expect(line(page)).toContainText('Nothing is here yet.');
+  await page.reload();
+  await button(page, 'Redo').click();
+  await expect(card(page, 'clients')).toBeVisible();
+});
+
+test('keys add, link, copy, paste and delete; traps and limits are told at once', async ({ page }) => {
+  await page.goto('/#/build');
+  for (const id of ['clients', 'service', 'database']) await part(page, id).press('Enter');
+  await button(page, 'Draw a link from api: data').press('Enter');
+  for (const key of ['ArrowRight', 'Enter', 'ArrowLeft', 'Control+c', 'Control+v'])
+    await page.keyboard.press(key);
+  await expect(button(page, 'Link from api-b to db')).toBeVisible();
+  await expect(card(page, 'api-b')).toBeFocused();
+  await page.keyboard.press('Delete');
+  await expect(card(page, 'api-b')).toBeHidden();
+
+  await card(page, 'db').press('F2');
+  await expect(page.getByRole('textbox', { name: 'Name' })).toBeFocused();
+  await type(page, 'Note', '<b>{ours}</b>');
+  await type(page, 'Count', '199');
+  await expect(page.getByRole('alert')).toContainText('That needs 201 nodes');
+  await type(page, 'Count', '3');
+  await button(page, 'Copies').press('Enter');
+  await expect(card(page, 'db')).toContainText('3 copies<b>{ours}</b>');
+});

@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { runSystem } from '../labs/testing/own-system';
+import { buildModel } from '../scenario/build';
+import { lacksOf } from '../scenario/lacks';
+import { builtIn as kinds } from '../scenario/parts';
+import { emptyScenario, type Scenario } from '../scenario/types';
+import { check } from './check';
+import { setParam } from './edits';
+import { loadsOf } from './load';
+import { setCount } from './members';
+import { PALETTE } from './palette';
+import { draw, made, SHOP } from './testing/draw';
+
+const shop = draw(SHOP);
+
+/** Presses *Do it for me* for as long as it is there. */
+function doneForMe(scenario: Scenario, said: string[] = []): { scenario: Scenario; said: string[] } {
+  const { says, fixes } = check(kinds, scenario);
+  return fixes.length > 0 && said.length < 20
+    ? doneForMe(made(fixes[0].edit), [...said, says])
+    : { scenario, said: [...said, says] };
+}
+
+describe('the line', () => {
+  it('says what is missing in its order, and draws it', () => {
+    expect(check(kinds, emptyScenario()).says).toBe('Nothing is here yet.');
+    expect(doneForMe(draw('database queue service')).said).toEqual([
+      'Nothing flows yet: nobody sends requests.',
+      'The requests of {clients} have nowhere to go, and would fail.',
+      'Nobody takes the messages of {jobs}.',
+      'It runs, and {db} has nothing to do.',
+      'It runs, and {jobs} has nothing to do.',
+      '{api} would be full first: it gets 60 requests a second, and can do about 76.',
+    ]);
+  });
+
+  it.each(PALETTE.filter(({ family }) => family).map(({ id }) => id))(
+    'makes a working system around %s',
+    (id) => {
+      const { scenario } = doneForMe(draw(id));
+      expect(check(kinds, scenario).about).toBe('ready');
+      expect(lacksOf(buildModel(kinds, scenario))).toEqual([]);
+      const [run, source] = [runSystem(scenario, 4), id === 'job' ? 'job' : 'clients'];
+      expect(run.count(`${source}.requests.completed`)).toBeGreaterThan(id === 'job' ? 2 : 180);
+    },
+  );
+
+  it.each([
+    ['2 separate databases', setCount(kinds, shop, 'db', 2)],
+    ['confirm writes that were never stored', setParam(kinds, shop, 'api', 'fallback', true)],
+    [
+      'would go on asking it',
+      setParam(kinds, draw('clients service*2 clients>api'), 'clients', 'triesOthers', false),
+    ],
+    ['a circle of calls', setParam(kinds, shop, 'api', 'calls', 'lb')],
+    [
+      '{api} would be overloaded',
+      setParam(kinds, draw('clients service clients>api'), 'clients', 'ratePerSec', 200),
+    ],
+  ])('names and mends: %s', (words, edit) => {
+    const { says, fixes } = check(kinds, made(edit));
+    expect(says).toContain(words);
+    expect(fixes).not.toEqual([]);
+    for (const fix of fixes) {
+      expect(check(kinds, made(fix.edit)).about).toBe('ready');
+      expect(runSystem(made(fix.edit), 3).count('clients.requests.completed')).toBeGreaterThan(140);
+    }
+  });
+
+  it.each([SHOP, `${SHOP} cache api>cache partner api>partner`, `${SHOP} cdn cdn>lb clients>cdn`])(
+    'estimates the load within a fifth of a run: %s',
+    (steps) => {
+      const scenario = draw(steps);
+      const run = runSystem(scenario, 150);
+      for (const [card, node] of [
+        ['api', 'api1'],
+        ['db', 'db'],
+      ]) {
+        const estimate = loadsOf(kinds, scenario).find(({ name }) => name === card)?.share ?? 0;
+        expect(Math.abs(estimate / (run.mean(`${node}.busyWorkers`, 60, 150) / 4) - 1)).toBeLessThan(0.2);
+      }
+    },
+  );
+});

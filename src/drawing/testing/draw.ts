@@ -1,0 +1,27 @@
+/** Drawings for tests. */
+import { builtIn } from '../../scenario/parts';
+import { emptyScenario, type Scenario } from '../../scenario/types';
+import { add } from '../add';
+import { connect } from '../connect';
+import { drawnLinks, type DrawnLink } from '../links';
+import type { Edit } from '../settle';
+
+export function made(edit: Edit): Scenario {
+  if (!edit.ok) throw new Error(edit.problem);
+  return edit.value;
+}
+
+/** `service*3` adds a part with its usual name, and `api>db` links two. */
+export function draw(steps: string, begun = emptyScenario()): Scenario {
+  return steps.split(' ').reduce((scenario, step) => {
+    const [first, second] = step.split(/[>*]/);
+    if (step.includes('>')) return made(connect(builtIn, scenario, first, null, second));
+    return made(add(builtIn, scenario, first, undefined, Number(second) || undefined));
+  }, begun);
+}
+
+export function linkTo(scenario: Scenario, name: string): DrawnLink {
+  return drawnLinks(builtIn, scenario).filter(({ to }) => to === name)[0];
+}
+
+export const SHOP = 'clients balancer service*2 database clients>lb lb>api api>db';
