@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { runSystem } from '../labs/testing/own-system';
+import { inputsOf } from '../labs/testing/runs';
 import { builtIn as kinds } from '../scenario/parts';
 import { emptyScenario, type Scenario } from '../scenario/types';
 import { add } from './add';
+import { afterJoins } from './after-joins';
 import { cardOf, cardsOf, changed } from './cards';
 import { connect, disconnect } from './connect';
 import { copy, paste } from './copying';
@@ -167,6 +169,8 @@ describe('a running system', () => {
     expect(runSystem(scenario, 3.9, inputs).session.sim.hashHex()).toBe(
       runSystem(shop, 3.9).session.sim.hashHex(),
     );
+    const back = afterJoins(scenario, inputsOf(inputs));
+    expect([linksOf(back).at(-1), costOf(back)]).toEqual(['api data cache', 360]);
     const run = runSystem(scenario, 12, inputs);
     expect(Math.min(run.count('cache.hits'), run.count('api3.requests.completed'))).toBeGreaterThan(50);
   });

@@ -1,4 +1,5 @@
 /** How the run goes on that the user left to edit its system. */
+import { changesSystem } from '../../drawing/after-joins';
 import { joined } from '../../drawing/joining';
 import { US_PER_S } from '../../kernel/time';
 import { changeBranch, currentBranch, freshInputId } from '../../run/history/log';
@@ -22,7 +23,10 @@ export function goingOn(
   // A knob of the start holds for the members of then.
   if (acts.length > 0 && Object.keys(spec.knobs).length > 0)
     return { says: 'The run will start anew: it began with other knobs than this drawing.' };
-  const atUs = (Math.floor(position.us / STEP_US) + 1) * STEP_US;
+  // After a rewind, earlier edits are still to come, and these build on them.
+  const earlier = acts.length > 0 ? currentBranch(spec.log).inputs.filter(changesSystem) : [];
+  const fromUs = Math.max(position.us, ...earlier.map((input) => input.atUs));
+  const atUs = (Math.floor(fromUs / STEP_US) + 1) * STEP_US;
   const log = acts.reduce((one, act) => {
     const input = { ...act, id: freshInputId(one), atUs, untilUs: null, muted: false };
     return changeBranch(one, { inputs: [...currentBranch(one).inputs, input] });

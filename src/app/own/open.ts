@@ -1,5 +1,7 @@
 /** The ways from a lab to an own system. */
+import { afterJoins } from '../../drawing/after-joins';
 import { loadLab } from '../../labs/index';
+import { currentBranch } from '../../run/history/log';
 import { hasNodesOf } from '../../scenario/fitted';
 import type { Moment } from '../../scenario/moment';
 import { LIMITS } from '../../scenario/schema';
@@ -32,5 +34,6 @@ export async function openOwnMoment(moment: Moment, name: string, isLinked = fal
   if (!moment.scenario) return;
   const scenario = await withOriginal(moment.scenario, moment.lab);
   const brought = { moment: { ...moment, lab: OWN_LAB, scenario }, name };
-  openSystem(scenario, { from: { brought }, isLinked });
+  const drawn = afterJoins(scenario, currentBranch(moment.log).inputs);
+  openSystem(drawn, { from: { scenario, brought }, isLinked });
 }

@@ -10,7 +10,15 @@ import { changeScenario, editSystem, useOwn } from './store';
 function edit(): void {
   const turned = Object.entries(knobsNow(useLab.getState()))
     .map(([target, value]) => [...partsOf(target), value] as const)
-    .filter(([name, param]) => name !== 'links' && param !== 'present');
+    .filter(([name, param]) => name !== 'links' && param !== 'present')
+    // Edits that have joined the run are in the drawing already.
+    .filter(([name, param, value]) =>
+      useOwn
+        .getState()
+        .system.scenario.nodes.some(
+          ({ id, group, params }) => [id, group].includes(name) && params?.[param] !== value,
+        ),
+    );
   editSystem();
   const { opened, system } = useOwn.getState();
   if (turned.length === 0 || system.challenge !== undefined) return;

@@ -1,0 +1,25 @@
+/** The way back from a run that parts have joined to its drawing, for somebody who has only the run. */
+import type { Input } from '../kernel/input';
+import type { Scenario, ScenarioNode } from '../scenario/types';
+import { defined, withParams } from './kinds';
+
+function after(node: ScenarioNode, { action, target, args }: Input): ScenarioNode {
+  const [name, param] = target.split('.');
+  if (name !== node.id && name !== node.group) return node;
+  if (action === 'set') return withParams(node, { [param]: args[0] });
+  return defined({ ...node, present: action === 'join' ? undefined : false });
+}
+
+export const changesSystem = ({ action, muted }: Input): boolean =>
+  !muted && ['join', 'set', 'leave'].includes(action);
+
+/** Takes over what was changed at each moment at which a drawn part joined. */
+export function afterJoins(scenario: Scenario, inputs: readonly Input[]): Scenario {
+  const late = scenario.nodes.filter(({ part, present }) => part && present === false).map(({ id }) => id);
+  const changes = inputs.filter(changesSystem).sort((a, b) => a.atUs - b.atUs);
+  const times = changes
+    .filter(({ action, target }) => action === 'join' && late.includes(target))
+    .map(({ atUs }) => atUs);
+  const edits = changes.filter(({ atUs }) => times.includes(atUs));
+  return { ...scenario, nodes: scenario.nodes.map((node) => edits.reduce(after, node)) };
+}
