@@ -84,7 +84,7 @@ test('a scenario that cannot go on stops there and says why, and the lab can be 
   );
   await expect(page.getByText(/^The run stopped at .*: Time stands still, .* latency\.$/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Open the lab' }).click();
+  await page.goBack();
   await expect(page.locator('.react-flow__node[data-id="s1"]')).toBeVisible();
   await clock(page).toBeGreaterThan(1);
 });

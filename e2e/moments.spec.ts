@@ -159,9 +159,7 @@ test('files that are broken leave the run as it is, with one sentence', async ({
   }
 });
 
-test('a scenario is saved with its knobs, opened by a drop, and then travels as a file only', async ({
-  page,
-}) => {
+test('a scenario is saved with its knobs, opened by a drop, and then travels as a link', async ({ page }) => {
   await openAt(page, 'load-balancing', 2);
   await openTool(page, 'Knobs');
   const rate = page.getByRole('textbox', { name: 'Arrival rate' });
@@ -181,8 +179,7 @@ test('a scenario is saved with its knobs, opened by a drop, and then travels as 
   await expect(rate).toHaveValue('25');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Share this moment' });
-  await expect(dialog).toContainText('Your own scenario can only be shared as a file.');
-  await expect(dialog.getByRole('button', { name: 'Copy link' })).toBeHidden();
+  await expect(dialog.getByRole('textbox', { name: 'Link to this moment' })).toHaveValue(/#\/build\/m\//);
 });
 
 test('a run of many inputs is offered as a file, with the reason', async ({ page }) => {

@@ -3,13 +3,14 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { ownSubject, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
-import { labNamedIn, labMadeWith } from '../run/history/made-with';
+import { labAround, labNamedIn, labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { builtIn, loadParts } from '../scenario/parts';
-import { placedInFile, readFile, sizeProblem, type FileContent } from '../scenario/file';
+import { placedInFile, sizeProblem, type FileContent } from '../scenario/file';
 import { stopSetup, stopUs } from '../scenario/guide';
 import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
+import { readWithKinds } from '../scenario/written/file';
 
 /** Tells whether a word is a file: the file exists, or the word cannot be the name of a lab. */
 export function isFile(word: string): boolean {
@@ -19,7 +20,7 @@ export function isFile(word: string): boolean {
 /** @throws UsageError for a file that cannot be opened */
 export async function openFile(path: string): Promise<Subject> {
   const bytes = bytesOf(path);
-  const read = readFile(path, bytes);
+  const read = await readWithKinds(builtIn, loadParts, { name: path, bytes });
   if (!read.ok) throw new UsageError(read.problem);
   const subject = await subjectOf(path, read.value);
   await loadParts(subject.scenario, subject.invariants);
@@ -32,10 +33,10 @@ export async function openFile(path: string): Promise<Subject> {
   return subject;
 }
 
-function subjectOf(path: string, content: FileContent): Subject | Promise<Subject> {
+async function subjectOf(path: string, content: FileContent): Promise<Subject> {
   if ('guide' in content) return openGuide(path, content.guide);
   if (content.moment) return openRecording(path, content.moment);
-  return ownSubject(path, content.scenario);
+  return ownSubject(path, content.scenario, (await labAround(content.scenario)).invariants);
 }
 
 async function openRecording(path: string, moment: Moment): Promise<Subject> {

@@ -14,6 +14,7 @@ import { mergeFiles } from './merge';
 import { note } from './note';
 import { printResults } from './results';
 import { runLab } from './run';
+import { printSchema } from './schema';
 import { searchLab } from './search';
 import { readServeOptions, servePage } from './serve';
 import { sweepLab } from './sweep';
@@ -40,6 +41,7 @@ ${INDENT}[--seeds 1..20] [--until 30s] [--set …] [--input …]
 ${INDENT}[--workers 4] [--shard 1/8] [--json]
   ${COMMAND} merge <files…>
   ${COMMAND} results <files…> [--csv] [--json]
+  ${COMMAND} schema
   ${COMMAND} --version
 
 --set and --input may be given several times. Instead of a lab you can give a file: a scenario, a recording or a
@@ -51,6 +53,7 @@ run <lab> --help lists the outcomes. --faults is the highest number of faults in
 time. The result is the same for any number of workers. The exit code is 0 when the outcome was found, and 1 otherwise.
 sweep runs every value of up to two knobs with every seed. It prints one row for each point, with the mean of each
 figure and its 95 % interval. With --json it prints one line for each run, in the same order for any number of workers.
+schema prints the JSON schema of scenario files, for editors.
 merge combines the lines of all shards into those of the whole sweep.
 results finds the results of a class in any text, or with - in standard input, judges them again, and prints a table by
 student and question. What it cannot read is named on standard error, and the exit code is 1 then.`;
@@ -67,6 +70,7 @@ async function main(words: string[]): Promise<void> {
   else if (command === undefined) {
     await servePage(join(import.meta.dirname, '..', 'page'), readServeOptions(words));
   } else if (command === 'list') list(values.json === true);
+  else if (command === 'schema') await printSchema();
   else if (command === 'merge' && subject === undefined)
     throw new UsageError('merge needs the files with the lines of all shards.');
   else if (command === 'results' && subject === undefined)

@@ -2,11 +2,9 @@
  * Checks the types of what a program hands in, and turns options into the words of the command line. Their values are
  * then read, and refused, by the same code.
  */
-import { buildModel } from '../scenario/build';
-import { withoutSchema } from '../scenario/file';
-import { checkScenario } from '../scenario/schema';
 import type { Scenario } from '../scenario/types';
-import { labCalled, wholeCatalogue } from './at-hand';
+import { readScenario } from '../scenario/written/read';
+import { labCalled, promisesOfCopy, wholeCatalogue } from './at-hand';
 import { ownSubject, type Subject } from './subject';
 import { UsageError } from './usage-error';
 
@@ -63,6 +61,7 @@ const OPTIONS = {
   shard: textLike('2/8'),
   outcome: textLike('invariant:no-stale-read'),
   base: textLike('https://example.org/faultline/'),
+  scenario: (value) => value,
   inputs: listOf(textLike('5s crash s1')),
   promises: listOf(textLike('no-stale-read')),
   healed: (value, name) => (typeof value === 'boolean' ? value : wrong(name, 'true or false', value)),
@@ -103,13 +102,12 @@ export function readSystem(of: string, system: unknown, promises?: readonly stri
     return labCalled(system);
   }
   fieldsOf(system, `The first argument of ${of}`, 'the name of a lab, or a scenario');
-  const checked = checkScenario(withoutSchema(system));
+  const checked = readScenario(wholeCatalogue, system);
   if (!checked.ok) throw new UsageError(checked.problem);
   // No file holds a Map, which the schema would take for an empty object.
   for (const [i, { params = {} }] of (system as Scenario).nodes.entries())
     fieldsOf(params, `nodes.${i}.params of the scenario`);
   const unknown = promises?.find((id) => !wholeCatalogue.promise(id));
   if (unknown !== undefined) throw new UsageError(`There is no promise called ${unknown}.`);
-  buildModel(wholeCatalogue, checked.value);
-  return ownSubject(OWN_NAME, checked.value, [...new Set(promises)]);
+  return ownSubject(OWN_NAME, checked.value, [...new Set(promises ?? promisesOfCopy(checked.value))]);
 }

@@ -7,7 +7,8 @@ import type { AnyInvariant } from '../kernel/invariant';
 import { asReleased, revisionName } from '../labs/index';
 import type { ReleasedLab } from '../labs/released';
 import type { Catalogue } from '../scenario/catalogue';
-import type { Lab } from '../scenario/types';
+import { ownLab } from '../scenario/own-lab';
+import type { Lab, Scenario } from '../scenario/types';
 import { labSubject, noSuchLab, splitName, type Subject } from './subject';
 
 const kinds = import.meta.glob<AnyNodeKind>('../nodes/*/*/index.ts', { eager: true, import: 'kind' });
@@ -26,6 +27,7 @@ const promisesById = new Map(Object.values(promises).map((promise) => [promise.i
 
 export const wholeCatalogue: Catalogue = {
   kind: (name) => kindsByName.get(name),
+  kindNames: [...kindsByName.keys()],
   promise: (id) => promisesById.get(id),
 };
 
@@ -36,4 +38,9 @@ export function labCalled(name: string): Subject {
   if (!lab || /@.*@/.test(name)) throw noSuchLab(name);
   const stored = released[`../labs/${id}/released/${revisionName(revision)}.json`];
   return labSubject(name, lab, stored ? asReleased(lab, revision, stored) : null);
+}
+
+/** The promises that a scenario has from the lab of which it is a copy. */
+export function promisesOfCopy(scenario: Scenario): readonly string[] {
+  return ownLab(scenario, labs[`../labs/${scenario.copyOf ?? ''}/lab.ts`]).invariants;
 }

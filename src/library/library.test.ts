@@ -167,7 +167,7 @@ describe('wrong input throws a UsageError', () => {
     ['at most 10000 runs', 'sweep', 'raft', { seeds: '0..10000' }],
     ['needs the result of run', 'linkTo', { seed: 1 }],
     ['base must be an address', 'linkTo', short, { base: 'example.org' }],
-    ['no scenario of your own', 'linkTo', run(own, { until: '1ms' })],
+    ['give the option scenario', 'linkTo', { ...run(own, { until: '1ms' }) }],
     ['over a day', 'linkTo', { ...short, untilUs: 1e11 }],
     ['at most 2000 inputs', 'linkTo', { ...short, inputs: new Array(2001).fill('1s crash s1') }],
   ])('that says: %s', async (says, name, ...given) => {

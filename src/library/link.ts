@@ -1,4 +1,4 @@
-/** The link to the end of a run. It is made of the summary alone, so that a stored one will do. */
+/** The link to the end of a run. For a lab it is made of the summary alone, so that a stored one will do. */
 import { deflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
 import { releasedRevision } from '../labs/index';
@@ -9,12 +9,13 @@ import { checkMoment, MOMENT_LIMITS, writeMoment, type Moment } from '../scenari
 import { addressOf, shortMoment } from '../scenario/moment-link';
 import { PACKED_CHARS, UNPACKED_BYTES } from '../scenario/pack';
 import { ENGINE_REVISION, labRevision } from '../scenario/revision';
-import { OWN_NAME } from './arguments';
+import { OWN_LAB } from '../scenario/types';
+import { OWN_NAME, readSystem } from './arguments';
 import { labCalled } from './at-hand';
 import type { Host } from './host';
 import { PORT } from './options';
 import { readInputs } from './plan';
-import { splitName } from './subject';
+import { splitName, type Subject } from './subject';
 import { UsageError } from './usage-error';
 
 const SUMMARY = v.object({
@@ -27,36 +28,51 @@ const SUMMARY = v.object({
   traceHash: v.string(),
 });
 
+/** A result holds no scenario: it is what the command line prints. */
+const subjects = new WeakMap<object, Subject>();
+
+/** Notes what a result was made with. */
+export function madeWith<T extends object>(subject: Subject, result: T): T {
+  subjects.set(result, subject);
+  return result;
+}
+
 function refuse(reason: string): never {
   throw new UsageError(`This run cannot be a link: ${reason}`);
 }
 
-export function linkToEnd(host: Host, summary: unknown, base = `http://127.0.0.1:${PORT}/`): string {
+export function linkToEnd(
+  host: Host,
+  summary: unknown,
+  { base = `http://127.0.0.1:${PORT}/`, scenario }: { base?: string; scenario?: unknown },
+): string {
   if (!/^https?:\/\/[^\s#]+$/i.test(base) || !URL.canParse(base))
     throw new UsageError(
       `base must be an address without #, such as https://example.org/faultline/, not "${base}".`,
     );
   if (!v.is(SUMMARY, summary)) throw new UsageError('linkTo needs the result of run, or one run of a sweep.');
-  const moment = momentOf(host, summary);
+  const known = scenario === undefined ? subjects.get(summary) : readSystem('linkTo', scenario);
+  const moment = momentOf(host, summary, known);
   const checked = checkMoment(writeMoment(moment));
   if (!checked.ok) refuse(checked.problem);
   const bytes = Buffer.from(shortMoment(moment));
   const packed = deflateRawSync(bytes).toString('base64url');
   if (bytes.length > UNPACKED_BYTES || packed.length > PACKED_CHARS)
-    refuse('its inputs are longer than the page reads.');
+    refuse(`its ${moment.scenario ? 'scenario and ' : ''}inputs are longer than the page reads.`);
   return addressOf(base, moment.lab, packed);
 }
 
-function momentOf(host: Host, summary: v.InferOutput<typeof SUMMARY>): Moment {
+function momentOf(host: Host, summary: v.InferOutput<typeof SUMMARY>, known?: Subject): Moment {
   const { lab, seed, knobs, untilUs, events, traceHash } = summary;
-  if (lab === OWN_NAME) refuse('a link names a lab, and holds no scenario of your own.');
+  if (lab === OWN_NAME && !known) refuse('a stored result holds no scenario, so give the option scenario.');
   if (untilUs > MOMENT_LIMITS.us) refuse('it lasts over a day.');
-  const found = labCalled(lab);
+  const found = known ?? labCalled(lab);
+  const isOwn = found.name === OWN_NAME;
   // The page would refuse knobs that do not fit.
   buildModel(host.catalogue, found.scenario, knobs);
   return {
-    lab: splitName(lab).id,
-    scenario: null,
+    lab: isOwn ? OWN_LAB : splitName(lab).id,
+    scenario: isOwn ? found.scenario : null,
     engine: ENGINE_REVISION,
     revision: releasedRevision(found.scenario) ?? labRevision(found),
     knobs,

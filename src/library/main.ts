@@ -4,7 +4,7 @@ import { OWN_NAME, readOptions, readSystem } from './arguments';
 import { wholeCatalogue } from './at-hand';
 import type { Host } from './host';
 import { listLabs } from './labs';
-import { linkToEnd } from './link';
+import { linkToEnd, madeWith } from './link';
 import { runSubject } from './run';
 import { searchSubject } from './search';
 import { makeRuns, readSweep } from './sweep';
@@ -46,7 +46,7 @@ export function run(system: unknown, ...given: unknown[]): RunResult & Noted {
   try {
     const words = readOptions('run', ['seed', 'until', 'set', 'inputs', 'promises'], given);
     const found = readSystem('run', system, words.promises);
-    return noted(printed(runSubject(host, found, { ...words, input: words.inputs })));
+    return noted(madeWith(found, printed(runSubject(host, found, { ...words, input: words.inputs }))));
   } catch (error) {
     throw forCaller(error);
   }
@@ -94,7 +94,7 @@ export async function sweep(system: unknown, ...given: unknown[]): Promise<Sweep
     if (count > MOST_RUNS)
       throw new UsageError(`sweep returns at most ${MOST_RUNS} runs, not ${count}: divide it with shard.`);
     const runs: SweepRun[] = [];
-    await makeRuns(host, planned, [], (summary) => runs.push(printed(summary)));
+    await makeRuns(host, planned, [], (summary) => runs.push(madeWith(found, printed(summary))));
     return noted(runs);
   } catch (error) {
     throw forCaller(error);
@@ -102,13 +102,13 @@ export async function sweep(system: unknown, ...given: unknown[]): Promise<Sweep
 }
 
 /**
- * The address that opens a run of a lab in the playground, paused at its end.
+ * The address that opens a run in the playground, paused at its end.
  * @throws UsageError for wrong input, and for a run that no link can hold
  */
 export function linkTo(result: Summary, options?: LinkOptions): string;
 export function linkTo(result: unknown, ...given: unknown[]): string {
   try {
-    return linkToEnd(beginCall().host, result, readOptions('linkTo', ['base'], given).base);
+    return linkToEnd(beginCall().host, result, readOptions('linkTo', ['base', 'scenario'], given));
   } catch (error) {
     throw forCaller(error);
   }

@@ -1,6 +1,8 @@
 /** `run`: one run, and its summary. */
 import { isSameRun, OTHER_VERSION } from '../run/history/made-with';
+import { DERIVED } from '../run/measuring/metrics-of';
 import type { RunSummary } from '../run/measuring/view';
+import { failingIn } from './failing';
 import type { Host } from './host';
 import { readSeed } from './options';
 import { readPlan, type PlanWords } from './plan';
@@ -15,7 +17,7 @@ export function runSubject(
   host: Host,
   found: Subject,
   options: RunWords,
-): RunSummary & { told: string | null } {
+): RunSummary & { told: string | null; failing?: string } {
   const { recorded } = found;
   const seed = readSeed(options.seed, recorded?.moment.seed ?? found.scenario.seed);
   const plan = readPlan(host, found, options, [seed, seed]);
@@ -27,5 +29,8 @@ export function runSubject(
   const reached = { us: summary.untilUs, events: summary.events, hash: summary.traceHash };
   if (isAsRecorded && !(recorded.known && (found.guide !== undefined || isSameRun(recorded.moment, reached))))
     host.note(OTHER_VERSION);
-  return { ...summary, told };
+  const isOwn = found.charts === null || Boolean(recorded?.moment.scenario);
+  const hasFailures = DERIVED.errorsPerSec.plus.some((name) => name in summary.metrics);
+  const failing = isOwn && hasFailures ? failingIn(host.catalogue, plan) : null;
+  return { ...summary, told, ...(failing !== null && { failing }) };
 }

@@ -27,12 +27,8 @@ export function toldRun(
 ): Swept & { told: string | null } {
   // Without an input there is nothing to tell, so the run stores no past.
   if (plan.inputs.length === 0) return { ...new Sweeper(catalogue, plan).run(0, events), told: null };
-  const { scenario, knobs, invariants, seeds, inputs, untilUs } = plan;
-  const session = new Session(
-    catalogue,
-    { scenario, knobs, invariants, seed: seeds[0], log: createLog(inputs) },
-    { clockMs: () => performance.now() / RARER, budgetBytes: () => CHECKPOINT_BYTES },
-  );
+  const { untilUs } = plan;
+  const session = lightSession(catalogue, plan);
   if (events === Infinity) advanceLightly(session, untilUs);
   else advanceWithin(session, untilUs, events);
   const told = tell(session, new Without(Infinity));
@@ -44,8 +40,18 @@ export function toldRun(
   };
 }
 
+/** The first run of a plan, with few checkpoints. */
+export function lightSession(catalogue: Catalogue, plan: SweepPlan): Session {
+  const { scenario, knobs, invariants, seeds, inputs } = plan;
+  return new Session(
+    catalogue,
+    { scenario, knobs, invariants, seed: seeds[0], log: createLog(inputs) },
+    { clockMs: () => performance.now() / RARER, budgetBytes: () => CHECKPOINT_BYTES },
+  );
+}
+
 /** The line needs only the marks of the trace. Its other entries would keep old messages in memory. */
-function advanceLightly(session: Session, untilUs: number): void {
+export function advanceLightly(session: Session, untilUs: number): void {
   while (session.playheadUs < untilUs) {
     session.advance(Math.min(untilUs, session.playheadUs + STEP_US));
     session.recorder?.subjects.fill(null);

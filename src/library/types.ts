@@ -7,34 +7,53 @@ export type KnobValue = number | string | boolean;
 export interface Scenario {
   $schema?: string;
   /** 1 */
-  version: number;
-  title: string;
-  seed: number;
+  version?: number;
+  title?: string;
+  seed?: number;
   /** Simulated seconds per real second, in the playground. */
-  pace: number;
+  pace?: number;
   /** The time at the start that the metrics leave out. */
   warmUpSec?: number;
+  /** Added to the delay of each link between two zones. */
+  zoneLatencyMs?: number;
+  /** Prices of the builder's parts. They change no run. */
+  prices?: Readonly<Record<string, number>>;
   nodes: readonly ScenarioNode[];
-  /** Links that the nodes need and that are missing here are added, without a delay. */
-  links: readonly ScenarioLink[];
+  /** The lab whose promises it has. */
+  copyOf?: string;
+  /** Links without a latency get 20 ms from clients and 1 ms inside. By default true only without `links`. */
+  defaultDelays?: boolean;
+  /** Links that the nodes need and that are missing here are added. */
+  links?: readonly ScenarioLink[];
 }
 
 export interface ScenarioNode {
   id: string;
   /** One of those in `docs/reference`, such as `service`. */
   kind: string;
+  /** Makes a group of so many equal nodes: `api1`, `api2`, … */
+  count?: number;
+  /** The members go to these zones in turn. */
+  zones?: readonly string[];
   group?: string;
   /** False for a member of a group that joins later. */
   present?: boolean;
   /** The place of its card: x and y. */
-  at: readonly number[];
+  at?: readonly number[];
   /** Its knobs. The type of imported JSON needs `undefined` here; as a value it is refused. */
   params?: Readonly<Record<string, KnobValue | undefined>>;
   memoryLimitBytes?: number;
+  zone?: string;
+  /** Of a service, by callee and by name: see `docs/services.md`. */
+  callSettings?: Readonly<Record<string, object | undefined>>;
+  operations?: Readonly<Record<string, readonly object[] | undefined>>;
+  /** Its entry in the builder's palette, and a note on its card. */
+  part?: string;
+  note?: string;
 }
 
 export interface ScenarioLink {
-  /** The ids of two nodes. */
+  /** Two nodes or groups. */
   between: readonly string[];
   oneWay?: boolean;
   /** The mean delay of one way. */
@@ -85,6 +104,8 @@ export interface SearchOptions extends Omit<SweepOptions, 'vary' | 'inputs'> {
 }
 
 export interface LinkOptions {
+  /** The scenario of a result that was stored or copied. */
+  scenario?: Scenario;
   /** The address of the playground. By default that of `npx faultline`, `http://127.0.0.1:4170/`. */
   base?: string;
 }
@@ -131,6 +152,8 @@ export interface Summary {
 export interface RunResult extends Summary {
   /** What followed from the newest input, in words; null when no input has happened. */
   told: string | null;
+  /** Why requests of a scenario fail before any input; missing when none does. */
+  failing?: string;
 }
 
 export interface SweepRun extends Summary {

@@ -9,6 +9,7 @@ import type { Divergence } from '../run/steering/divergence';
 import type { LogEdit } from '../run/steering/edits';
 import type { InsidesAsk, ShownInsides } from '../run/cards/insides';
 import type { InputLog } from '../run/history/log';
+import type { ToldPart } from '../run/telling/told';
 import type { JourneyAsk, ShownJourneys } from '../run/trace/journeys';
 import type { Hit, SearchPlan } from '../run/searching/search';
 import type { Searched, Seeds } from '../run/searching/seeds';
@@ -27,6 +28,7 @@ import type { AskedQuestion } from '../run/judging/questions';
 import type { Fact, Guide } from '../scenario/guide';
 import type { GuideLab, Judged, Rights } from '../scenario/guide-goal';
 import type { ChartSpec, Scenario } from '../scenario/types';
+import type { readWithKinds } from '../scenario/written/file';
 import type { Frame, Position, RunId, Still } from './frame';
 import type { Opened } from './opened';
 import type { SpaceTimeData, SpaceTimeQuery } from './space-time';
@@ -132,6 +134,9 @@ export interface Requests extends StoryRequests {
   summary: { ask: Nothing; answer: RunSummary };
   /** What the parts of the scenario lack in order to work, in a sentence each. */
   lacks: { ask: Nothing; answer: string[] };
+  /** Why requests fail at the playhead; null when none does. */
+  failing: { ask: Nothing; answer: ToldPart[] | null };
+  readFile: { ask: { name: string; bytes: Uint8Array }; answer: Awaited<ReturnType<typeof readWithKinds>> };
   moment: { ask: Nothing; answer: MomentFacts };
   /** The scenario with other knobs, for a file. */
   scenario: { ask: { knobs: RunSpec['knobs'] }; answer: Scenario };

@@ -5,6 +5,8 @@ import type { KindInside } from '../nodes/serving/insides/contract';
 /** The code behind the names in a scenario. The host of a run hands it in. An unknown name gives undefined. */
 export interface Catalogue {
   kind: (name: string) => AnyNodeKind | undefined;
+  /** Left out by a host that reads no files. */
+  kindNames?: readonly string[];
   promise: (id: string) => AnyInvariant | undefined;
   /** Left out by a host that opens no cards. */
   inside?: (kind: string) => KindInside | undefined;

@@ -68,7 +68,7 @@ export function describeIssue(issue: v.BaseIssue<unknown>, subject: string, wher
 }
 
 /** The actual value, shortened to fit into a sentence. Invisible characters are shown by their numbers. */
-function shorten(text: string): string {
+export function shorten(text: string): string {
   const short = text.length > 60 ? `${text.slice(0, 60)}…` : text;
   return short.replace(/[\p{Cc}\p{Cf}]/gu, (sign) => `<${codeOf(sign)}>`);
 }

@@ -1,6 +1,6 @@
 /** Reads a file that a user opens: a scenario, a recording or a guide, saved by any program. Pure. */
 import type { Checked } from '../patterns/reading/checked';
-import { withPlace } from './checking';
+import { withPlace, type Whereabouts } from './checking';
 import { checkGuide, type OwnGuide } from './guide-file';
 import { readJson, type Path } from '../patterns/reading/json';
 import type { Moment } from './moment';
@@ -26,10 +26,27 @@ export function sizeProblem(name: string, bytes: number): string | null {
 
 /** Reads a file. The result is its content, or one sentence with the problem, its place and its cause. */
 export function readFile(name: string, bytes: Uint8Array): Checked<FileContent> {
+  const json = readJsonFile(name, bytes);
+  if (!json.ok) return json;
+  const read = contentOf(json.value);
+  return read.ok ? read : notOpened(name, read.problem);
+}
+
+interface JsonFile {
+  content: unknown;
+  whereabouts: Whereabouts;
+}
+
+/** The unchecked content of a file, and the places of its parts. */
+export function readJsonFile(name: string, bytes: Uint8Array): Checked<JsonFile> {
   const tooLarge = sizeProblem(name, bytes.length);
   if (tooLarge !== null) return { ok: false, problem: tooLarge };
-  const read = contentOf(bytes);
-  return read.ok ? read : { ok: false, problem: `${name} was not opened: ${read.problem}` };
+  const read = jsonOf(bytes);
+  return read.ok ? read : notOpened(name, read.problem);
+}
+
+export function notOpened(name: string, problem: string): Checked<never> {
+  return { ok: false, problem: `${name} was not opened: ${problem}` };
 }
 
 /**
@@ -47,7 +64,7 @@ export function placedInFile(bytes: Uint8Array, sentence: string, path: Path): s
   return withPlace(sentence, ` (${placeOf(isInside ? ['scenario', ...path] : path)})`);
 }
 
-function contentOf(bytes: Uint8Array): Checked<FileContent> {
+function jsonOf(bytes: Uint8Array): Checked<JsonFile> {
   const read = readText(bytes);
   if (!read.ok) return { ok: false, problem: `${read.problem}.` };
   const { text, foreignAt } = read.value;
@@ -57,7 +74,10 @@ function contentOf(bytes: Uint8Array): Checked<FileContent> {
   const json = readJson(text);
   if (!json.ok) return { ok: false, problem: `it is not JSON (${json.problem}).` };
   const whereabouts = (path: readonly PropertyKey[]): string => ` (${json.value.placeOf(path)})`;
-  const content = withoutSchema(json.value.value);
+  return { ok: true, value: { content: withoutSchema(json.value.value), whereabouts } };
+}
+
+function contentOf({ content, whereabouts }: JsonFile): Checked<FileContent> {
   if (isRecording(content) && content.faultline === 'guide') {
     const guide = checkGuide(content, whereabouts);
     return guide.ok ? { ok: true, value: { scenario: null, moment: null, guide: guide.value } } : guide;

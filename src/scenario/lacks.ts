@@ -42,14 +42,22 @@ export function lacksOf(
   return [...new Set(sentences)];
 }
 
-function emptyRefs({ kind, params }: ModelNode, turned: readonly string[]): string[] {
-  return Object.entries(NEEDS[kind.kind]?.refs ?? {}).flatMap(([param, { always = [], kinds }]) => {
+/** The references of a node that are empty, although it cannot work without them. */
+export function neededRefs({ kind, params }: ModelNode): string[] {
+  return Object.entries(NEEDS[kind.kind]?.refs ?? {}).flatMap(([param, { always = [] }]) => {
     const isNeeded = always === true || always.some((when) => isRelevant({ when }, params));
-    if (!isNeeded || params[param] !== '' || turned.includes(param)) return [];
-    if (!isRelevant(kind.params[param], params)) return [];
-    const wanted = typeof kinds === 'object' ? `a ${kinds[0]}` : 'a node or group';
-    return [`{me} cannot work while {me}.${param} is empty. Name ${wanted} there.`];
+    return isNeeded && params[param] === '' && isRelevant(kind.params[param], params) ? param : [];
   });
+}
+
+function emptyRefs(node: ModelNode, turned: readonly string[]): string[] {
+  return neededRefs(node)
+    .filter((param) => !turned.includes(param))
+    .map((param) => {
+      const kinds = NEEDS[node.kind.kind]?.refs[param].kinds;
+      const wanted = typeof kinds === 'object' ? `a ${kinds[0]}` : 'a node or group';
+      return `{me} cannot work while {me}.${param} is empty. Name ${wanted} there.`;
+    });
 }
 
 /** The first thing that is wrong with the nodes that a reference names. */

@@ -3,13 +3,13 @@ import { kindInsides } from '../nodes/insides';
 import { invariantIds, invariants, loadInvariants } from '../nodes/promises';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 import type { Catalogue } from './catalogue';
-import type { Scenario } from './types';
 
 export { hasInside, loadInsides } from '../nodes/insides';
 
 /** It throws for a kind or a promise that `loadParts` has not loaded. */
 export const builtIn: Catalogue = {
   kind: lookUp('kind', kindNames, nodeKinds),
+  kindNames,
   promise: lookUp('invariant', invariantIds, invariants),
   inside: (kind) => kindInsides.get(kind),
 };
@@ -27,7 +27,7 @@ function lookUp<T>(what: string, names: readonly string[], loaded: ReadonlyMap<s
  * Unknown names are ignored here, and `buildModel` reports them. @returns null when everything is already loaded
  */
 export function loadParts(
-  { nodes }: Pick<Scenario, 'nodes'>,
+  { nodes }: { nodes: readonly { kind: string }[] },
   promises: readonly string[],
 ): Promise<unknown> | null {
   return together(loadKinds(nodes.map(({ kind }) => kind)), loadInvariants(promises));

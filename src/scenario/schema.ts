@@ -29,7 +29,7 @@ export const LIMITS = {
 const ratio = between(0, 1);
 const place = between(-100_000, 100_000);
 
-const node = v.strictObject({
+export const nodeForm = v.strictObject({
   id: idText,
   kind: idText,
   group: v.optional(idText),
@@ -43,7 +43,7 @@ const node = v.strictObject({
   ...serviceTables,
 });
 
-const link = v.strictObject({
+export const linkForm = v.strictObject({
   between: v.strictTuple([idText, idText], 'must name two nodes'),
   oneWay: v.optional(v.boolean('must be true or false')),
   latencyMs: v.optional(between(0, 600_000)),
@@ -57,7 +57,7 @@ const link = v.strictObject({
   unordered: v.optional(v.boolean('must be true or false')),
 });
 
-const scenario = v.strictObject({
+export const scenarioForm = v.strictObject({
   version: v.literal(SCENARIO_VERSION, `must be ${SCENARIO_VERSION}, the only version there is`),
   title: v.pipe(v.string('must be a text'), v.maxLength(LIMITS.titleLength, 'is too long')),
   seed: v.pipe(between(0, 4294967295), v.integer('must be a whole number')),
@@ -67,12 +67,12 @@ const scenario = v.strictObject({
   zoneLatencyMs: v.optional(between(0, 600_000)),
   copyOf: v.optional(idText),
   nodes: v.pipe(
-    v.array(node, 'must be a list'),
+    v.array(nodeForm, 'must be a list'),
     v.minLength(1, 'must hold at least one node'),
     v.maxLength(LIMITS.nodes, `must hold at most ${LIMITS.nodes} nodes`),
   ),
   links: v.pipe(
-    v.array(link, 'must be a list'),
+    v.array(linkForm, 'must be a list'),
     v.maxLength(LIMITS.links, `must hold at most ${LIMITS.links} links`),
   ),
 });
@@ -81,7 +81,8 @@ const scenario = v.strictObject({
 const MIGRATIONS: Migrations = {};
 
 /**
- * Checks the form of a scenario. `buildModel` checks its kinds, parameters and links. @param whereabouts returns the
+ * Checks the form of a whole scenario, as the page writes it; `written/` reads what people write.
+ * `buildModel` checks its kinds, parameters and links. @param whereabouts returns the
  * places of parts in a file
  */
 export function checkScenario(
@@ -91,7 +92,7 @@ export function checkScenario(
 ): Checked<Scenario> {
   const current = migrated(input, migrations);
   if (!current.ok) return { ok: false, problem: withPlace(current.problem, whereabouts(['version'])) };
-  const result = v.safeParse(scenario, current.value, { abortEarly: true });
+  const result = v.safeParse(scenarioForm, current.value, { abortEarly: true });
   if (!result.success)
     return { ok: false, problem: describeIssue(result.issues[0], 'scenario', whereabouts) };
   const problem =

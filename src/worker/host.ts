@@ -55,7 +55,7 @@ const REFUSALS = [Refused, NotLoaded, ScenarioProblem, EditProblem, RunStopped];
 
 type AboutRun = Exclude<
   RequestMessage,
-  | { type: 'open' | 'close' | 'stop' | 'prepare' }
+  | { type: 'open' | 'close' | 'stop' | 'prepare' | 'readFile' }
   | SearchMessage
   | SweepMessage
   | TaskMessage
@@ -172,6 +172,8 @@ export class Host {
       case 'tryGoal':
       case 'questions':
         return PARTS.judging.code.answer(message, this.options);
+      case 'readFile':
+        return PARTS.readFile.code.read(message);
       case 'task':
         this.tasks ??= new PARTS.tasks.code.Tasks(this.options);
         return this.tasks.answer(message);
@@ -236,6 +238,8 @@ export class Host {
         return PARTS.typedAct.code.typedAct(session, message.text);
       case 'lacks':
         return PARTS.lacks.code.lacksOf(session.model, session.branch.inputs);
+      case 'failing':
+        return PARTS.failing.code.whyFailing(session, session.playheadUs);
       case 'summary':
         return this.summary(run);
       case 'judge':

@@ -45,6 +45,8 @@ export const PARTS = {
   facts: new Part(() => import('../run/judging/facts')),
   judging: new Part(() => import('./judging')),
   lacks: new Part(() => import('../scenario/lacks')),
+  failing: new Part(() => import('../run/failing/index')),
+  readFile: new Part(() => import('./reading')),
   typedAct: new Part(() => import('../run/steering/typed-act')),
   stills: new Part(() => import('./stills')),
   steps: new Part(() => import('./steps')),
@@ -98,9 +100,10 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
     case 'ghost':
       return together(PARTS.beats.load(), PARTS.longTasks.load(), PARTS.telling.load());
     case 'lacks':
-      return PARTS.lacks.load();
+    case 'failing':
+    case 'readFile':
     case 'typedAct':
-      return PARTS.typedAct.load();
+      return PARTS[message.type].load();
     case 'still':
       return PARTS.stills.load();
     case 'insides':

@@ -2,26 +2,24 @@
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
-import { createLog } from '../../run/history/log';
-import { placedInFile, readFile, sizeProblem } from '../../scenario/file';
-import { labWith } from '../../scenario/fitted';
+import { placedInFile, readFile, readJsonFile, sizeProblem, type FileContent } from '../../scenario/file';
+import { isRecording } from '../../scenario/recording';
 import { LIMITS } from '../../scenario/schema';
 import { readText } from '../../patterns/reading/text';
-import type { Scenario } from '../../scenario/types';
+import { OWN_LAB } from '../../scenario/types';
 import { addFiles } from '../guide/class/store';
 import { withGuides } from '../guide/with-guides';
+import { openOwnFile } from '../own/file';
 import { isProgress, loadProgress } from '../progress/file';
-import { controller } from '../run/controller';
 import type { Placed } from '../run/place';
-import { notify, useLab } from '../run/store';
+import { notify } from '../run/store';
 import { goToLab } from '../share/go-to-lab';
 import { openMoment } from '../share/open';
 import { useShare } from '../share/state';
+import { fieldsOf } from '../storage';
 
 /** The end of a link to a result, also when it is escaped. */
 const RESULT = /(\/|%2F)r(\/|%2F)\d/i;
-/** A scenario from the gallery opens in the page of this lab. */
-const HOST_LAB = 'load-balancing';
 
 /** Opens dropped files: results in the table of a class, and anything else in its lab. */
 export async function openFiles(files: readonly File[]): Promise<void> {
@@ -30,7 +28,7 @@ export async function openFiles(files: readonly File[]): Promise<void> {
   if (!file || !bytes) return;
   const read = bytes.ok ? readFile(file.name, bytes.value) : bytes;
   const isInLab = useShare.getState().hasArrived;
-  if ((files.length > 1 || !read.ok) && (await haveResults(files))) {
+  if ((files.length > 1 || !(read.ok || (bytes.ok && hasNodes(bytes.value)))) && (await haveResults(files))) {
     addFiles(files);
     navigate('/class');
     return;
@@ -39,11 +37,36 @@ export async function openFiles(files: readonly File[]): Promise<void> {
     await openFile(file);
     if (files.length > 1) notify(`One file opens at a time, so only ${file.name} was taken.`, 'warn');
   };
-  const lab =
-    read.ok && ('guide' in read.value ? read.value.guide.lab : (read.value.moment?.lab ?? HOST_LAB));
-  if (isInLab || lab === false) await open();
+  const lab = read.ok ? labOf(read.value) : OWN_LAB;
+  if (isInLab || lab === OWN_LAB) await open();
   else if (labEntries.some(({ id }) => id === lab)) goToLab(lab, () => void open());
   else notify(`${file.name} was not opened: there is no lab called ${lab}.`, 'bad');
+}
+
+/** The lab that must be open first. An own system opens its page itself. */
+function labOf(content: FileContent): string {
+  if ('guide' in content) return content.guide.lab;
+  return content.moment && !content.moment.scenario ? content.moment.lab : OWN_LAB;
+}
+
+/** Tells whether a file is meant as a scenario, or is a recording with one. */
+function holdsSystem(name: string, bytes: Uint8Array): boolean {
+  const json = readJsonFile(name, bytes);
+  if (!json.ok) return false;
+  const { content } = json.value;
+  return !isRecording(content) || (content.faultline === 'recording' && 'scenario' in content);
+}
+
+function hasNodes(bytes: Uint8Array): boolean {
+  const json = readJsonFile('', bytes);
+  return json.ok && 'nodes' in fieldsOf(json.value.content);
+}
+
+/** Takes files at the table of a class: all are results, but for a scenario. */
+export async function openAtClass(files: readonly File[]): Promise<void> {
+  const bytes = files.length === 1 && files[0] ? await bytesOf(files[0]) : null;
+  if (bytes?.ok && hasNodes(bytes.value)) await openFiles(files);
+  else addFiles(files);
 }
 
 async function haveResults(files: readonly File[]): Promise<boolean> {
@@ -66,6 +89,7 @@ async function openFile(file: File): Promise<void> {
   const { name } = file;
   const bytes = await bytesOf(file);
   if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);
+  if (bytes.ok && holdsSystem(name, bytes.value)) return openOwnFile(name, bytes.value);
   const checked = bytes.ok ? readFile(name, bytes.value) : bytes;
   if (!bytes.ok || !checked.ok) {
     if (!checked.ok) notify(checked.problem, 'bad');
@@ -76,9 +100,8 @@ async function openFile(file: File): Promise<void> {
     return withGuides((code) => code.openOwnGuide(guide, name));
   }
   const placed: Placed = (sentence, path) => placedInFile(bytes.value, sentence, path);
-  const { scenario, moment } = checked.value;
+  const { moment } = checked.value;
   if (moment) await openMoment(moment, name, placed);
-  else await openScenario(scenario, name, placed);
 }
 
 async function bytesOf(file: File): Promise<Checked<Uint8Array>> {
@@ -90,17 +113,4 @@ async function bytesOf(file: File): Promise<Checked<Uint8Array>> {
     // The file is a folder or no longer exists.
     return { ok: false, problem: `${file.name} cannot be read.` };
   }
-}
-
-async function openScenario(scenario: Scenario, name: string, placed: Placed): Promise<void> {
-  const { home } = useShare.getState();
-  if (!home) return;
-  const fitted = labWith(home.lab, scenario);
-  const { invariants } = fitted;
-  const spec = { scenario, knobs: {}, seed: scenario.seed, invariants, log: createLog() };
-  // The worker reports an invalid scenario, and the previous run stays.
-  if (!(await controller.openInstead(`open ${name}`, { spec, name, placed }))) return;
-  useLab.setState({ lab: fitted, speed: scenario.pace });
-  useShare.setState({ arrival: null });
-  notify(`Opened ${name}: ${scenario.title}.`);
 }

@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'react';
 import { guideIds } from '../../labs/guides';
+import { systemLink } from '../own/link';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 import { CopyField } from '../share/copy-field';
+import { useShare } from '../share/state';
 import { frameCode, linkCode } from './code';
 import styles from './embedding.module.css';
 import { offersOf } from './offers';
@@ -13,9 +15,15 @@ const OWN = '';
 export function Embedding({ link, title }: { link: string; title: string }) {
   const labId = useLab((state) => state.labId);
   const lab = `${link.replace(/#.*$/s, '')}#/${labId}`;
+  // The address of an own system holds the system.
+  const own = useShare(({ shared }) => shared?.moment.scenario);
+  const [ownStart, setOwnStart] = useState(link);
+  useEffect(() => {
+    if (own) void systemLink(own, link).then(setOwnStart);
+  }, [own, link]);
   const starts = [
     ['At this moment, paused', link],
-    ['From the start, playing', lab],
+    ['From the start, playing', own ? ownStart : lab],
     ...guideIds(labId).map((id) => [`With the ${id} and its questions`, `${lab}/guide/${id}`]),
   ];
   const [address, setAddress] = useState(link);

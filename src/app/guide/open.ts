@@ -9,7 +9,7 @@ import type { OwnGuide } from '../../scenario/guide-file';
 import type { Judged } from '../../scenario/guide-goal';
 import { markOf, readResult, readWork, type Result, type Work } from '../../scenario/guide-result';
 import { ENGINE_REVISION } from '../../scenario/revision';
-import type { Lab } from '../../scenario/types';
+import { OWN_LAB, type Scenario, type Lab } from '../../scenario/types';
 import { loadOrSay } from '../loading/on-demand';
 import { controller } from '../run/controller';
 import { notify, useLab } from '../run/store';
@@ -56,6 +56,11 @@ export async function showGuide(id: string, purpose: Purpose = 'begin'): Promise
 /** Starts an own guide, with the scenario that it was made for. A guide of another lab opens that lab first. */
 export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose = 'goOn'): Promise<void> {
   const { home } = useShare.getState();
+  if (own.lab === OWN_LAB && own.scenario && !isRunning(own.scenario)) {
+    const { openSystem } = await import('../own/store');
+    openSystem(own.scenario, { from: { onOpen: () => void openOwnGuide(own, name, purpose) } });
+    return;
+  }
   if (home?.id !== own.lab) {
     openElsewhere(own, name);
     return;
@@ -72,6 +77,13 @@ export async function openOwnGuide(own: OwnGuide, name: string, purpose: Purpose
   ownMarks.set(guide, markOf(own));
   await begin(guide, purpose, made.lab ?? home.lab);
   if (!made.lab || own.engine !== ENGINE_REVISION) notify(OTHER_VERSION, 'warn');
+}
+
+/** Tells whether the page runs an own system with just these nodes. */
+function isRunning({ nodes }: Scenario): boolean {
+  const { home, hasArrived } = useShare.getState();
+  const idsOf = (all: Scenario['nodes']): string => all.map(({ id }) => id).join();
+  return hasArrived && home?.id === OWN_LAB && idsOf(home.lab.scenario.nodes) === idsOf(nodes);
 }
 
 function openElsewhere(own: OwnGuide, name: string): void {

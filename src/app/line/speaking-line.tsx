@@ -11,6 +11,7 @@ import { useBeatPlace, useInvitation } from '../beats/store';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
 import { ShowMe } from '../guide/show-me';
+import { part } from '../loading/part';
 import { useHistory } from '../run/history';
 import { undo } from '../run/log-changes';
 import { healRefusal } from '../run/open-clips';
@@ -25,6 +26,10 @@ import styles from './speaking-line.module.css';
 import { StepByStepButton, StepThroughButton } from './step-buttons';
 import { StepLine } from './step-line';
 import { Words } from './words';
+
+const OwnInvitation = part('The line', async () => (await import('../own/invitation')).OwnInvitation, {
+  waiting: null,
+});
 
 /** One to two sentences: what this is and what to break first, and then what followed from what was done last. */
 export function SpeakingLine() {
@@ -67,9 +72,7 @@ function Invitation() {
             {invitation.is} <span className={styles.try}>{invitation.try}</span>
           </>
         ) : lab && isOwn ? (
-          <>
-            {lab.scenario.title}. <span className={styles.try}>Click a part to break it.</span>
-          </>
+          <OwnInvitation />
         ) : (
           summary
         )}

@@ -20,8 +20,8 @@ function edit(): void {
         ),
     );
   editSystem();
-  const { opened, system } = useOwn.getState();
-  if (turned.length === 0 || system.challenge !== undefined) return;
+  const { opened } = useOwn.getState();
+  if (turned.length === 0) return;
   const run = (): void => {
     if (useOwn.getState().opened !== opened) return;
     const { scenario } = useOwn.getState().system;

@@ -11,8 +11,6 @@ export interface OwnSystem {
   id: string;
   /** It may have no nodes. */
   scenario: Scenario;
-  /** The challenge for which it is a design. */
-  challenge?: string;
   /** Changes with each write. Undefined until the system is kept. */
   stamp?: string;
   savedAtMs?: number;
@@ -32,10 +30,10 @@ export function unreadSystems(): string[] {
 }
 
 export function keptSystem(id: string): OwnSystem | null {
-  const { scenario: stored, challenge, stamp, savedAtMs } = recall(NAME + id, FORM);
+  const { scenario: stored, stamp, savedAtMs } = recall(NAME + id, FORM);
   const scenario = scenarioIn(stored);
   if (!scenario || typeof stamp !== 'string' || typeof savedAtMs !== 'number') return null;
-  return { id, scenario, stamp, savedAtMs, ...(typeof challenge === 'string' && { challenge }) };
+  return { id, scenario, stamp, savedAtMs };
 }
 
 function scenarioIn(stored: unknown): Scenario | null {
@@ -46,9 +44,9 @@ function scenarioIn(stored: unknown): Scenario | null {
 }
 
 /** The kept system with just this content. */
-export function keptLike(scenario: Scenario, challenge?: string): OwnSystem | undefined {
+export function keptLike(scenario: Scenario): OwnSystem | undefined {
   const text = JSON.stringify(scenarioIn(scenario));
-  return keptSystems().find((one) => one.challenge === challenge && JSON.stringify(one.scenario) === text);
+  return keptSystems().find((one) => JSON.stringify(one.scenario) === text);
 }
 
 /** Keeps a system. If another tab has changed it meanwhile, that version stays, and this one gets a new id. */

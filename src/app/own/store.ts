@@ -40,7 +40,6 @@ interface Own {
 
 interface Opening {
   isEditing?: boolean;
-  challenge?: string;
   from?: RunFrom;
   /** The address is a link to this system, and stays. */
   isLinked?: boolean;
@@ -57,11 +56,10 @@ export const useOwn = create<Own>(() => ({
 
 /** Opens a scenario as a system beside those that are kept. One with the same content is not kept twice. */
 export function openSystem(scenario: Scenario, opening: Opening = {}): void {
-  const { challenge } = opening;
-  const fresh = { id: freshId(), scenario, challenge };
+  const fresh = { id: freshId(), scenario };
   // What a frame of another page shows is not the visitor's own work.
   const isKept = scenario.nodes.length > 0 && !opening.from?.back && formOf(location.hash)[0] !== 'embed';
-  openKept(isKept ? (keptLike(scenario, challenge) ?? keepSystem(fresh)) : fresh, {
+  openKept(isKept ? (keptLike(scenario) ?? keepSystem(fresh)) : fresh, {
     isEditing: false,
     ...opening,
   });
@@ -80,9 +78,9 @@ export function openKept(system: OwnSystem, { isEditing = true, from = {}, isLin
   }));
 }
 
-/** Opens the newest system that belongs to no challenge, or else an empty one. */
+/** Opens the newest system, or else an empty one. */
 export function openNewest(opening: Opening = {}): void {
-  const newest = keptSystems().find(({ challenge }) => challenge === undefined);
+  const newest = keptSystems().at(0);
   if (newest) openKept(newest, opening);
   else openSystem(emptyScenario(), opening);
 }

@@ -61,13 +61,13 @@ const item = (title: string, run: () => void, disabled = false): MenuItem => ({
 });
 
 function thisSystem(ask: (asked: Asked) => void): MenuGroup {
-  const { scenario, challenge, stamp } = useOwn.getState().system;
+  const { scenario, stamp } = useOwn.getState().system;
   const isEmpty = scenario.nodes.length === 0;
   const rename = (): void => {
     ask('name');
   };
   const copy = (): void => {
-    openSystem({ ...scenario, title: freeTitle(copyTitle(scenario.title)) }, { isEditing: true, challenge });
+    openSystem({ ...scenario, title: freeTitle(copyTitle(scenario.title)) }, { isEditing: true });
   };
   const save = (): void => {
     saveAsFile(scenario);
@@ -114,12 +114,12 @@ function freeTitle(wanted: string): string {
 function yourSystems(): MenuGroup {
   const { system: open, isEditing } = useOwn.getState();
   const kept = keptSystems().map((system): MenuItem => {
-    const { id, scenario, challenge, savedAtMs = 0 } = system;
+    const { id, scenario, savedAtMs = 0 } = system;
     const parts = counted(new Set(scenario.nodes.map((node) => node.group ?? node.id)).size, 'part');
     return {
       id,
       title: scenario.title,
-      note: `${challenge === undefined ? '' : 'Challenge, '}${parts}, ${timeOfDay(savedAtMs, Date.now())}`,
+      note: `${parts}, ${timeOfDay(savedAtMs, Date.now())}`,
       chosen: { of: 'one', is: id === open.id },
       run: () => {
         if (system.stamp !== open.stamp) openKept(keptSystem(id) ?? system, { isEditing });

@@ -55,7 +55,7 @@ export function More() {
         <p className={styles.none}>Select a node in the picture: its values appear here.</p>
       )}
       <nav className={styles.doors} aria-label="Further tools">
-        {!wide && <NarrowDoors />}
+        {!wide && <NarrowDoors hasStory={isLab} />}
         <ToolDoor id="inspect" title="Inspect" icon={<Search size={18} />}>
           all values, settings and actions
         </ToolDoor>
@@ -106,12 +106,14 @@ export function More() {
 }
 
 /** Tools that have buttons of their own on a wide screen. */
-function NarrowDoors() {
+function NarrowDoors({ hasStory }: { hasStory: boolean }) {
   return (
     <>
-      <ToolDoor id="story" title="Story" icon={<BookOpen size={18} />}>
-        what this system is, and what to try
-      </ToolDoor>
+      {hasStory && (
+        <ToolDoor id="story" title="Story" icon={<BookOpen size={18} />}>
+          what this system is, and what to try
+        </ToolDoor>
+      )}
       <ToolDoor id="controls" title="Knobs" icon={<SlidersHorizontal size={18} />}>
         change the system while it runs
       </ToolDoor>

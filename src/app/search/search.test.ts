@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { labEntries } from '../../labs/index';
 import { wordsOf } from '../../labs/words';
+import { typosBetween } from '../../patterns/reading/typos';
 import { searchLabs } from './search';
-import { termOf, typosBetween } from './terms';
+import { termOf } from './terms';
 
 const found = (text: string): string[] => searchLabs(text).map(({ lab }) => lab.id);
 

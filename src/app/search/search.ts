@@ -2,8 +2,9 @@
 import { entriesOf, type LabEntry } from '../../labs/index';
 import { COURSE } from '../../labs/routes';
 import { wordsOf } from '../../labs/words';
+import { typosBetween } from '../../patterns/reading/typos';
 import { FAMILIES } from '../../scenario/types';
-import { ALIKE_WORDS, isFiller, termOf, typosBetween, wordsIn } from './terms';
+import { ALIKE_WORDS, isFiller, termOf, wordsIn } from './terms';
 
 export interface Hit {
   lab: LabEntry;

@@ -1,4 +1,5 @@
 /** The user's actions for sharing: the dialog, the clipboard, and files. */
+import { currentBranch } from '../../run/history/log';
 import { fileStem } from '../../scenario/file-names';
 import { OWN_LAB, type Scenario } from '../../scenario/types';
 import type { Command } from '../commands/action';
@@ -76,7 +77,13 @@ async function takenOrSaid() {
 export async function saveScenario(): Promise<void> {
   const state = useLab.getState();
   const scenario = await controller.ask('scenario', { knobs: knobsNow(state) });
-  if (scenario) saveAsFile({ ...scenario, title: state.lab?.scenario.title ?? scenario.title }, state.labId);
+  if (!scenario) return;
+  const { labId, lab, log } = state;
+  const drawn =
+    labId === OWN_LAB && log
+      ? (await import('../../drawing/after-joins')).afterJoins(scenario, currentBranch(log).inputs)
+      : scenario;
+  saveAsFile({ ...drawn, title: lab?.scenario.title ?? scenario.title }, labId);
 }
 
 export function saveAsFile(scenario: Scenario, labId = OWN_LAB): void {

@@ -14,7 +14,9 @@ describe('a moment in words', () => {
     const [trunk] = smallMoment.log.branches;
     const log = { branches: [{ ...trunk, inputs: [] }], current: 'b0' };
     expect(momentParts({ ...smallMoment, knobs: {}, log })).toEqual(['at 4.123 s', 'seed 7', 'no inputs']);
-    expect(momentParts({ ...smallMoment, scenario: lab.scenario })).toContain('a scenario of its own');
+    expect(momentParts({ ...smallMoment, scenario: lab.scenario })).toContain(
+      `the system “${lab.scenario.title}”`,
+    );
   });
 
   it('says when it was kept, with the day when that was another', () => {

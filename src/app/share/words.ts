@@ -17,7 +17,7 @@ export function momentParts({ us, seed, knobs, log, scenario, beat, why }: Told)
   const inputs = new Set(log.branches.flatMap((branch) => branch.inputs.map(({ id }) => id))).size;
   return [
     `at ${formatMoment(us)}`,
-    ...(scenario ? ['the whole system'] : []),
+    ...(scenario ? [`the system “${scenario.title}”`] : []),
     `seed ${seed}`,
     // The knobs of a beat are not the visitor's own.
     ...(beat ? [`step ${beat} of 3`] : []),
@@ -31,7 +31,7 @@ export function momentParts({ us, seed, knobs, log, scenario, beat, why }: Told)
 
 /** A moment in one line: `Load balancing at 2.314 s, seed 7, 3 inputs`. */
 export function momentLine(title: string, told: Told): string {
-  return `${title} ${momentParts(told).join(', ')}`;
+  return `${title} ${momentParts({ ...told, scenario: null }).join(', ')}`;
 }
 
 /** The last inputs of a run: `s2 crash, clients spike 10× and 3 more`; empty when there are none. */

@@ -1,3 +1,4 @@
+import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { DismissButton } from '../../ui/dismiss-button';
 import { useLab } from '../run/store';
@@ -8,6 +9,7 @@ import { openHome } from './open-home';
 /** One line each for why the run does not go on, and for what the last search has found. */
 export function RunLines() {
   const stopped = useLab((state) => state.stopped);
+  const isLab = useLab(({ labId }) => labId !== OWN_LAB);
   const loading = useLab((state) => state.loading);
   return (
     <>
@@ -15,9 +17,11 @@ export function RunLines() {
       <Found />
       {stopped !== null && (
         <Line text={stopped}>
-          <Button size="small" onClick={openHome}>
-            Open the lab
-          </Button>
+          {isLab && (
+            <Button size="small" onClick={openHome}>
+              Open the lab
+            </Button>
+          )}
         </Line>
       )}
     </>

@@ -1,16 +1,22 @@
 import { Fragment } from 'react';
+import { OWN_LAB } from '../../scenario/types';
 import { Group, Panel, Separator } from '../../ui/panels';
 import { Guard } from '../loading/guard';
 import { ToolPanel } from '../panels/tool-panel';
 import { usePrefs } from '../prefs';
+import { useLab } from '../run/store';
 import { ViewArea } from '../views/view-area';
 import { usePanelSizes } from './panel-sizes';
 import styles from './shell.module.css';
 import { TimeSheet } from './time-sheet';
 
+/** An own system has none of these tools. */
+const OF_LABS = ['story', 'code', 'interview'];
+
 /** A wide screen: the picture with the time below it, and the open tools at the right. Sizes are remembered. */
 export function Workbench() {
-  const tools = usePrefs((prefs) => prefs.tools);
+  const isLab = useLab(({ labId }) => labId !== OWN_LAB);
+  const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !OF_LABS.includes(id));
   const columns = usePanelSizes('faultline.tools', ['middle', ...tools]);
   return (
     <Group className={styles.workbench} orientation="horizontal" {...columns}>

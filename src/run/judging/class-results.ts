@@ -18,7 +18,7 @@ import { findLinks, type FoundLink, type Packed } from '../../scenario/result-li
 import { ENGINE_REVISION } from '../../scenario/revision';
 import { readText } from '../../patterns/reading/text';
 import { counted } from '../../scenario/wording';
-import { labMadeWith, OTHER_VERSION } from '../history/made-with';
+import { labNamedIn, labMadeWith, OTHER_VERSION } from '../history/made-with';
 
 export const CLASS_LIMITS = { bytes: 20_000_000, links: 3_000 };
 
@@ -248,7 +248,7 @@ class Piles {
 
   private async pileOf({ labId, guide, mark }: Known): Promise<Pile | null> {
     const key = `${labId} ${mark}`;
-    const today = await loadLab(labId);
+    const today = await ('id' in guide ? loadLab(labId) : labNamedIn(guide));
     if (!today || this.byGuide.has(key)) return this.byGuide.get(key) ?? null;
     const made = 'id' in guide ? today : await labMadeWith(guide, today);
     if (!made || ('engine' in guide && guide.engine !== ENGINE_REVISION))

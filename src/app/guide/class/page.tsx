@@ -5,6 +5,7 @@ import { labEntries } from '../../../labs/index';
 import { counted } from '../../../scenario/wording';
 import { Button } from '../../../ui/button';
 import { FileDrop } from '../../commands/file-drop';
+import { openAtClass } from '../../commands/scenario-file';
 import { withCode } from '../../loading/on-demand';
 import { goToLab } from '../../share/go-to-lab';
 import { BrandMark } from '../../shell/brand-mark';
@@ -65,7 +66,7 @@ export function ClassPage() {
           <Table key={i} table={table} />
         ))}
       </main>
-      <FileDrop take={addFiles} says="Drop the files with the results" />
+      <FileDrop take={(files) => void openAtClass(files)} says="Drop the files with the results" />
       <Notices />
     </div>
   );

@@ -1,0 +1,72 @@
+/** An own system is a lab of its own: it is kept, and it travels as a link. */
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { command, drop, expect, goTo, node, openAt, openTool, test } from './support';
+
+const manual = readFileSync(new URL('../docs/systems.md', import.meta.url), 'utf8');
+const shop = /```json\n(.*?)```/s.exec(manual)?.[1] ?? '';
+
+const title = (page: Page) => page.getByRole('heading', { level: 1 }).getByRole('button');
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const hashOf = (page: Page) => page.evaluate<string | undefined>('faultline.run().then((run) => run?.hash)');
+
+async function choose(page: Page, name: string): Promise<void> {
+  await title(page).click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
+async function rename(page: Page, name: string): Promise<void> {
+  await choose(page, 'Rename');
+  await page.getByRole('textbox', { name: 'Title' }).fill(name);
+  await button(page, 'Rename').click();
+}
+
+test('a dropped file gets its own page, says why requests fail, and travels as a link', async ({ page }) => {
+  await openAt(page, 'raft', 1);
+  await drop(page, shop.replace('workers', 'threads').replace('"kind": "cache"', '"kind": "redis"'));
+  await expect(page.getByRole('alert')).toContainText(/mean workers\?.*mean cache\?/s);
+  await drop(page, shop.replace('"failover-witness", "params": { "replicas": "pg" }', '"failover-witness"'));
+  await expect(page).toHaveTitle('My shop · Faultline');
+  await expect(page.getByRole('region', { name: 'What happens' })).toContainText('pg has no primary');
+  await button(page, 'Share').click();
+  const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
+  const hash = await hashOf(page);
+  const saving = page.waitForEvent('download');
+  await button(page, 'Save recording').click();
+  expect((await saving).suggestedFilename()).toMatch(/^my-shop-/);
+  await page.goto('about:blank');
+  await page.goto(link);
+  await expect.poll(() => hashOf(page)).toBe(hash);
+  await expect(await openTool(page, 'Charts')).toContainText('Cache hits');
+  await page.goto('about:blank');
+  await page.goto(link.replace('#/build', '#/build/embed'));
+  await expect(node(page, 'lb')).toBeVisible();
+});
+
+test('two tabs that change one system keep both versions, and a deleted one comes back', async ({ page }) => {
+  await page.goto('/#/build');
+  await button(page, 'Shop with payments').click();
+  const other = await page.context().newPage();
+  await other.goto('/#/build');
+  await rename(other, 'Theirs');
+  await other.close();
+  await rename(page, 'Mine');
+  await choose(page, 'Delete');
+  await expect(title(page)).toHaveText('Theirs');
+  await button(page, 'Bring it back').click();
+  await page.reload();
+  await title(page).click();
+  await expect(page.getByRole('menuitemradio')).toHaveText([/^Mine/, /^Theirs/]);
+});
+
+test('the link to a copy of a lab gives the run of that lab', async ({ page }) => {
+  await openAt(page, 'load-balancing', 3);
+  const hash = await hashOf(page);
+  await command(page, 'edit a copy');
+  await expect(title(page)).toHaveText('Copy of Load balancing');
+  await button(page, 'Share').click();
+  await page.goto(await page.getByRole('textbox', { name: 'Link to this system' }).inputValue());
+  await button(page, 'Pause').click();
+  await goTo(page, 3);
+  await expect.poll(() => hashOf(page)).toBe(hash);
+});

@@ -1,0 +1,26 @@
+/** Says why requests of an own system fail before any fault. */
+import { formatDuration } from '../kernel/time';
+import { hasFailedLately, LATELY_US, whyFailing } from '../run/failing/index';
+import type { SweepPlan } from '../run/sweeping/sweep-plan';
+import { textOf } from '../run/telling/parts';
+import type { Catalogue } from '../scenario/catalogue';
+import { advanceLightly, lightSession } from './told-run';
+
+/** The run is made a second time. After this time it ends as soon as there is something to explain. */
+const ENOUGH_US = 12 * LATELY_US;
+
+export function failingIn(catalogue: Catalogue, plan: SweepPlan): string | null {
+  const endUs = Math.min(plan.untilUs, ...plan.inputs.map(({ atUs }) => atUs - 1));
+  const session = lightSession(catalogue, plan);
+  let lastUs = 0;
+  while (session.playheadUs < endUs && (lastUs === 0 || session.playheadUs < ENOUGH_US)) {
+    advanceLightly(session, Math.min(endUs, session.playheadUs + LATELY_US));
+    if (hasFailedLately(session, session.playheadUs)) lastUs = session.playheadUs;
+  }
+  if (lastUs === 0) return null;
+  session.seek(lastUs);
+  const parts = whyFailing(session, lastUs);
+  if (!parts || lastUs === plan.untilUs) return parts && textOf(parts);
+  const when = lastUs === endUs ? 'Before the first input' : `At ${formatDuration(lastUs)}`;
+  return `${when}, ${textOf(parts).replace(/^./, (letter) => letter.toLowerCase())}`;
+}

@@ -1,0 +1,69 @@
+/** Places the nodes that have no `at`, so that requests go from left to right. */
+import { namesIn } from '../../kernel/params';
+import { calleesOf } from '../../nodes/serving/operations';
+import type { Catalogue } from '../catalogue';
+import type { ScenarioNode } from '../types';
+import type { Entry } from './members';
+
+const STEP = { lane: 330, row: 150 };
+
+const partOf = ({ id, group = id }: ScenarioNode): string => group;
+
+export function placedNodes(catalogue: Catalogue, entries: readonly Entry[]): ScenarioNode[] {
+  const nodes = entries.flatMap(({ members }) => members);
+  const given = entries.flatMap(({ written, members }) => (written.at ? members : []));
+  if (given.length === nodes.length) return nodes;
+  const lanes = lanesOf(catalogue, nodes);
+  const lowest = new Map<number, number>();
+  for (const { at } of given) lowest.set(at[0], Math.max(at[1], lowest.get(at[0]) ?? at[1]));
+  return nodes.map((node) => {
+    if (given.includes(node)) return node;
+    const x = (lanes.get(partOf(node)) ?? 0) * STEP.lane;
+    const y = (lowest.get(x) ?? -STEP.row) + STEP.row;
+    lowest.set(x, y);
+    return { ...node, at: [x, y] };
+  });
+}
+
+/** For each part, the parts to which its requests or messages go. */
+function flowOf(catalogue: Catalogue, nodes: readonly ScenarioNode[]): Map<string, Set<string>> {
+  const next = new Map(nodes.map((node) => [partOf(node), new Set<string>()]));
+  const parts = new Map(nodes.map((node) => [node.id, partOf(node)]));
+  const join = (from: string, to: string) => next.get(parts.get(from) ?? from)?.add(parts.get(to) ?? to);
+  for (const node of nodes) {
+    for (const name of calleesOf(node)) join(node.id, name);
+    for (const [param, value] of Object.entries(node.params ?? {})) {
+      const spec = catalogue.kind(node.kind)?.params[param];
+      if (spec?.type !== 'ref') continue;
+      for (const name of namesIn(spec, value)) {
+        if (spec.port?.reversed) join(name, node.id);
+        else join(node.id, name);
+      }
+    }
+  }
+  return next;
+}
+
+/** The lane of a part is the longest way to it. A reference that closes a circle does not count. */
+function lanesOf(catalogue: Catalogue, nodes: readonly ScenarioNode[]): Map<string, number> {
+  const next = flowOf(catalogue, nodes);
+  const lanes = new Map<string, number>();
+  const order: string[] = [];
+  const visit = (part: string): void => {
+    if (lanes.has(part)) return;
+    lanes.set(part, 0);
+    next.get(part)?.forEach(visit);
+    order.unshift(part);
+  };
+  const clients = nodes.filter(({ kind }) => catalogue.kind(kind)?.isSource).map(partOf);
+  [...clients, ...next.keys()].forEach(visit);
+  const laneOf = (part: string): number => lanes.get(part) ?? 0;
+  const behind = (part: string) =>
+    order.slice(order.indexOf(part) + 1).filter((one) => next.get(part)?.has(one));
+  for (const part of order)
+    for (const one of behind(part)) lanes.set(one, Math.max(laneOf(one), laneOf(part) + 1));
+  // A helper that nobody calls, such as an autoscaler, stands just before what it looks after.
+  for (const part of order.filter((one) => laneOf(one) === 0 && !clients.includes(one)))
+    lanes.set(part, Math.max(1, ...behind(part).map(laneOf)) - 1);
+  return lanes;
+}

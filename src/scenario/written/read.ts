@@ -1,0 +1,90 @@
+/** Reads a scenario as people write it. The result is a whole scenario that runs, or all its mistakes. */
+import type { Checked } from '../../patterns/reading/checked';
+import { buildModel, ScenarioProblem } from '../build';
+import type { Catalogue } from '../catalogue';
+import { NOWHERE, outlawProblem } from '../checking';
+import { checkScenario, LIMITS } from '../schema';
+import { emptyScenario, type Scenario } from '../types';
+import { fieldsIn, itemsIn, soundFields, writtenScenario } from './form';
+import { formMistakes } from './form-mistakes';
+import { linksOf, withDefaultDelays } from './links';
+import { entryOf, memberMistakes } from './members';
+import { mistakesText, type Mistake } from './mistakes';
+import { kindMeant, nodeMistakes } from './node-mistakes';
+import { placedNodes } from './places';
+
+const TOO_MANY_LINKS: Mistake = {
+  says: `The scenario has more than ${LIMITS.links.toLocaleString('en')} links, one for each pair of members: use fewer links or smaller groups.`,
+  path: ['links'],
+};
+
+/** The kinds that must be loaded before a scenario is read. */
+export function kindsIn(catalogue: Catalogue, content: unknown): { kind: string }[] {
+  return itemsIn(fieldsIn(content).nodes)
+    .slice(0, LIMITS.nodes)
+    .map((node, index) => ({ kind: kindMeant(catalogue, entryOf(node, index).written.kind) }));
+}
+
+/** @param title for a scenario that has none */
+export function readScenario(
+  catalogue: Catalogue,
+  content: unknown,
+  whereabouts = NOWHERE,
+  title?: string,
+): Checked<Scenario> {
+  const refuse = (all: readonly Mistake[]): Checked<never> => ({
+    ok: false,
+    problem: mistakesText(all, whereabouts),
+  });
+  const fields = fieldsIn(content);
+  const whole = mistakeOfWhole(content);
+  if (whole) return refuse([whole]);
+  const entries = itemsIn(fields.nodes).map(entryOf);
+  const nodes = entries.flatMap(({ members }) => members);
+  const linked = linksOf(itemsIn(fields.links), nodes);
+  if (!linked) return refuse([TOO_MANY_LINKS]);
+  const ofNodes = entries.flatMap((entry, index) =>
+    nodeMistakes(catalogue, entry, nodes).map((one) => ({ ...one, path: ['nodes', index, ...one.path] })),
+  );
+  const mistakes = [
+    formMistakes(catalogue, content),
+    memberMistakes(entries),
+    ofNodes,
+    linked.mistakes,
+  ].flat();
+  if (mistakes.length > 0) return refuse(mistakes);
+  const outlaw = outlawProblem(content, 'scenario', whereabouts);
+  if (outlaw !== null) return { ok: false, problem: outlaw };
+  const { $schema: _, defaultDelays = !fields.links, ...given } = soundFields(writtenScenario, content);
+  const listed = {
+    ...emptyScenario(title),
+    ...given,
+    nodes: placedNodes(catalogue, entries),
+    links: linked.links,
+  };
+  try {
+    const scenario = defaultDelays ? withDefaultDelays(catalogue, listed) : listed;
+    buildModel(catalogue, scenario);
+    return checkScenario(scenario);
+  } catch (error) {
+    if (!(error instanceof ScenarioProblem)) throw error;
+    return refuse([{ says: error.message, path: ['nodes'] }]);
+  }
+}
+
+/** A mistake beside which no other is looked for. */
+function mistakeOfWhole(content: unknown): Mistake | null {
+  if (typeof content !== 'object' || content === null || Array.isArray(content))
+    return { says: 'The scenario must be an object, such as { "nodes": [ … ] }.', path: [] };
+  const { nodes, links } = fieldsIn(content);
+  const total = itemsIn(nodes).reduce((sum: number, node) => {
+    const { count } = fieldsIn(node);
+    return sum + (typeof count === 'number' && count > 1 ? Math.floor(count) : 1);
+  }, 0);
+  if (total <= LIMITS.nodes) return itemsIn(links).length > LIMITS.links ? TOO_MANY_LINKS : null;
+  const shown = total > 1e9 ? 'over a billion' : total.toLocaleString('en');
+  return {
+    says: `The scenario has ${shown} nodes, and must hold at most ${LIMITS.nodes} nodes: use fewer, or lower counts.`,
+    path: ['nodes'],
+  };
+}

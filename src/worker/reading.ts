@@ -1,0 +1,8 @@
+/** Reads a file for the page, which has no node kinds. */
+import type { Answer, Requests } from '../protocol/messages';
+import { builtIn, loadParts } from '../scenario/parts';
+import { readWithKinds } from '../scenario/written/file';
+
+export function read(file: Requests['readFile']['ask']): Promise<Answer<'readFile'>> {
+  return readWithKinds(builtIn, loadParts, file);
+}
