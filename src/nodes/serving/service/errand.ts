@@ -1,6 +1,6 @@
 /** The way of one request through its plan: what each call asks, and what its answer means. */
 import { copyPlain } from '../../../kernel/index';
-import type { CallEnd, EventHandle, Good, Message, Plain } from '../../../kernel/index';
+import type { CallEnd, EventHandle, Good, Message, Plain, Shared } from '../../../kernel/index';
 import { clientFields } from '../client-fields';
 import type { AsideMessages, FeedMessages, RequestBody, Row } from '../messages';
 import { isDeclined, verdictOf } from './orders';
@@ -30,7 +30,7 @@ export type OpenCall = {
   planned: PlannedCall;
   /** The node or group that it asks. */
   to: string;
-  question: Asking;
+  question: Shared & Asking;
   serving: Message;
   worker: number;
   /** The worker needs its end to go on. */

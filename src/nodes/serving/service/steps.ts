@@ -107,7 +107,8 @@ function begin(
   if (!ctx.params.feature && (planned.optional ?? canDoWithout(ctx.params, to)))
     doWithout(errand, planned, to, 'off');
   else {
-    const question = questionOf(errand, planned, serving);
+    const { type, body, by } = questionOf(errand, planned, serving);
+    const question = { $shared: true, type, body, by } as const;
     const ticket = openCall(ctx, state, {
       planned,
       to,
