@@ -5,12 +5,15 @@ import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
 import { labAround, labNamedIn, labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
-import { builtIn, loadParts } from '../scenario/parts';
+import { builtIn, loadAllParts, loadParts } from '../scenario/parts';
 import { placedInFile, sizeProblem, type FileContent } from '../scenario/file';
 import { stopSetup, stopUs } from '../scenario/guide';
 import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
 import { readWithKinds } from '../scenario/written/file';
+import { fromMermaid } from '../drawing/mermaid/from-mermaid';
+import { mermaidIn } from '../drawing/mermaid/sign';
+import { note } from './note';
 
 /** Tells whether a word is a file: the file exists, or the word cannot be the name of a lab. */
 export function isFile(word: string): boolean {
@@ -20,6 +23,8 @@ export function isFile(word: string): boolean {
 /** @throws UsageError for a file that cannot be opened */
 export async function openFile(path: string): Promise<Subject> {
   const bytes = bytesOf(path);
+  const flowchart = mermaidIn(bytes);
+  if (flowchart !== null) return openFlowchart(path, flowchart);
   const read = await readWithKinds(builtIn, loadParts, { name: path, bytes });
   if (!read.ok) throw new UsageError(read.problem);
   const subject = await subjectOf(path, read.value);
@@ -31,6 +36,14 @@ export async function openFile(path: string): Promise<Subject> {
     throw new UsageError(`${path} was not opened: ${placedInFile(bytes, error.message, error.path)}`);
   }
   return subject;
+}
+
+async function openFlowchart(path: string, text: string): Promise<Subject> {
+  await loadAllParts();
+  const read = fromMermaid(builtIn, text);
+  if (!read.ok) throw new UsageError(`${path} was not opened: ${read.problem}`);
+  for (const one of read.value.notes) note(one);
+  return ownSubject(path, read.value.scenario);
 }
 
 async function subjectOf(path: string, content: FileContent): Promise<Subject> {

@@ -19,6 +19,8 @@ import { searchLab } from './search';
 import { readServeOptions, servePage } from './serve';
 import { sweepLab } from './sweep';
 import { readWords } from './words';
+import { toMermaid } from '../drawing/mermaid/to-mermaid';
+import { findScenario } from './subject';
 
 const PLAYGROUND = `Playground:
   ${COMMAND} [--port 4170] [--no-open]
@@ -42,6 +44,7 @@ ${INDENT}[--workers 4] [--shard 1/8] [--json]
   ${COMMAND} merge <files…>
   ${COMMAND} results <files…> [--csv] [--json]
   ${COMMAND} schema
+  ${COMMAND} mermaid <lab>
   ${COMMAND} --version
 
 --set and --input may be given several times. Instead of a lab you can give a file: a scenario, a recording or a
@@ -54,6 +57,8 @@ time. The result is the same for any number of workers. The exit code is 0 when 
 sweep runs every value of up to two knobs with every seed. It prints one row for each point, with the mean of each
 figure and its 95 % interval. With --json it prints one line for each run, in the same order for any number of workers.
 schema prints the JSON schema of scenario files, for editors.
+mermaid prints the parts and links as a flowchart. A file with a Mermaid flowchart can stand in place of a lab.
+
 merge combines the lines of all shards into those of the whole sweep.
 results finds the results of a class in any text, or with - in standard input, judges them again, and prints a table by
 student and question. What it cannot read is named on standard error, and the exit code is 1 then.`;
@@ -80,6 +85,8 @@ async function main(words: string[]): Promise<void> {
       `${command} needs the name of a lab${command === 'run' ? ', or a scenario file' : ''}.`,
     );
   else if (command === 'run') await runLab(host, subject, values);
+  else if (command === 'mermaid')
+    process.stdout.write(toMermaid(builtIn, (await findScenario(subject)).scenario));
   else if (command === 'check') await checkLab(subject, values.json === true);
   else if (command === 'search') await searchLab(host, subject, values);
   else if (command === 'sweep') await sweepLab(host, subject, values);

@@ -19,6 +19,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   list: { most: 0, takes: 'nothing', options: ['json'], runsNothing: true },
   schema: { most: 0, takes: 'nothing', options: ['json'], runsNothing: true },
   run: { most: 1, takes: 'one lab or file', options: ['seed', 'until', 'set', 'input', 'json'] },
+  mermaid: { most: 1, takes: 'one lab or file', options: [], runsNothing: true },
   check: { most: 1, takes: 'one lab', options: ['json'] },
   search: {
     most: 1,

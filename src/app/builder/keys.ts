@@ -9,6 +9,8 @@ import { checkScenario } from '../../scenario/schema';
 import { focusCard, moveCard, pasteParts, removeSelected } from './acts';
 import { attempt, select, useDoing, type Desk } from './desk';
 import type { History } from './history';
+import { isMermaid } from '../../drawing/mermaid/sign';
+import { openFlowchart } from '../own/with-mermaid';
 
 const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowLeft: [-1, 0],
@@ -94,6 +96,7 @@ function onPaste(desk: Desk, event: ClipboardEvent): void {
   const json = readJson(text);
   const copied = json.ok ? checkScenario(json.value.value) : json;
   if (copied.ok) pasteParts(desk, copied.value);
+  else if (isMermaid(text)) void openFlowchart('The pasted text', text);
   else
     attempt(
       desk,

@@ -58,7 +58,7 @@ export function FileDrop({
       <input
         id={FILE_FIELD}
         type="file"
-        accept=".json,application/json"
+        accept=".json,application/json,.mmd,.mermaid,.md,.txt"
         hidden
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];

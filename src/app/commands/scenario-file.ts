@@ -17,6 +17,8 @@ import { goToLab } from '../share/go-to-lab';
 import { openMoment } from '../share/open';
 import { useShare } from '../share/state';
 import { fieldsOf } from '../storage';
+import { mermaidIn } from '../../drawing/mermaid/sign';
+import { openFlowchart } from '../own/with-mermaid';
 
 /** The end of a link to a result, also when it is escaped. */
 const RESULT = /(\/|%2F)r(\/|%2F)\d/i;
@@ -90,6 +92,8 @@ async function openFile(file: File): Promise<void> {
   const bytes = await bytesOf(file);
   if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);
   if (bytes.ok && holdsSystem(name, bytes.value)) return openOwnFile(name, bytes.value);
+  const flowchart = bytes.ok ? mermaidIn(bytes.value) : null;
+  if (flowchart !== null) return openFlowchart(name, flowchart);
   const checked = bytes.ok ? readFile(name, bytes.value) : bytes;
   if (!bytes.ok || !checked.ok) {
     if (!checked.ok) notify(checked.problem, 'bad');

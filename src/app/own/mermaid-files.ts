@@ -1,12 +1,14 @@
 /** Opens and saves own systems as Mermaid flowcharts. */
 import { fromMermaid } from '../../drawing/mermaid/from-mermaid';
 import { toMermaid } from '../../drawing/mermaid/to-mermaid';
-import { OWN_LAB, type Scenario } from '../../scenario/types';
+import type { Scenario } from '../../scenario/types';
 import { kinds } from '../builder/kinds';
 import { saveBlob } from '../export/save';
 import { notify } from '../run/store';
 import { afterRun } from './after-run';
 import { openSystem } from './store';
+import { fileStem } from '../../scenario/file-names';
+import { OWN_LAB } from '../../scenario/types';
 
 /** @returns why it was not opened, or null */
 export function openMermaid(text: string): string | null {

@@ -1,5 +1,7 @@
+import { useState } from 'react';
 import { checkScenario } from '../../scenario/schema';
 import { Button } from '../../ui/button';
+import { FromMermaid } from './mermaid';
 import styles from './own.module.css';
 import { openSystem } from './store';
 
@@ -13,6 +15,7 @@ const EXAMPLES = Object.values(files).map((content) => {
 
 /** The example systems. Each opens as a new system. */
 export function Starts() {
+  const [asksMermaid, askMermaid] = useState(false);
   return (
     <section className={styles.starts} aria-label="Examples">
       <h2>Start from an example</h2>
@@ -27,7 +30,21 @@ export function Starts() {
             {scenario.title}
           </Button>
         ))}
+        <Button
+          onClick={() => {
+            askMermaid(true);
+          }}
+        >
+          Your Mermaid flowchart…
+        </Button>
       </div>
+      {asksMermaid && (
+        <FromMermaid
+          onClose={() => {
+            askMermaid(false);
+          }}
+        />
+      )}
       <p>
         Every lab has <i>Edit a copy</i>, too.
       </p>

@@ -18,10 +18,12 @@ import styles from './own.module.css';
 import { Rename } from './rename';
 import { keptSystem, keptSystems, unreadSystems } from './shelf';
 import { deleteSystem, openKept, openSystem, useOwn } from './store';
+import { saveFlowchart } from './with-mermaid';
 
 const Starts = part('The examples', async () => (await import('./starts')).Starts);
+const FromMermaid = part('The dialog', async () => (await import('./mermaid')).FromMermaid);
 
-type Asked = 'name' | 'example' | null;
+type Asked = 'name' | 'mermaid' | 'example' | null;
 
 /** The title of the open system. Its menu has all that is done with systems as a whole. */
 export function TitleMenu() {
@@ -44,6 +46,7 @@ export function TitleMenu() {
         }
       />
       {asked === 'name' && <Rename onClose={close} />}
+      {asked === 'mermaid' && <FromMermaid onClose={close} />}
       {asked === 'example' && (
         <Dialog title="New system" onClose={close}>
           <Starts />
@@ -83,6 +86,7 @@ function thisSystem(ask: (asked: Asked) => void): MenuGroup {
       item('Rename…', rename),
       item('Make a copy', copy, isEmpty),
       item('Save as a file', save, isEmpty),
+      item('Save as Mermaid', () => void saveFlowchart(scenario), isEmpty),
       item('Delete', remove, stamp === undefined),
     ],
   };
@@ -97,6 +101,9 @@ function newSystem(ask: (asked: Asked) => void): MenuGroup {
       }),
       item('Start from an example…', () => {
         ask('example');
+      }),
+      item('Start from Mermaid…', () => {
+        ask('mermaid');
       }),
       item('Open a file…', pickScenarioFile),
     ],

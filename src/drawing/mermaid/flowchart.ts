@@ -158,6 +158,8 @@ function linesOf(label: string): string[] {
 
 /** The first flowchart of a text, which may be a whole page of Markdown. */
 export function readFlowchart(saved: string): Checked<Flowchart> {
+  if (saved.length > LIMITS.fileBytes)
+    return { ok: false, problem: 'The text has more than 1 MB: give only its flowchart.' };
   const text = saved
     .replace(/\r\n?/g, '\n')
     .replace(/[“”„]/g, '"')

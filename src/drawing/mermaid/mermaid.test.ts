@@ -32,7 +32,7 @@ function arrivals(scenario: Scenario): (node: string) => number {
     { scenario, knobs: {}, seed: 1, invariants: [], log: createLog() },
     { clockMs: () => 0 },
   );
-  session.advance(5 * US_PER_S);
+  session.advance(3 * US_PER_S);
   return (node) => viewOf(session).count(`${node}.requests.completed`);
 }
 

@@ -1,4 +1,6 @@
 /** Tells Mermaid from other files, before the code that reads it is loaded. */
+import { readJson } from '../../patterns/reading/json';
+import { readText } from '../../patterns/reading/text';
 
 /** The first line of a flowchart. */
 export const FLOWCHART =
