@@ -73,6 +73,7 @@ const freePort: Rule = (kinds, scenario) => {
       (other) =>
         rankOf(other) > rankOf(card) &&
         !isWorker(other) &&
+        (port !== 'members' || other.front.kind === 'service') &&
         other.part?.id !== 'partner' &&
         specOf(kinds, other.front).takes === 'requests' &&
         linkProblem(kinds, scenario, card, port, other) === null,
@@ -161,7 +162,15 @@ function fullest(kinds: Kinds, scenario: Scenario): Finding {
   const hint = 'Run it, and see what a failure does.';
   if (!card) return { about: 'ready', says: 'It is ready.', hint, fixes: [] };
   const { name, perSec, share } = load;
-  const numbers = `it gets ${rounded(perSec)} requests a second, and can do about ${rounded(perSec / share)}`;
+  const numbers = `it gets ${rounded(perSec)} request${rounded(perSec) === '1' ? '' : 's'} a second, and can do about ${rounded(perSec / share)}`;
+  const unknown = cardsOf(scenario).find(({ part }) => !part || part.id === 'limiter');
+  if (unknown)
+    return {
+      about: 'ready',
+      says: `{${name}} may be full first: ${numbers}.`,
+      hint: `That leaves out what {${unknown.name}} does. A run will tell.`,
+      fixes: [],
+    };
   if (share < BUSY)
     return { about: 'ready', says: `{${name}} would be full first: ${numbers}.`, hint, fixes: [] };
   const says = `{${name}} would be ${share < 1 ? 'nearly full' : 'overloaded'}: ${numbers}.`;

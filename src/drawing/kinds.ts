@@ -35,18 +35,25 @@ const tablesOf = remembered((_kinds, { params }: KindSpec) => ({
 export const refsOf = (kinds: Kinds, node: ScenarioNode): readonly (readonly [string, RefSpec])[] =>
   tablesOf(kinds, specOf(kinds, node)).refs;
 
+/** By the `params` of a node, which stay the same object when its card moves. */
+const knownValues = new WeakMap<object, { key: string; values: ParamValues }>();
+
 /** All parameters of a node, as a run would have them. */
-export const valuesOf = remembered((kinds, node: ScenarioNode): ParamValues => {
+export function valuesOf(kinds: Kinds, node: ScenarioNode): Readonly<ParamValues> {
+  const group = node.group ?? node.id;
+  const [key, known] = [`${node.kind} ${group}`, knownValues.get(node.params ?? node)];
+  if (known?.key === key) return known.values;
   const values = { ...tablesOf(kinds, specOf(kinds, node)).defaults, ...node.params };
   for (const [param, { isOwnGroup }] of refsOf(kinds, node))
-    if (isOwnGroup && values[param] === '') values[param] = node.group ?? node.id;
+    if (isOwnGroup && values[param] === '') values[param] = group;
+  knownValues.set(node.params ?? node, { key, values });
   return values;
-});
+}
 
 /** The names in a reference of a node. */
 export function namedIn(kinds: Kinds, node: ScenarioNode, param: string): string[] {
   const values = valuesOf(kinds, node);
-  return param in values ? namesIn({ many: true }, values[param]) : [];
+  return values[param] ? namesIn({ many: true }, values[param]) : [];
 }
 
 export const withParams = (node: ScenarioNode, params: Readonly<ParamValues>): ScenarioNode => ({

@@ -81,3 +81,23 @@ export function flowing(scenario: Scenario, links: readonly DrawnLink[], from: s
     Array.from({ length }, (_, lane) => lanes.flat().filter((name) => at(name) === lane)),
   );
 }
+
+/** Lanes in which each card stands behind its callers, and one without callers just before what it calls. */
+export function byFlow(scenario: Scenario, links: readonly DrawnLink[]): Scenario {
+  const names = cardsOf(scenario)
+    .toSorted((a, b) => a.front.at[1] - b.front.at[1])
+    .map(({ name }) => name);
+  const lanes = lanesOf(
+    links.reduce((one, { from, to }) => flowing(one, links, from, to), arranged(scenario, [names])),
+  );
+  const laneOf = (name: string): number => {
+    if (links.some(({ to }) => to === name)) return lanes.findIndex((lane) => lane.includes(name));
+    const called = links.filter(({ from }) => from === name).map(({ to }) => to);
+    return Math.max(0, lanes.findIndex((lane) => lane.some((one) => called.includes(one))) - 1);
+  };
+  const places = names.map(laneOf);
+  return arranged(
+    scenario,
+    lanes.map((_, lane) => names.filter((_name, i) => places[i] === lane)),
+  );
+}

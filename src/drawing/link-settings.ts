@@ -3,7 +3,7 @@ import { calleesOf, type LinkSettings } from '../nodes/serving/operations';
 import type { Scenario, ScenarioLink, ScenarioNode } from '../scenario/types';
 import { cardOf, changed } from './cards';
 import { withSettings } from './connect';
-import { namedIn, specOf, withParams, type Kinds } from './kinds';
+import { namedIn, remembered, specOf, withParams, type Kinds } from './kinds';
 import type { DrawnLink } from './links';
 import { neededLinks, pairOf, settle, type Edit } from './settle';
 
@@ -77,9 +77,15 @@ const joins =
     return (a === from && b === to) || (a === to && b === from);
   };
 
+const wiresOf = remembered((_kinds, scenario: Scenario) => {
+  const nameOf = (id: string): string => cardOf(scenario, id)?.name ?? id;
+  const cardsAt = ({ between: [a, b] }: ScenarioLink): string => pairOf({ between: [nameOf(a), nameOf(b)] });
+  return new Map(scenario.links.toReversed().map((link) => [cardsAt(link), link]));
+});
+
 /** The first of the network's links between two cards. */
-export function wireOf(scenario: Scenario, from: string, to: string): ScenarioLink | undefined {
-  return scenario.links.find(joins(scenario, from, to));
+export function wireOf(kinds: Kinds, scenario: Scenario, from: string, to: string): ScenarioLink | undefined {
+  return wiresOf(kinds, scenario).get(pairOf({ between: [from, to] }));
 }
 
 export function setDelay(kinds: Kinds, scenario: Scenario, { from, to }: DrawnLink, latencyMs: number): Edit {

@@ -42,7 +42,12 @@ function linksOfNode(kinds: Kinds, scenario: Scenario, own: string, node: Scenar
     names.flatMap((name) => cardOf(scenario, name) ?? []).filter(({ name }) => name !== own);
   const named = refsOf(kinds, node).flatMap(([param, spec]) => {
     const { port, talks } = spec;
-    if ((!port && talks === false) || !isRelevant(spec, valuesOf(kinds, node))) return [];
+    if (
+      !valuesOf(kinds, node)[param] ||
+      (!port && talks === false) ||
+      !isRelevant(spec, valuesOf(kinds, node))
+    )
+      return [];
     return cards(namedIn(kinds, node, param)).map(({ name }): DrawnLink => {
       const reversed = port?.reversed ?? false;
       const [from, to] = reversed ? [name, own] : [own, name];

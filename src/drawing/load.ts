@@ -125,7 +125,8 @@ function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string
     if (!to) return 0;
     const next = visitOf(walk, to, isWrite, call.operation ?? operation);
     visit.next.push({ visit: next, share: share * ofWay });
-    const travelMs = meanMs(call.travelMs) + 2 * (wireOf(walk.scenario, card.name, to.name)?.latencyMs ?? 0);
+    const travelMs =
+      meanMs(call.travelMs) + 2 * (wireOf(walk.kinds, walk.scenario, card.name, to.name)?.latencyMs ?? 0);
     return call.waits === false ? 0 : share * (next.timeMs + travelMs);
   };
   for (const { share, steps } of weighed(waysOf(walk, card, isWrite, operation))) {

@@ -56,7 +56,7 @@ function shrunk(kinds: Kinds, scenario: Scenario, { members }: DrawnCard, left: 
   return { ...scenario, nodes };
 }
 
-/** @param spare members that an autoscaler can start; as many as before when it is left out */
+/** @param spare members that can join later. Without it an autoscaler keeps as many, and others are used first */
 export function setCount(
   kinds: Kinds,
   scenario: Scenario,
@@ -66,7 +66,12 @@ export function setCount(
 ): Edit {
   const card = cardOf(scenario, name);
   if (!card) return missing(name);
-  const all = count + (spare ?? card.members.length - card.count);
+  const isScaler = ({ kind, params }: ScenarioNode): boolean =>
+    kind === 'autoscaler' && params?.group === card.name;
+  const absent = card.members.length - card.count;
+  const left =
+    absent === 0 || scenario.nodes.some(isScaler) ? absent : Math.max(0, card.members.length - count);
+  const all = count + (spare ?? left);
   const more = all - card.members.length;
   const problem = countProblem(count, scenario.nodes.length + more - count);
   if (problem) return problem;
@@ -76,9 +81,7 @@ export function setCount(
   const counted = changed(sized, members, (node) =>
     defined({ ...node, present: members.indexOf(node) < count ? undefined : false }),
   );
-  const scalers = counted.nodes.filter(
-    ({ kind, params }) => kind === 'autoscaler' && params?.group === card.name,
-  );
+  const scalers = counted.nodes.filter(isScaler);
   const scaled = changed(counted, scalers, (node) => withParams(node, { min: Math.min(count, 100) }));
   return settle(kinds, scenario, arranged(scaled, lanesOf(scenario)));
 }

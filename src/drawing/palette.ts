@@ -187,7 +187,7 @@ export const PALETTE: readonly Part[] = [
     family: 'Services',
     kind: 'autoscaler',
     price: 0,
-    rank: 3,
+    rank: 0,
     params: { rule: 'utilisation', bootMs: 1000 },
     free: list('min extra target averageMs lookEveryMs coolDownMs'),
     main: list('min extra target bootMs lookEveryMs averageMs coolDownMs'),

@@ -10,25 +10,26 @@ import { Card } from './card';
 import { select, useDesk, useDoing, useShown } from './desk';
 import { inPicture, usePointer } from './dragging';
 import { kinds } from './kinds';
-import { layOut } from './layout';
+import { layOut, READABLE } from './layout';
 import { LinkBar } from './link-bar';
 import { Handles, Preview, Wires } from './wires';
 
-/** A picture that would have to be smaller than this scrolls. */
-const READABLE = 0.72;
-
 /** The picture of the drawing. @param empty what stands there while it has no parts */
 export function Canvas({ empty }: { empty: ReactNode }) {
-  const { scenario, isPhone } = useDesk();
+  const desk = useDesk();
+  const { scenario, isPhone } = desk;
   const frame = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(frame) ?? {};
-  const layout = useMemo(() => layOut(kinds, scenario, width, isPhone), [scenario, width, isPhone]);
+  const layout = useMemo(
+    () => layOut(kinds, scenario, width, isPhone, height),
+    [scenario, width, height, isPhone],
+  );
   const [showsAll, setShowsAll] = useState(false);
   const chosen = useDoing(({ link }) => linkIn(scenario, link));
   useEffect(() => {
-    useShown.setState({ picture: picture.current && { layout, element: picture.current } });
-  }, [layout]);
+    useShown.setState({ picture: picture.current && { desk, layout, element: picture.current } });
+  }, [desk, layout]);
   const fit = Math.min(1, width / layout.width, isPhone && !showsAll ? 1 : height / layout.height);
   const scale = showsAll ? fit : Math.max(READABLE, fit);
   const used = usedCards(kinds, scenario);

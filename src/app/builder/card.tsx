@@ -1,4 +1,3 @@
-import { Minus, Plus } from 'lucide-react';
 import type { DrawnCard } from '../../drawing/cards';
 import { specOf, valuesOf } from '../../drawing/kinds';
 import { isGiven } from '../../drawing/limits';
@@ -44,7 +43,7 @@ export function Card({
   return (
     <div
       className={styles.card}
-      style={{ translate: `${x}px ${y}px`, width, height }}
+      style={{ left: x, top: y, width, height }}
       data-card={name}
       data-fits={fit}
       data-idle={isIdle || undefined}
@@ -72,9 +71,9 @@ export function Card({
         onPointerDown={(press) => {
           drag(press, {
             carried: { title: name, part },
-            onEnd: (point) => {
+            onEnd: (point, now) => {
               const spot = spotOf(point);
-              if (spot) moveCard(desk, name, spot);
+              if (spot) moveCard(now, name, spot);
             },
           });
         }}
@@ -109,7 +108,7 @@ function Stepper({ card: { name, count } }: { card: DrawnCard }) {
   return (
     <span className={styles.stepper}>
       <button type="button" aria-label={`One more of ${name}`} onClick={step(1)}>
-        <Plus size={14} aria-hidden="true" />
+        +
       </button>
       <button
         type="button"
@@ -117,7 +116,7 @@ function Stepper({ card: { name, count } }: { card: DrawnCard }) {
         aria-disabled={count <= 1}
         onClick={count > 1 ? step(-1) : undefined}
       >
-        <Minus size={14} aria-hidden="true" />
+        −
       </button>
     </span>
   );
@@ -160,8 +159,8 @@ function Port({
       onPointerDown={(press) => {
         drag(press, {
           onStart: begin,
-          onEnd: (point) => {
-            endLink(desk, cardAt(point)?.name);
+          onEnd: (point, now) => {
+            endLink(now, cardAt(point)?.name);
           },
         });
       }}

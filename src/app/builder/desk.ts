@@ -53,9 +53,11 @@ export function attempt({ apply }: Desk, edit: Edit): boolean {
 }
 
 /** The picture on screen, for what is dragged over it. */
-export const useShown = create<{ picture: { layout: Layout; element: HTMLElement } | null }>(() => ({
-  picture: null,
-}));
+export const useShown = create<{ picture: { desk: Desk; layout: Layout; element: HTMLElement } | null }>(
+  () => ({
+    picture: null,
+  }),
+);
 
 /** Calls `act` with the button of a card, once the card is drawn. */
 export function atCard(name: string, act: (button: HTMLElement) => void): void {

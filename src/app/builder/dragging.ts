@@ -3,7 +3,7 @@ import type { PointerEvent as PressEvent } from 'react';
 import { create } from 'zustand';
 import type { Part } from '../../drawing/palette';
 import type { Point } from '../canvas/geometry';
-import { useShown } from './desk';
+import { useShown, type Desk } from './desk';
 
 /** A press that moves less than this is a tap. */
 const TAP = 6;
@@ -58,12 +58,14 @@ function swallowClick(): void {
 interface Drag {
   carried?: Carried;
   onStart?: () => void;
-  /** With null it ended outside the canvas, or was cancelled. */
-  onEnd: (point: Point | null) => void;
+  /** With null it ended outside the canvas, or was cancelled. The press may have changed the drawing, by leaving a field. */
+  onEnd: (point: Point | null, now: Desk) => void;
 }
 
 export function drag(press: PressEvent, { carried, onStart, onEnd }: Drag): void {
   if (press.button !== 0 || !press.isPrimary) return;
+  // A finger does not move the focus, and what was typed would be lost.
+  if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur();
   const listening = new AbortController();
   let screen: Point | null = null;
   const follow = (): void => {
@@ -87,7 +89,8 @@ export function drag(press: PressEvent, { carried, onStart, onEnd }: Drag): void
     if (!screen) return;
     usePointer.setState({ screen: null, point: null, carried: undefined });
     swallowClick();
-    onEnd(event.type === 'pointerup' ? inPicture(screen) : null);
+    const now = useShown.getState().picture?.desk;
+    if (now) onEnd(event.type === 'pointerup' ? inPicture(screen) : null, now);
   };
   const { signal } = listening;
   window.addEventListener('pointermove', move, { signal });

@@ -5,7 +5,7 @@
 import { cardOf, cardsOf, type DrawnCard } from '../../drawing/cards';
 import { noteOf } from '../../drawing/edits';
 import { specOf, type Kinds } from '../../drawing/kinds';
-import { arranged, isArranged, lanesOf, type Spot } from '../../drawing/lanes';
+import { arranged, byFlow, isArranged, lanesOf, type Spot } from '../../drawing/lanes';
 import { drawnLinks, portsOf, type DrawnLink, type DrawnPort } from '../../drawing/links';
 import { zonesOf } from '../../drawing/members';
 import type { Scenario } from '../../scenario/types';
@@ -41,10 +41,15 @@ export interface Layout {
 const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK] = [28, 32, 84, 28, 20];
 /** At this scale, nobody sees that the picture is smaller. */
 const NEARLY = 0.92;
+/** A picture that would have to be smaller than this scrolls. */
+export const READABLE = 0.72;
 const LANE_GAP = { least: 44, most: 112, turned: 56 };
 const LEAST = { width: 156, slim: 108, height: 112 };
 
-/** A lab or a file gets the lanes that its running picture has. Only places change, and no run depends on them. */
+/**
+ * A lab or a file gets the lanes of its running picture, unless links would go backwards there. Only places change, and
+ * no run depends on them.
+ */
 export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
   if (isArranged(scenario)) return scenario;
   const nodes = cardsOf(scenario).map(({ name, front }) => ({
@@ -55,6 +60,9 @@ export function inLanes(kinds: Kinds, scenario: Scenario): Scenario {
   }));
   const links = drawnLinks(kinds, scenario);
   const spots = [...findLanes(nodes, links, findGroups(nodes, neighboursOf(nodes, links), [])).spots];
+  const laneOf = new Map(spots.map(([name, { lane }]) => [name, lane]));
+  if (links.some(({ from, to }) => (laneOf.get(from) ?? 0) >= (laneOf.get(to) ?? 0)))
+    return byFlow(scenario, links);
   spots.sort(([, a], [, b]) => a.lane - b.lane || a.order - b.order);
   const lanes = [...new Set(spots.map(([, { lane }]) => lane))];
   return arranged(
@@ -191,10 +199,17 @@ function placeLinks(
   });
 }
 
-/** @param room the width that the lanes may spread over */
-export function layOut(kinds: Kinds, scenario: Scenario, room: number, isTurned: boolean): Layout {
-  const roomy = placeCards(kinds, scenario, room, isTurned, false);
-  const layout = roomy.width * NEARLY <= room ? roomy : placeCards(kinds, scenario, room, isTurned, true);
+/** Spreads the lanes over a width. A picture that is drawn smaller for its height has more of it. */
+export function layOut(
+  kinds: Kinds,
+  scenario: Scenario,
+  width: number,
+  isTurned: boolean,
+  height = Infinity,
+): Layout {
+  const least = placeCards(kinds, scenario, 0, isTurned, false);
+  const room = isTurned ? width : width / Math.max(READABLE, Math.min(1, height / least.height));
+  const layout = placeCards(kinds, scenario, room, isTurned, least.width * NEARLY > room);
   return { ...layout, links: placeLinks(drawnLinks(kinds, scenario), layout.cards, isTurned) };
 }
 

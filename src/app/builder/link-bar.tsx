@@ -131,7 +131,7 @@ export function LinkBar({ link }: { link: DrawnLink }) {
         {!limits && link.type !== 'members' && (
           <NumberField
             spec={DELAY}
-            value={wireOf(scenario, link.from, link.to)?.latencyMs ?? 0}
+            value={wireOf(kinds, scenario, link.from, link.to)?.latencyMs ?? 0}
             set={(ms) => apply(setDelay(kinds, scenario, link, ms))}
           />
         )}

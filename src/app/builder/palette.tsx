@@ -40,8 +40,8 @@ function Offer({ part }: { part: Part }) {
       onPointerDown={(press) => {
         drag(press, {
           carried: { title: part.title, part },
-          onEnd: (point) => {
-            if (point) addPart(desk, part.id, spotOf(point));
+          onEnd: (point, now) => {
+            if (point) addPart(now, part.id, spotOf(point));
           },
         });
       }}

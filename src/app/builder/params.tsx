@@ -78,8 +78,11 @@ export function Params({ card }: { card: DrawnCard }) {
       {rest.length > 0 && (
         <Button
           aria-expanded={search !== null}
-          onClick={() => {
+          onClick={({ currentTarget }) => {
             setSearch(search === null ? '' : null);
+            requestAnimationFrame(() => {
+              currentTarget.scrollIntoView({ block: 'center' });
+            });
           }}
         >
           {search === null ? `More settings (${rest.length})` : 'Fewer settings'}

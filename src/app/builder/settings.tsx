@@ -99,7 +99,7 @@ function OfCard({ card }: { card: DrawnCard }) {
           {(!limits || limits.zones?.[0]) && <Zones card={card} />}
           <TextField
             title="Note"
-            placeholder="Shown on its card"
+            placeholder="none"
             value={noteOf(card)}
             set={(text) => apply(setNote(scenario, name, text))}
           />
