@@ -4,6 +4,7 @@ import type { DistributionName } from '../kernel/distributions';
 import type { ParamValue } from '../kernel/params';
 import type { Names } from '../nodes/serving/insides/contract';
 import type { ServiceTables } from '../nodes/serving/operations';
+import type { Capacity } from './capacity';
 import type { Outcome } from './outcome';
 
 /** A node of a scenario. `at` is the top left corner of its card, in units of the canvas. */
@@ -304,29 +305,6 @@ export interface Trial {
    * the time than in the first. `runs`: the number of runs in which it grows.
    */
   reads: { as: 'pause' | 'rise' } | { as: 'runs'; isHarm: boolean };
-}
-
-/** One number of a capacity plan. */
-export interface CapacityRow {
-  id: string;
-  /** With its unit. Formulas name the row by it. */
-  title: string;
-  /** An assumption, or a formula of constants and the ids of rows above. */
-  is:
-    | number
-    | { sum: readonly string[] }
-    | { times: readonly (string | number)[]; over?: readonly (string | number)[]; roundsUp?: true };
-  /** The same number in the run, before it is scaled up. `times` turns the metric into the unit of the row. */
-  measured?: { metric: ChartSeries['metric']; stat: 'rate' | 'mean'; times?: number };
-}
-
-/** The arithmetic of a system at its full size, for the view `capacity`. */
-export interface Capacity {
-  /** Id of the row with the factor by which the run is scaled down. */
-  scale: string;
-  steps: readonly { title: string; rows: readonly CapacityRow[] }[];
-  /** What the paper leaves out. */
-  note: string;
 }
 
 /** Everything of a lab that is loaded when it is opened. Pure data. */

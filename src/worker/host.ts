@@ -24,9 +24,9 @@ import { loading, NotLoaded } from './loading';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
 import { Line, loadFor, PARTS } from './parts';
-import { finite, messageOf, nodeIn, Refused } from './refused';
+import { answerAbout } from './questions';
+import { finite, messageOf, Refused } from './refused';
 import type { Searches, SearchMessage } from './searches';
-import { momentFacts, scenarioWith } from './sharing';
 import { ShownRun } from './shown-run';
 import { SHOWN_EVERY_MS, SLICE_MS } from './slices';
 import type { SweepMessage, Sweeps } from './sweeps';
@@ -222,36 +222,12 @@ export class Host {
       case 'beat':
       case 'ghost':
         return PARTS.beats.code.answerBeat(run, message, this.options.post);
-      case 'inspect':
-        return PARTS.inspecting.code.inspectNode(session.sim, nodeIn(run, message.node), session.playheadUs);
-      case 'operations':
-        return PARTS.operations.code.operationsAt(session, message);
-      case 'message':
-      case 'trace':
-      case 'why':
-      case 'replay':
-      case 'journeys':
-      case 'spaceTime':
-      case 'shiviz':
-        return PARTS.lookingBack.code.lookBack(session, message);
-      case 'typedAct':
-        return PARTS.typedAct.code.typedAct(session, message.text);
-      case 'lacks':
-        return PARTS.lacks.code.lacksOf(session.model, session.branch.inputs);
-      case 'failing':
-        return PARTS.failing.code.whyFailing(session, session.playheadUs);
       case 'summary':
         return this.summary(run);
       case 'judge':
         return this.judge(run, message);
-      case 'holds':
-        return message.claims.map((facts) => facts.every((fact) => PARTS.facts.code.holds(session, fact)));
-      case 'moment':
-        return momentFacts(run);
-      case 'scenario':
-        return scenarioWith(run, message.knobs);
       default:
-        throw new Refused(`There is no request called ${(message as { type: string }).type}.`);
+        return answerAbout(run, message);
     }
   }
 

@@ -54,6 +54,10 @@ export function Gallery({ notice }: { notice?: string }) {
   return (
     <div ref={page} className={styles.gallery}>
       <Head>
+        <nav className={styles.ways} aria-label="Your own systems">
+          <a href="#/build">Build your own</a>
+          <a href="#/challenges">Challenges</a>
+        </nav>
         <label className={styles.search}>
           <Search size={16} aria-hidden="true" />
           <input

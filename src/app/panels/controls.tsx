@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import type { LabKnob } from '../../scenario/types';
+import { OWN_LAB, type LabKnob } from '../../scenario/types';
 import { mainKnobs } from '../../scenario/main-knobs';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { useGuide } from '../guide/store';
 import { part } from '../loading/part';
 import { startWith } from '../run/baseline';
-import { knobsNow, useLab } from '../run/store';
+import { knobsNow, partsOf, useLab } from '../run/store';
 import { Knob } from './knob';
 import { useKnobList } from './knob-list';
 import { knobSpec, LATENCY_KNOB } from './knob-spec';
@@ -44,7 +44,7 @@ function LabKnobs() {
       ) : (
         <section className={classes(styles.section, styles.knobs)}>
           {main.map((knob) => (
-            <Knob key={knob.target} knob={knob} />
+            <Knob key={knob.target} knob={withPart(knob)} />
           ))}
         </section>
       )}
@@ -61,6 +61,14 @@ function LabKnobs() {
       {changed && <Button onClick={() => void startWith({})}>Back to the lab’s own settings</Button>}
     </div>
   );
+}
+
+/** The main knobs have no headings. Where the heading is the name of a part, the title takes it. */
+function withPart(knob: LabKnob): LabKnob {
+  const title = knobSpec(useLab.getState(), knob)?.title;
+  const [name] = partsOf(knob.target);
+  const isOwn = useLab.getState().labId === OWN_LAB && knob.section === name;
+  return isOwn && title !== undefined ? { ...knob, title: `${name}: ${title}` } : knob;
 }
 
 function AllKnobs({ knobs }: { knobs: readonly LabKnob[] }) {

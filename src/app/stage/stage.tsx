@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
+import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { ActionButtons } from '../canvas/action-buttons';
@@ -88,6 +89,8 @@ export function Stage() {
 const SHOWN_MS = 5_000;
 
 function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
+  const isOwn = useLab(({ labId }) => labId === OWN_LAB);
+  const hasTalk = useTalk(({ stops }) => stops.length > 0) || !isOwn;
   const [isShown, setShown] = useState(true);
   useEffect(() => {
     let timer = setTimeout(setShown, SHOWN_MS, false);
@@ -110,8 +113,13 @@ function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
   return (
     <div className={classes(styles.controls, !isShown && styles.faded)} role="group" aria-label="Controls">
       <Notices />
-      <span>PageDown: next · PageUp: back · N: one step · Home: this stop again · B: blank</span>
-      <NextButton />
+      <span>
+        {hasTalk
+          ? 'PageDown: next · PageUp: back · N: one step · Home: this stop again'
+          : 'Click a part to break it · K: play or pause'}{' '}
+        · B: blank
+      </span>
+      {hasTalk && <NextButton />}
       <SpeakerNotes stage={stage} />
       <Button onClick={leaveStage}>Leave the stage</Button>
     </div>

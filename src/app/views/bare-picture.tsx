@@ -1,6 +1,6 @@
 import { useMemo, useRef, type ReactNode } from 'react';
 import type { Stop } from '../../scenario/guide';
-import type { Opening } from '../../scenario/types';
+import { OWN_LAB, type Scenario, type Opening } from '../../scenario/types';
 import { ActionMenu } from '../canvas/action-menu';
 import { Canvas } from '../canvas/canvas';
 import { ChosenMessage } from '../canvas/letter';
@@ -24,6 +24,14 @@ function leastRoom(open: readonly string[], cards: number): Size {
   if (open.length > 1) return { width: 780, height: 340 };
   if (open[0] !== TOPOLOGY) return { width: 760, height: 330 };
   return cards <= FEW ? { width: 290 * Math.max(2, cards), height: 262 } : { width: 780, height: 330 };
+}
+
+/** Nobody has chosen the cards of an own system for a stage. It needs room for all its lanes and parts. */
+function roomOfOwn({ nodes }: Scenario): Size {
+  const lanes = [...new Set(nodes.map(({ at }) => at[0]))].map(
+    (x) => new Set(nodes.filter(({ at }) => at[0] === x).map(({ id, group }) => group ?? id)).size,
+  );
+  return { width: 150 * lanes.length, height: 90 * Math.max(...lanes) };
 }
 
 interface BarePictureProps {
@@ -63,7 +71,11 @@ export function BarePicture({ below, instead, stop }: BarePictureProps) {
   // Opened cards take the room of many.
   const count = useOpenedCards(opening).length > 0 ? Infinity : (shown?.length ?? 0);
   const least = instead ? leastRoom([TOPOLOGY], row ? Infinity : 0) : leastRoom(open, count);
-  const scale = size ? Math.min(size.width / least.width, size.height / least.height) : 0;
+  const own = useLab(({ labId, lab }) => (labId === OWN_LAB && !lab?.opening ? lab?.scenario : undefined));
+  const rooms = own ? [least, roomOfOwn(own)] : [least];
+  const scale = size
+    ? Math.min(...rooms.flatMap(({ width, height }) => [size.width / width, size.height / height]))
+    : 0;
   return (
     <div ref={box} className={styles.room}>
       {missing && <Missing {...missing} />}

@@ -1,4 +1,4 @@
-import type { Capacity } from '../../scenario/types';
+import type { Capacity } from '../../scenario/capacity';
 import { eachOf } from './scenario';
 
 const DAY_SEC = 86_400;

@@ -1,4 +1,4 @@
-import type { Capacity } from '../../scenario/types';
+import type { Capacity } from '../../scenario/capacity';
 
 export const capacity: Capacity = {
   scale: 'scale',

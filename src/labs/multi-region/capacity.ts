@@ -1,4 +1,4 @@
-import type { Capacity } from '../../scenario/types';
+import type { Capacity } from '../../scenario/capacity';
 
 const YEAR_SEC = 365 * 86_400;
 

@@ -1,4 +1,4 @@
-import type { Capacity } from '../../scenario/types';
+import type { Capacity } from '../../scenario/capacity';
 
 const DAY_SEC = 86_400;
 

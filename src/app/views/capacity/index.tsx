@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { US_PER_S } from '../../../kernel/time';
-import type { Capacity } from '../../../scenario/types';
+import type { Capacity } from '../../../scenario/capacity';
 import { Button } from '../../../ui/button';
 import { useLab } from '../../run/store';
 import { useLook } from '../cluster/use-look';

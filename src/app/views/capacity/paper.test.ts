@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Capacity } from '../../../scenario/types';
+import type { Capacity } from '../../../scenario/capacity';
 import { compute, formulaOf, read } from './paper';
 
 it('a typed number replaces its row, and the rows below follow', () => {

@@ -2,7 +2,7 @@
 import type { Answer, Requests } from '../../../protocol/messages';
 import { US_PER_S } from '../../../kernel/time';
 import { typedNumber } from '../../../scenario/typed';
-import type { Capacity, CapacityRow } from '../../../scenario/types';
+import type { Capacity, CapacityRow } from '../../../scenario/capacity';
 
 /** Numbers by the ids of their rows. */
 export type Values = Readonly<Record<string, number>>;
