@@ -31,12 +31,14 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   // Claims read the pictures that promises give, in the types that views read.
   labs: ['types:scenario', 'types:kernel', 'types:nodes/*/shown'],
   run: ['drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
-  protocol: ['types:kernel', 'types:run', 'types:scenario'],
-  worker: ['run', 'protocol', 'labs', 'scenario', 'kernel', 'nodes/tasks'],
+  // Challenges as data, the checks of a design, and its verdict.
+  challenges: ['nodes/serving/operations', 'drawing', 'kernel', 'scenario', 'run', 'patterns/reading/*'],
+  protocol: ['types:challenges', 'types:kernel', 'types:run', 'types:scenario'],
+  worker: ['challenges', 'run', 'protocol', 'labs', 'scenario', 'kernel', 'nodes/tasks'],
   // Runs, searches and sweeps in Node: for programs, and for the command line.
-  library: ['run', 'labs', 'scenario', 'kernel'],
-  cli: ['drawing', 'library', 'run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
-  bench: ['drawing', 'run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
+  library: ['challenges', 'run', 'labs', 'scenario', 'kernel'],
+  cli: ['challenges', 'drawing', 'library', 'run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
+  bench: ['challenges', 'drawing', 'run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
   tools: [],
   // Plugins of the build.
   build: ['nodes/index', 'types:drawing', 'scenario/story', 'types:scenario'],
@@ -73,6 +75,10 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'labs/first-revisions',
     'run/judging/class-results',
     'scenario/first-break',
+    // All of a challenge but its checks and runs, which the worker makes.
+    ...'class design file list/index make result types verdict words'
+      .split(' ')
+      .map((name) => `challenges/${name}`),
     // Beats as data.
     'labs/beats',
     'labs/routes',
@@ -133,7 +139,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Layers that must give the same bits everywhere: no clock, no ambient random numbers, no approximate arithmetic. */
-const PURE = ['drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs', 'run', 'protocol'];
+const PURE = ['challenges', 'drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs', 'run', 'protocol'];
 const BANNED_NAMES: Readonly<Record<string, string>> = {
   Date: 'take the time of the simulation',
   performance: 'take a clock that is handed in',

@@ -7,6 +7,7 @@ import { pathOf } from './share/address';
 
 const LabPage = part('The lab', async () => (await import('./running')).LabPage);
 const OwnPage = part('Your system', async () => (await import('./own/page')).OwnPage);
+const ChallengesPage = part('The challenges', async () => (await import('./challenges/page')).ChallengesPage);
 const InterviewPage = part('The interview', async () => (await import('./interview/page')).InterviewPage);
 const ClassPage = part('The page of a class', async () => (await import('./guide/class/page')).ClassPage);
 
@@ -27,6 +28,9 @@ export function App() {
         </Route>
         <Route path="/build/*?">
           <OwnPage />
+        </Route>
+        <Route path="/challenges/*?">
+          <ChallengesPage />
         </Route>
         <Route path="/class">
           <ClassPage />

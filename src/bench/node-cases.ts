@@ -1,11 +1,14 @@
 import { cases } from './cases';
 import { holdSimjs, mm1Simjs } from './peer-simjs';
 import { processorMs } from './processor';
+import { slowestVerdict } from './verdict-case';
 
 /** All cases: simjs runs in Node alone. */
 export const nodeCases: typeof cases = {
   ...cases,
   'kinds-1000-simjs': () => holdSimjs(),
+  'verdict-bad': () => slowestVerdict(false),
+  'verdict-good': () => slowestVerdict(true),
   'mm1-simjs': mm1Simjs,
   'simjs-processor': () => holdSimjs(processorMs),
 };

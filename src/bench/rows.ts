@@ -112,6 +112,8 @@ export function singleRows(stage: Stage): SingleRow[] {
     atPace('log of 12 partitions, 50,000 records a second', 'partitioned-log'),
     atPace('split of a shard, 100,000 rows under 10,000 writes a second', 'shard-split'),
     sweep,
+    verdict(stage, 'bad', 1),
+    verdict(stage, 'good', 5),
     lookups(stage),
     runs('Raft from start to second leader, with hash and promises', 'raft-search', 5_000),
     runs('Raft from start to second leader, with windows and trace too', 'raft-whole', 4_000),
@@ -159,6 +161,18 @@ function rebuild({ setting }: Stage): SingleRow {
     measure: async () => {
       const seconds = await inNode(setting)('rebuild');
       return { says: `${seconds.toFixed(2)} s`, met: seconds < REBUILD_SEC };
+    },
+  };
+}
+
+function verdict(stage: Stage, design: 'bad' | 'good', goalSec: number): SingleRow {
+  return {
+    name: `slowest verdict of a challenge on a ${design} design, 2 cores, Node`,
+    goal: `< ${goalSec} s`,
+    measure: async () => {
+      // The first two seeds run on one core, and a bad design has no more.
+      const seconds = (await inNode(stage.setting)(`verdict-${design}`)) / (design === 'bad' ? 1 : 2);
+      return { says: `${seconds.toFixed(1)} s`, met: seconds < goalSec };
     },
   };
 }

@@ -6,7 +6,7 @@ import { createLog } from '../run/history/log';
 import { labAround, labNamedIn, labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { builtIn, loadAllParts, loadParts } from '../scenario/parts';
-import { placedInFile, sizeProblem, type FileContent } from '../scenario/file';
+import { isChallenge, placedInFile, sizeProblem, type FileContent } from '../scenario/file';
 import { stopSetup, stopUs } from '../scenario/guide';
 import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
@@ -25,6 +25,10 @@ export async function openFile(path: string): Promise<Subject> {
   const bytes = bytesOf(path);
   const flowchart = mermaidIn(bytes);
   if (flowchart !== null) return openFlowchart(path, flowchart);
+  if (isChallenge(bytes))
+    throw new UsageError(
+      `${path} is a challenge, and no system. judge takes it before the file of a design.`,
+    );
   const read = await readWithKinds(builtIn, loadParts, { name: path, bytes });
   if (!read.ok) throw new UsageError(read.problem);
   const subject = await subjectOf(path, read.value);
@@ -73,7 +77,7 @@ async function openGuide(path: string, own: OwnGuide): Promise<Subject> {
   return { ...subject, guide: { lab, guide } };
 }
 
-function bytesOf(path: string): Uint8Array {
+export function bytesOf(path: string): Uint8Array {
   let problem: string | null;
   try {
     problem = sizeProblem(path, statSync(path).size);

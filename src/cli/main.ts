@@ -10,6 +10,7 @@ import { FAMILIES } from '../scenario/types';
 import { checkLab } from './check';
 import { COMMAND, isPackage, VERSION } from './command';
 import { helpForLab } from './help';
+import { judgeFile, showChallenges } from './judge';
 import { mergeFiles } from './merge';
 import { note } from './note';
 import { printResults } from './results';
@@ -42,9 +43,11 @@ ${INDENT}[--faults 4] [--healed] [--until 20s] [--set …] [--json]
 ${INDENT}[--seeds 1..20] [--until 30s] [--set …] [--input …]
 ${INDENT}[--workers 4] [--shard 1/8] [--json]
   ${COMMAND} merge <files…>
+  ${COMMAND} challenges [<challenge>] [--starter] [--reference] [--json]
+  ${COMMAND} judge <challenge> <file> [--workers 2] [--json]
   ${COMMAND} results <files…> [--csv] [--json]
-  ${COMMAND} schema
   ${COMMAND} mermaid <lab>
+  ${COMMAND} schema [challenge]
   ${COMMAND} --version
 
 --set and --input may be given several times. Instead of a lab you can give a file: a scenario, a recording or a
@@ -56,10 +59,12 @@ run <lab> --help lists the outcomes. --faults is the highest number of faults in
 time. The result is the same for any number of workers. The exit code is 0 when the outcome was found, and 1 otherwise.
 sweep runs every value of up to two knobs with every seed. It prints one row for each point, with the mean of each
 figure and its 95 % interval. With --json it prints one line for each run, in the same order for any number of workers.
-schema prints the JSON schema of scenario files, for editors.
 mermaid prints the parts and links as a flowchart. A file with a Mermaid flowchart can stand in place of a lab.
 
+schema prints the JSON schema of scenario files or of challenges, for editors.
 merge combines the lines of all shards into those of the whole sweep.
+challenges lists the challenges, or prints the task of one. --starter prints a scenario with its given parts.
+judge gives the verdict on a design. A challenge is an id or a file. The exit code is 0 when it passes, and 1 otherwise.
 results finds the results of a class in any text, or with - in standard input, judges them again, and prints a table by
 student and question. What it cannot read is named on standard error, and the exit code is 1 then.`;
 
@@ -75,9 +80,11 @@ async function main(words: string[]): Promise<void> {
   else if (command === undefined) {
     await servePage(join(import.meta.dirname, '..', 'page'), readServeOptions(words));
   } else if (command === 'list') list(values.json === true);
-  else if (command === 'schema') await printSchema();
+  else if (command === 'schema') await printSchema(subject);
   else if (command === 'merge' && subject === undefined)
     throw new UsageError('merge needs the files with the lines of all shards.');
+  else if (command === 'challenges') await showChallenges(subject, values);
+  else if (command === 'judge') await judgeFile(host, positionals.slice(1), values);
   else if (command === 'results' && subject === undefined)
     throw new UsageError('results needs the files with the results, or - for standard input.');
   else if (subject === undefined)
@@ -90,7 +97,7 @@ async function main(words: string[]): Promise<void> {
   else if (command === 'check') await checkLab(subject, values.json === true);
   else if (command === 'search') await searchLab(host, subject, values);
   else if (command === 'sweep') await sweepLab(host, subject, values);
-  else if (command === 'results') await printResults(positionals.slice(1), values);
+  else if (command === 'results') await printResults(host, positionals.slice(1), values);
   else mergeFiles(positionals.slice(1));
 }
 

@@ -1,5 +1,7 @@
 /** The results of a class as a table, and the answers of a guide. */
 import { readFileSync, statSync } from 'node:fs';
+import { challengeTables } from '../challenges/class';
+import type { Host } from '../library/host';
 import { UsageError } from '../library/usage-error';
 import {
   CLASS_LIMITS,
@@ -17,6 +19,7 @@ import { allowedWords, verdictWords, type GuideLab } from '../scenario/guide-goa
 import { dateWords, oneLine } from '../scenario/guide-result';
 import { builtIn, loadParts } from '../scenario/parts';
 import { counted } from '../scenario/wording';
+import { verdictOn } from './judge';
 import { note } from './note';
 
 function sourceOf(path: string): Source {
@@ -31,11 +34,13 @@ function sourceOf(path: string): Source {
 
 /** Prints the tables. The exit code is 1 when something was not read, and 2 when nothing was. */
 export async function printResults(
+  host: Host,
   paths: readonly string[],
   { csv, json }: { csv?: boolean; json?: boolean },
 ): Promise<void> {
   if (csv === true && json === true) throw new UsageError('results takes --csv or --json, not both.');
-  const { piles, unread, notes } = await gather(paths.map(sourceOf));
+  const gathered = await gather(paths.map(sourceOf));
+  const { piles, unread, notes } = gathered;
   const tables: ClassTable[] = [];
   for (const pile of piles) {
     try {
@@ -45,6 +50,9 @@ export async function printResults(
       unread.push(unjudged(pile, error));
     }
   }
+  tables.push(
+    ...(await challengeTables(gathered, (challenge, design) => verdictOn(host, challenge, design))),
+  );
   if (json === true) process.stdout.write(`${JSON.stringify({ tables, unread, notes }, null, 2)}\n`);
   else if (tables.length > 0)
     process.stdout.write(csv === true ? csvOfTables(tables) : tables.map(tableText).join('\n'));

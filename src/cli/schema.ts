@@ -1,9 +1,14 @@
+import { challengeForm } from '../challenges/schema';
+import { UsageError } from '../library/usage-error';
 import { builtIn, loadAllParts } from '../scenario/parts';
-import { scenarioSchema } from '../scenario/written/json-schema';
+import { fileSchema, scenarioSchema } from '../scenario/written/json-schema';
 
-/** Prints the JSON schema of scenario files. */
-export async function printSchema(): Promise<void> {
+/** Prints the JSON schema of scenarios or challenges. */
+export async function printSchema(of = 'scenario'): Promise<void> {
+  if (of !== 'scenario' && of !== 'challenge')
+    throw new UsageError(`There is no schema of ${of}; there are scenario and challenge.`);
   await loadAllParts();
   const kinds = (builtIn.kindNames ?? []).toSorted().flatMap((name) => builtIn.kind(name) ?? []);
-  process.stdout.write(`${JSON.stringify(scenarioSchema(kinds), null, 2)}\n`);
+  const schema = of === 'scenario' ? scenarioSchema(kinds) : fileSchema('Faultline challenge', challengeForm);
+  process.stdout.write(`${JSON.stringify(schema, null, 2)}\n`);
 }

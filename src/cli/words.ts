@@ -17,7 +17,7 @@ interface Command {
 
 export const COMMANDS: Readonly<Record<string, Command>> = {
   list: { most: 0, takes: 'nothing', options: ['json'], runsNothing: true },
-  schema: { most: 0, takes: 'nothing', options: ['json'], runsNothing: true },
+  schema: { most: 1, takes: 'scenario or challenge', options: ['json'], runsNothing: true },
   run: { most: 1, takes: 'one lab or file', options: ['seed', 'until', 'set', 'input', 'json'] },
   mermaid: { most: 1, takes: 'one lab or file', options: [], runsNothing: true },
   check: { most: 1, takes: 'one lab', options: ['json'] },
@@ -32,6 +32,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     options: ['vary', 'seeds', 'until', 'set', 'input', 'workers', 'shard', 'json'],
   },
   merge: { most: Infinity, takes: 'files', options: ['json'], runsNothing: true },
+  challenges: { most: 1, takes: 'one challenge', options: ['starter', 'reference', 'json'] },
+  judge: { most: 2, takes: 'a challenge and a file', options: ['workers', 'json'] },
   results: { most: Infinity, takes: 'files', options: ['csv', 'json'] },
 };
 
@@ -81,6 +83,8 @@ function parse(words: string[]) {
         port: { type: 'string' },
         'no-open': { type: 'boolean' },
         json: { type: 'boolean' },
+        starter: { type: 'boolean' },
+        reference: { type: 'boolean' },
         csv: { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
         version: { type: 'boolean', short: 'v' },

@@ -13,13 +13,17 @@ function after(node: ScenarioNode, { action, target, args }: Input): ScenarioNod
 export const changesSystem = ({ action, muted }: Input): boolean =>
   !muted && ['join', 'set', 'leave'].includes(action);
 
-/** Takes over what was changed at each moment at which a drawn part joined. */
-export function afterJoins(scenario: Scenario, inputs: readonly Input[]): Scenario {
+/** What was changed at each moment at which a drawn part joined. */
+export function joinEdits(scenario: Scenario, inputs: readonly Input[]): Input[] {
   const late = scenario.nodes.filter(({ part, present }) => part && present === false).map(({ id }) => id);
   const changes = inputs.filter(changesSystem).sort((a, b) => a.atUs - b.atUs);
   const times = changes
     .filter(({ action, target }) => action === 'join' && late.includes(target))
     .map(({ atUs }) => atUs);
-  const edits = changes.filter(({ atUs }) => times.includes(atUs));
+  return changes.filter(({ atUs }) => times.includes(atUs));
+}
+
+export function afterJoins(scenario: Scenario, inputs: readonly Input[]): Scenario {
+  const edits = joinEdits(scenario, inputs);
   return { ...scenario, nodes: scenario.nodes.map((node) => edits.reduce(after, node)) };
 }

@@ -1,5 +1,8 @@
 /** The threads of a search or a sweep. Each runs the script of its host and answers questions. */
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { trierOf, type TrialPlan } from '../challenges/seed';
+import type { Tried } from '../challenges/types';
+import { finish } from '../run/judging/walk';
 import { Searcher, type Hit, type SearchPlan } from '../run/searching/search';
 import { SeedBook, type Searched, type Seeds } from '../run/searching/seeds';
 import { InOrder, Sweeper, type Spared, type Swept } from '../run/sweeping/sweep';
@@ -15,7 +18,10 @@ const BLOCK = 64;
 const SLICE_MS = 50;
 
 /** The task of a thread. */
-type Task = { kind: 'search'; plan: SearchPlan } | { kind: 'sweep'; plan: SweepPlan; without: Spared };
+type Task =
+  | { kind: 'search'; plan: SearchPlan }
+  | { kind: 'sweep'; plan: SweepPlan; without: Spared }
+  | { kind: 'trials'; plan: TrialPlan };
 
 /** The function with which a thread handles the seeds it receives. */
 function searchFor(catalogue: Catalogue, plan: SearchPlan): (seeds: Seeds) => Searched<Hit> {
@@ -45,6 +51,10 @@ export async function serveThread(
     await load?.(scenario, promisesOf(task.plan.outcome));
     const search = searchFor(catalogue, task.plan);
     serve((seeds) => search(seeds as Seeds));
+  } else if (task.kind === 'trials') {
+    await load?.(scenario, []);
+    const trier = trierOf(catalogue, task.plan);
+    serve((seed) => finish(trier(seed as number)));
   } else {
     await load?.(scenario, task.plan.invariants);
     const sweep = sweepFor(catalogue, task.plan, task.without);
@@ -154,5 +164,22 @@ export async function sweepInThreads(
         inOrder.note(place, await ask(from + place * step));
       }
     },
+  );
+}
+
+/** Lets this many threads run the seeds of a challenge that `work` asks for. */
+export function tryInThreads(
+  host: Host,
+  plan: TrialPlan,
+  threads: number,
+  work: (ask: (seed: number) => Promise<Tried[]>) => Promise<void>,
+): Promise<void> {
+  const trier = trierOf(host.catalogue, plan);
+  return withThreads(
+    { kind: 'trials', plan },
+    threads,
+    host.thread,
+    () => (seed: number) => finish(trier(seed)),
+    work,
   );
 }

@@ -2,6 +2,8 @@
  * The messages between page and worker. Types only. Every request has a number and gets exactly one reply; every
  * message names its run and, where it matters, the branch.
  */
+import type { TrialPlan } from '../challenges/seed';
+import type { Admitted, Tried } from '../challenges/types';
 import type { Plain } from '../kernel/plain';
 import type { ChartData } from '../run/measuring/charts';
 import type { Glance, NodeDetails, PictureAsk } from '../run/cards/faces';
@@ -147,6 +149,9 @@ export interface Requests extends StoryRequests {
   };
   /** Tells for each list of facts whether all of them hold at the playhead. */
   holds: { ask: { claims: readonly (readonly Fact[])[] }; answer: boolean[] };
+  /** Checks a design for a challenge, and runs its trials with one seed. */
+  admit: { ask: TrialPlan; answer: Admitted };
+  trySeed: { ask: TrialPlan & { seed: number }; answer: Tried[] };
   /** The right answers to the questions of a guide. Like the next two, it makes runs of its own. */
   rights: { ask: GuideAsk; answer: Rights };
   /** Judges the goal of a stop with these knobs. */

@@ -15,6 +15,8 @@ export interface Handed {
   path: string | null;
 }
 
+export type Sender = Omit<Handed, 'work'>;
+
 export interface Marked extends Handed {
   /** The verdicts on its tries, by the index of their stop. */
   judged: Readonly<Record<number, Judged>>;
@@ -46,7 +48,7 @@ export interface Cell {
   knobs: string;
 }
 
-export interface Row extends Omit<Handed, 'work'> {
+export interface Row extends Sender {
   cells: Cell[];
   points: number;
   /** A later result has the same name, and counts in its place. */
@@ -64,8 +66,8 @@ export interface ClassTable {
   remarks: string[];
 }
 
-interface Item extends Pick<Column, 'kind' | 'says' | 'right'> {
-  cell: (marked: Marked) => Omit<Cell, 'knobs'> & { knobs?: string };
+interface Item<T = Marked> extends Pick<Column, 'kind' | 'says' | 'right'> {
+  cell: (marked: T) => Omit<Cell, 'knobs'> & { knobs?: string };
 }
 
 function itemsOf({ question, task, goal }: Stop, index: number, rights: Rights): Item[] {
@@ -120,6 +122,16 @@ function keyOf(name: string): string {
 
 export function tableOf({ guide, rights, marked, copies }: ClassResults): ClassTable {
   const items = guide.stops.flatMap((stop, index) => itemsOf(stop, index, rights));
+  return tableBy(guide.title, items, marked, copies);
+}
+
+/** A table with a column for each item. */
+export function tableBy<T extends Sender>(
+  title: string,
+  items: readonly Item<T>[],
+  marked: readonly T[],
+  copies: readonly string[],
+): ClassTable {
   const { compare } = new Intl.Collator('en', { numeric: true });
   const ordered = marked.toReversed().sort((a, b) => {
     if (a.name === '' || b.name === '')
@@ -149,7 +161,7 @@ export function tableOf({ guide, rights, marked, copies }: ClassResults): ClassT
     findingsOf(columns, students),
     [...remarksOf(rows, copies), ...refusedOf(counting, columns)],
   ];
-  return { title: oneLine(guide.title), columns, rows, students, findings, remarks };
+  return { title: oneLine(title), columns, rows, students, findings, remarks };
 }
 
 function isGood({ outcome }: Cell): boolean {

@@ -45,6 +45,14 @@ export function readJsonFile(name: string, bytes: Uint8Array): Checked<JsonFile>
   return read.ok ? read : notOpened(name, read.problem);
 }
 
+/** Tells whether a file is meant as a challenge, even if it has mistakes. */
+export function isChallenge(bytes: Uint8Array): boolean {
+  const json = readJsonFile('', bytes);
+  const content = json.ok ? json.value.content : null;
+  if (isRecording(content)) return content.faultline === 'challenge';
+  return typeof content === 'object' && content !== null && 'given' in content && 'targets' in content;
+}
+
 export function notOpened(name: string, problem: string): Checked<never> {
   return { ok: false, problem: `${name} was not opened: ${problem}` };
 }

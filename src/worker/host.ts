@@ -174,6 +174,9 @@ export class Host {
         return PARTS.judging.code.answer(message, this.options);
       case 'readFile':
         return PARTS.readFile.code.read(message);
+      case 'admit':
+      case 'trySeed':
+        return PARTS.verdicts.code.answer(message, this.options);
       case 'task':
         this.tasks ??= new PARTS.tasks.code.Tasks(this.options);
         return this.tasks.answer(message);

@@ -5,7 +5,7 @@ import { questionsOf } from '../run/judging/questions';
 import { rightsOf, type Steps } from '../run/judging/walk';
 import { builtIn } from '../scenario/parts';
 import type { HostOptions } from './host-options';
-import { SLICE_MS } from './slices';
+import { inSlices } from './in-slices';
 
 type JudgingType = 'rights' | 'tryGoal' | 'questions';
 export type JudgingMessage = Extract<RequestMessage, { type: JudgingType }>;
@@ -22,19 +22,6 @@ function stepsOf(message: JudgingMessage): Steps<Answer<JudgingType>> {
   return latest.judge.judge(message.knobs);
 }
 
-export async function answer(
-  message: JudgingMessage,
-  { clockMs, later, post }: HostOptions,
-): Promise<Answer<JudgingType>> {
-  const steps = stepsOf(message);
-  for (let sinceMs = clockMs(); ;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-    if (clockMs() - sinceMs < SLICE_MS) continue;
-    post({ type: 'busy', run: message.run });
-    await new Promise<void>((resolve) => {
-      later(resolve);
-    });
-    sinceMs = clockMs();
-  }
+export async function answer(message: JudgingMessage, options: HostOptions): Promise<Answer<JudgingType>> {
+  return inSlices(stepsOf(message), message.run, options);
 }

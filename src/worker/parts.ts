@@ -44,6 +44,7 @@ export const PARTS = {
   view: new Part(() => import('../run/measuring/view')),
   facts: new Part(() => import('../run/judging/facts')),
   judging: new Part(() => import('./judging')),
+  verdicts: new Part(() => import('./verdicts')),
   lacks: new Part(() => import('../scenario/lacks')),
   failing: new Part(() => import('../run/failing/index')),
   readFile: new Part(() => import('./reading')),
@@ -79,6 +80,9 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
     case 'searchSeeds':
     case 'shrinkHit':
       return PARTS.searches.load();
+    case 'admit':
+    case 'trySeed':
+      return together(PARTS.verdicts.load(), loadParts(message.scenario, []));
     case 'task':
       return PARTS.tasks.load();
     case 'step':

@@ -21,6 +21,10 @@ function dialog(title: string, load: () => Promise<ComponentType<object>>) {
 const Palette = dialog('Commands', async () => (await import('./palette')).Palette);
 const Help = dialog('Keys', async () => (await import('./help')).Help);
 const GuideMaker = dialog('Make a guide', async () => (await import('../guide/maker')).GuideMaker);
+const ChallengeMaker = dialog(
+  'Make a challenge of this',
+  async () => (await import('../challenges/maker')).ChallengeMaker,
+);
 const Sides = dialog('Partition', async () => (await import('./sides')).Sides);
 const ShareDialog = dialog(
   'Share this moment',
@@ -53,6 +57,7 @@ export function Dialogs() {
       {open === 'palette' && <Palette />}
       {open === 'help' && <Help />}
       {open === 'guide' && <GuideMaker />}
+      {open === 'challenge' && <ChallengeMaker />}
       {open === 'sides' && <Sides />}
       {open === 'trouble' && <Trouble />}
       {open === 'share' && <ShareDialog />}

@@ -7,7 +7,7 @@ import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 
 interface Dialogs {
-  open: 'palette' | 'help' | 'sides' | 'trouble' | 'share' | 'kept' | 'film' | 'guide' | null;
+  open: 'palette' | 'help' | 'sides' | 'trouble' | 'share' | 'kept' | 'film' | 'guide' | 'challenge' | null;
   /** The run continues when the dialog is closed. */
   resume: boolean;
   /** The outcome that is selected when *Find a failure* opens; null selects the first one. */
@@ -67,6 +67,11 @@ export function openShareDialog(resume: boolean): void {
 export function openGuideMaker(): void {
   controller.pause();
   useDialogs.setState({ open: 'guide', resume: false });
+}
+
+export function openChallengeMaker(): void {
+  controller.pause();
+  useDialogs.setState({ open: 'challenge', resume: false });
 }
 
 export function closeDialogs(): void {

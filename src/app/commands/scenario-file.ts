@@ -2,13 +2,21 @@
 import { navigate } from 'wouter/use-hash-location';
 import { labEntries } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
-import { placedInFile, readFile, readJsonFile, sizeProblem, type FileContent } from '../../scenario/file';
+import {
+  isChallenge,
+  placedInFile,
+  readFile,
+  readJsonFile,
+  sizeProblem,
+  type FileContent,
+} from '../../scenario/file';
 import { isRecording } from '../../scenario/recording';
 import { LIMITS } from '../../scenario/schema';
 import { readText } from '../../patterns/reading/text';
 import { OWN_LAB } from '../../scenario/types';
 import { addFiles } from '../guide/class/store';
 import { withGuides } from '../guide/with-guides';
+import { withCode } from '../loading/on-demand';
 import { openOwnFile } from '../own/file';
 import { isProgress, loadProgress } from '../progress/file';
 import type { Placed } from '../run/place';
@@ -91,6 +99,15 @@ async function openFile(file: File): Promise<void> {
   const { name } = file;
   const bytes = await bytesOf(file);
   if (bytes.ok && isProgress(bytes.value)) return loadProgress(file);
+  if (bytes.ok && isChallenge(bytes.value)) {
+    await withCode(
+      'The challenges',
+      () => import('../challenges/open'),
+      ({ openChallengeFile }) => openChallengeFile(name, bytes.value),
+      `${name} could not be opened.`,
+    );
+    return;
+  }
   if (bytes.ok && holdsSystem(name, bytes.value)) return openOwnFile(name, bytes.value);
   const flowchart = bytes.ok ? mermaidIn(bytes.value) : null;
   if (flowchart !== null) return openFlowchart(name, flowchart);

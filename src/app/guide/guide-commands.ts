@@ -2,7 +2,7 @@
 import { navigate } from 'wouter/use-hash-location';
 import { guideIds } from '../../labs/guides';
 import type { Command } from '../commands/action';
-import { openGuideMaker } from '../commands/dialogs';
+import { openChallengeMaker, openGuideMaker } from '../commands/dialogs';
 import { shortcutOf } from '../commands/keys';
 import type { LabState } from '../run/store';
 import { useGuide } from './store';
@@ -40,6 +40,7 @@ export function guideCommands({ labId }: LabState): Command[] {
       ),
     ),
     make('make guide', 'Make a guide or a task with a goal…', openGuideMaker),
+    make('make challenge', 'Make a challenge of this…', openChallengeMaker),
     make('class results', 'Read the results of a class', () => {
       navigate('/class');
     }),

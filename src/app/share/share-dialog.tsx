@@ -1,7 +1,7 @@
 import { FileDown, FolderOpen } from 'lucide-react';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
-import { openGuideMaker } from '../commands/dialogs';
+import { openChallengeMaker, openGuideMaker } from '../commands/dialogs';
 import { pickScenarioFile } from '../commands/pick-file';
 import { Embedding } from '../embed/embedding';
 import { closeShare, saveRecording, saveScenario } from './actions';
@@ -51,6 +51,14 @@ export function ShareDialog() {
           }}
         >
           Make a guide or a task…
+        </Button>{' '}
+        <Button
+          onClick={() => {
+            closeShare();
+            openChallengeMaker();
+          }}
+        >
+          Make a challenge of this…
         </Button>
       </section>
     </Dialog>

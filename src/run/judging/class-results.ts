@@ -8,7 +8,7 @@ import { labEntries, loadLab } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
 import type { KnobValues } from '../../scenario/build';
 import type { ClassResults, Handed, Marked } from '../../scenario/class-table';
-import { readFile } from '../../scenario/file';
+import { isChallenge, readFile } from '../../scenario/file';
 import type { Guide } from '../../scenario/guide';
 import { checkGuide, type OwnGuide } from '../../scenario/guide-file';
 import type { GuideLab, Judged, Rights } from '../../scenario/guide-goal';
@@ -36,6 +36,8 @@ export interface Pile {
 
 export interface Gathered {
   piles: Pile[];
+  /** What belongs to challenges. It is only found here. */
+  challenges: { links: (FoundLink & { place: string })[]; files: { name: string; bytes: Uint8Array }[] };
   /** What was not read: where it stands, and why. */
   unread: string[];
   notes: string[];
@@ -58,15 +60,17 @@ interface Sighted extends FoundLink {
 const refused = (problem: string): Checked<never> => ({ ok: false, problem });
 
 export async function gather(sources: readonly Source[]): Promise<Gathered> {
-  const all: Gathered = { piles: [], unread: [], notes: [] };
+  const all: Gathered = { piles: [], challenges: { links: [], files: [] }, unread: [], notes: [] };
   const files: Known[] = [];
-  const links = sources.flatMap((source) => linksIn(source, files, all.unread));
-  if (links.length > CLASS_LIMITS.links) {
-    const [first, ...rest] = links.splice(CLASS_LIMITS.links);
+  const found = sources.flatMap((source) => linksIn(source, files, all));
+  if (found.length > CLASS_LIMITS.links) {
+    const [first, ...rest] = found.splice(CLASS_LIMITS.links);
     all.unread.push(
       `${first.place}: this link and ${counted(rest.length, 'more', 'more')} are too many. Read them apart.`,
     );
   }
+  all.challenges.links = found.filter(({ lab }) => lab === 'challenges');
+  const links = found.filter(({ lab }) => lab !== 'challenges');
   const guides = new Map<string, Checked<Known> | null>();
   for (const link of links) {
     const key = JSON.stringify([link.guide, typeof link.guide === 'string' && link.lab]);
@@ -115,7 +119,7 @@ function textOf(source: Source): Checked<string> {
 
 export const TOO_LARGE = `it has more than ${CLASS_LIMITS.bytes / 1e6} MB`;
 
-function linksIn(source: Source, files: Known[], unread: string[]): Sighted[] {
+function linksIn(source: Source, files: Known[], { unread, challenges }: Gathered): Sighted[] {
   const name = oneLine(source.name);
   const text = textOf(source);
   if (!text.ok) {
@@ -128,10 +132,15 @@ function linksIn(source: Source, files: Known[], unread: string[]): Sighted[] {
     else if ('guide' in read.value) files.push(ownKnown(read.value.guide, null));
     return [];
   }
+  if ('bytes' in source && isChallenge(source.bytes)) {
+    challenges.files.push({ name, bytes: source.bytes });
+    return [];
+  }
   const found = findLinks(text.value);
   // Other sites have such addresses too.
   const links = found.links.filter(
-    ({ lab, guide, result }) => (guide ?? result) !== null || labEntries.some(({ id }) => lab.startsWith(id)),
+    ({ lab, guide, result }) =>
+      (guide ?? result) !== null || lab === 'challenges' || labEntries.some(({ id }) => lab.startsWith(id)),
   );
   for (const one of found.worded)
     unread.push(`${placeOf(source, one)}: a result in words, without its link. Ask for the link.`);

@@ -17,7 +17,7 @@ import {
 import type { RunSpec, Session } from '../session';
 
 /** The view of a session at its playhead that claims read. */
-export function viewOf(session: Session): RunView {
+export function viewOf(session: Pick<Session, 'model' | 'sim' | 'playheadUs'>): RunView {
   const { model, sim, playheadUs } = session;
   const { metrics } = sim.world;
   const range = (fromSec?: number, toSec?: number): [number, number] => [

@@ -5,6 +5,8 @@ import { writtenNode, writtenScenario, type Shape } from './form';
 
 type Schema = Record<string, unknown>;
 
+const DRAFT = 'http://json-schema.org/draft-07/schema#';
+
 const HELP: Readonly<Partial<Record<string, string>>> = {
   seed: 'The same seed gives the same run.',
   pace: 'Simulated seconds per real second, in the page.',
@@ -36,11 +38,17 @@ export function scenarioSchema(kinds: readonly AnyNodeKind[]): Schema {
     { title, type: 'object', properties: mapped(params, paramSchema), additionalProperties: false },
   ]);
   return {
-    $schema: 'http://json-schema.org/draft-07/schema#',
+    $schema: DRAFT,
     title: 'Faultline scenario',
     ...schemaOf(writtenScenario, new Map([[writtenNode, node]])),
     definitions: Object.fromEntries(definitions),
   };
+}
+
+/** The schema of another file. The help on the fields of a scenario would be wrong there. */
+export function fileSchema(title: string, form: Shape): Schema {
+  const entries = { $schema: { type: 'optional', wrapped: { type: 'string' } }, ...form.entries };
+  return { $schema: DRAFT, title, ...schemaOf({ ...form, entries }, new Map(), {}) };
 }
 
 function mapped<T>(table: Readonly<Record<string, T>>, to: (value: T, name: string) => Schema): Schema {
@@ -59,8 +67,8 @@ function paramSchema(spec: ParamSpec): Schema {
 }
 
 /** @param known the schemas of parts that say more than their form */
-function schemaOf(shape: Shape, known: ReadonlyMap<Shape, Schema> = new Map()): Schema {
-  const inner = (one: Shape): Schema => known.get(one) ?? schemaOf(one, known);
+function schemaOf(shape: Shape, known: ReadonlyMap<Shape, Schema> = new Map(), help = HELP): Schema {
+  const inner = (one: Shape): Schema => known.get(one) ?? schemaOf(one, known, help);
   const { type, pipe, wrapped, entries, item, items, value, options } = shape;
   if (pipe)
     return pipe.reduce((all: Schema, step) => ({ ...all, ...(limitOf(step, type) ?? inner(step)) }), {});
@@ -68,9 +76,9 @@ function schemaOf(shape: Shape, known: ReadonlyMap<Shape, Schema> = new Map()): 
   if (entries) {
     return {
       type: 'object',
-      properties: mapped(entries, (one, name) => ({ description: HELP[name], ...inner(one) })),
+      properties: mapped(entries, (one, name) => ({ description: help[name], ...inner(one) })),
       required: Object.keys(entries).filter((name) => entries[name].type !== 'optional'),
-      additionalProperties: false,
+      additionalProperties: type === 'object',
     };
   }
   if (item) return { type: 'array', items: inner(item) };

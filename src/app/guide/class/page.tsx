@@ -90,7 +90,8 @@ function SetTask() {
       <h2>1. Set a task</h2>
       <p>
         Choose a lab and a goal, such as “No request may fail. Turn any knob.” You get a link for your
-        students. Each sends you a link back, with their name and answers.
+        students. Each sends you a link back, with their name and answers. Or send them a{' '}
+        <Link href="/challenges">challenge</Link>.
       </p>
       <div className={styles.row}>
         <select

@@ -1,5 +1,6 @@
 /** Reads the results of a class, and has a worker of its own judge them. */
 import { useEffect, useState } from 'react';
+import { challengeTables } from '../../../challenges/class';
 import {
   CLASS_LIMITS,
   gather,
@@ -9,7 +10,8 @@ import {
   type Source,
 } from '../../../run/judging/class-results';
 import { tableOf, type ClassTable } from '../../../scenario/class-table';
-import { WorkerPool } from '../../run/worker-pool';
+import { judgeIn, poolOfTwo } from '../../challenges/judge';
+import type { WorkerPool } from '../../run/worker-pool';
 
 export interface Reading {
   tables: ClassTable[];
@@ -34,7 +36,8 @@ async function sourceOf(file: File): Promise<Source> {
 }
 
 async function read(sources: Source[], pool: WorkerPool, onWay: (done: number) => void): Promise<Reading> {
-  const { piles, unread, notes } = await gather(sources);
+  const gathered = await gather(sources);
+  const { piles, unread, notes } = gathered;
   const [client] = pool.clients;
   const tables: ClassTable[] = [];
   for (const [i, pile] of piles.entries()) {
@@ -56,6 +59,9 @@ async function read(sources: Source[], pool: WorkerPool, onWay: (done: number) =
       unread.push(unjudged(pile, error));
     }
   }
+  tables.push(
+    ...(await challengeTables(gathered, (challenge, design) => judgeIn(pool, challenge, design), onWay)),
+  );
   return { tables, unread, notes, done: null };
 }
 
@@ -71,8 +77,7 @@ export function useReading(text: string, files: readonly File[]): Reading {
     };
     const begin = async (): Promise<Reading> => {
       onWay(0);
-      // A worker that breaks fails its requests, and they name the reason.
-      const own = (pool = new WorkerPool(1, () => undefined));
+      const own = (pool = poolOfTwo());
       const sources = [{ name: 'Pasted text', text }, ...(await Promise.all(files.map(sourceOf)))];
       return read(sources, own, onWay).finally(() => {
         own.end();

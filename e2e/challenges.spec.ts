@@ -1,0 +1,59 @@
+/** From the list of challenges to the table of a class. */
+import type { Page } from '@playwright/test';
+import { barriers, expect, node, test } from './support';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
+const panel = (page: Page) => page.getByRole('complementary', { name: 'Challenge' });
+
+async function copied(page: Page, name: string): Promise<string> {
+  await button(page, name).click();
+  await expect(button(page, 'Copied')).toBeVisible();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
+test('a design fails, is watched, mended, passed and handed in', async ({ page }) => {
+  await page.goto('/#/challenges');
+  await page.getByRole('link', { name: 'A hundred a second' }).click();
+  await page.locator('[data-part="service"]').click();
+  for (let link = 0; link < 2; link++) await button(page, 'Do it for me').click();
+  await button(page, 'Check my design').click();
+  await expect(panel(page)).toContainText('it failed in 2 of the first 2 seeds');
+  await expect(panel(page)).toContainText('api is full');
+  await button(page, 'Hint').click();
+  await expect(panel(page).getByText(/^Hint \d/)).toHaveCount(1);
+  expect(await barriers(page)).toEqual([]);
+
+  await button(page, 'Watch it go wrong').click();
+  await expect(node(page, 'api')).toBeVisible();
+  await button(page, 'Back to the challenge').click();
+  for (let more = 0; more < 2; more++) await button(page, 'One more of api').click();
+  await button(page, 'Check my design').click();
+  await expect(panel(page)).toContainText('The reference costs 310 €');
+
+  await button(page, 'Hand in').click();
+  await page.getByLabel('Your name').fill('Ada');
+  const result = await copied(page, 'Copy as link');
+  await page.goto('/#/challenges');
+  await expect(page.getByText('Passed for 285 €')).toBeVisible();
+  await page.getByRole('link', { name: 'table of a class' }).click();
+  await page.getByRole('textbox', { name: 'Results' }).fill(result);
+  await expect(page.getByRole('row', { name: 'Ada' })).toContainText('passed for 285 €');
+});
+
+test('a run becomes a challenge, as a file and as a link', async ({ page }) => {
+  await page.goto('/#/load-balancing');
+  await expect(node(page, 'lb')).toBeVisible();
+  await button(page, 'Share').click();
+  await button(page, 'Make a challenge of this').click();
+  await page.getByLabel('Title', { exact: true }).fill('Homework <b>');
+  await expect(page.getByText('Your own system was checked. Passed')).toBeVisible();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
+  await page.goto(await copied(page, 'Copy link'));
+  await expect(panel(page)).toContainText('Homework <b>');
+  await page.getByRole('link', { name: 'Challenges' }).click();
+  await expect(page.getByText('0 of 20 passed')).toBeVisible();
+  await page.locator('input[type=file]').setInputFiles(await file.path());
+  await expect(panel(page)).toContainText('Homework <b>');
+});

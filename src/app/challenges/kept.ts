@@ -1,0 +1,32 @@
+/** What the browser keeps for each challenge. It is read before each change, so that two tabs lose nothing else. */
+import { markOf } from '../../challenges/result';
+import type { Challenge } from '../../challenges/types';
+import { checkScenario } from '../../scenario/schema';
+import type { Scenario } from '../../scenario/types';
+import { recall, remember, type Form } from '../storage';
+
+const FORM: Form = { subject: 'design', version: 1, migrations: {} };
+const nameOf = (challenge: Challenge): string => `faultline.challenge.${markOf(challenge)}`;
+
+interface Kept {
+  design: Scenario | null;
+  /** The number of hints that are shown. */
+  hints: number;
+  /** The lowest cost that has passed. */
+  best: number | null;
+}
+
+export function keptFor(challenge: Challenge): Kept {
+  const { design, hints, best } = recall(nameOf(challenge), FORM);
+  const checked = checkScenario(design);
+  return {
+    design: checked.ok ? checked.value : null,
+    hints: typeof hints === 'number' ? hints : 0,
+    best: typeof best === 'number' ? best : null,
+  };
+}
+
+export function keepFor(challenge: Challenge, change: Partial<Kept>): void {
+  const name = nameOf(challenge);
+  remember(name, FORM, { ...recall(name, FORM), ...change });
+}

@@ -1,0 +1,128 @@
+import { ChevronLeft } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { Link, useLocation } from 'wouter';
+import { designOf } from '../../challenges/design';
+import { markOf } from '../../challenges/result';
+import { SEEDS, type TrialRun } from '../../challenges/types';
+import { US_PER_S } from '../../kernel/time';
+import type { Scenario } from '../../scenario/types';
+import { parseInput } from '../../scenario/words';
+import { Button } from '../../ui/button';
+import { Builder } from '../builder/builder';
+import { select } from '../builder/desk';
+import { kinds } from '../builder/kinds';
+import { FileDrop } from '../commands/file-drop';
+import { openSystem } from '../own/store';
+import type { Asked } from './address';
+import styles from './challenges.module.css';
+import { HandIn } from './hand-in';
+import { useVerdict } from './judge';
+import { keepFor, keptFor } from './kept';
+import { ChallengeList } from './list';
+import { Panel } from './panel';
+
+/** A challenge in the builder. */
+export function Solving(asked: Asked) {
+  const { challenge, guest } = asked;
+  const [start] = useState(() =>
+    designOf(kinds, challenge, guest === 'reference' ? challenge.reference : {}),
+  );
+  return start.ok ? <Drawing {...asked} start={start.value} /> : <ChallengeList problem={start.problem} />;
+}
+
+function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario }) {
+  const [path, go] = useLocation();
+  const [design, setDesign] = useState(() =>
+    guest === 'reference' ? start : (guest?.design ?? keptFor(challenge).design ?? start),
+  );
+  /** The design that gets all seeds. Any other gets one. */
+  const [checked, setChecked] = useState<Scenario | null>(guest && design);
+  const isWhole = checked === design;
+  const judging = useVerdict(challenge, design, isWhole ? SEEDS : 1);
+  const { verdict } = judging;
+  useEffect(() => {
+    document.title = `${challenge.title} · Faultline`;
+    if (verdict?.passes && !guest)
+      keepFor(challenge, { best: Math.min(verdict.cost, keptFor(challenge).best ?? Infinity) });
+  }, [challenge, verdict, guest]);
+  const change = (next: Scenario): void => {
+    setDesign(next);
+    if (!guest) keepFor(challenge, { design: next });
+  };
+  const check = (): void => {
+    select();
+    setChecked(design);
+  };
+  const watch = (run: TrialRun | null | undefined, atSec: number): void => {
+    const inputs = run?.inputs
+      .map((text, i) => parseInput(text, `i${i + 1}`))
+      .flatMap((read) => (read.ok ? read.value : []));
+    const back = { title: 'Back to the challenge', path };
+    openSystem(verdict?.scenario ?? design, {
+      from: { seed: run?.seed, inputs, atUs: atSec * US_PER_S, back },
+    });
+  };
+  const banner = guest && (
+    <>
+      <p>
+        {guest === 'reference' ? (
+          'The reference'
+        ) : (
+          <>
+            The design of <bdi>{guest.name}</bdi>
+          </>
+        )}
+        . Changes here are not kept.
+      </p>
+      <Button
+        size="small"
+        onClick={() => {
+          go(home);
+        }}
+      >
+        Go to my design
+      </Button>
+    </>
+  );
+  return (
+    <>
+      <Builder
+        id={`challenge ${guest ? path : markOf(challenge)}`}
+        scenario={design}
+        onChange={change}
+        limits={challenge}
+        banner={banner}
+        title={
+          <Link href="/challenges" className={styles.up}>
+            <ChevronLeft size={16} aria-hidden="true" /> Challenges
+          </Link>
+        }
+        onRun={() => {
+          watch(verdict?.targets[0]?.worst, 1);
+        }}
+        ready={!isWhole && <Button onClick={check}>Check my design</Button>}
+        panel={
+          <Panel
+            {...{ challenge, home, design, judging, isWhole, check, watch }}
+            stop={() => {
+              setChecked(null);
+            }}
+          >
+            {!guest && <HandIn challenge={challenge} design={design} />}
+            {!guest && (
+              <Button
+                look="ghost"
+                onClick={() => {
+                  change(start);
+                }}
+              >
+                Start again
+              </Button>
+            )}
+          </Panel>
+        }
+      />
+      <FileDrop />
+    </>
+  );
+}

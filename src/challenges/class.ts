@@ -1,0 +1,117 @@
+/** The results of challenges in the table of a class. It makes no runs: the host brings the judge. */
+import { cardsOf } from '../drawing/cards';
+import type { Gathered } from '../run/judging/class-results';
+import { tableBy, type ClassTable, type Sender } from '../scenario/class-table';
+import { oneLine } from '../scenario/guide-result';
+import type { Scenario } from '../scenario/types';
+import { readChallenge } from './file';
+import { CHALLENGES } from './list/index';
+import { markOf, readChallengeLink, readDesignResult, resultPath, type DesignResult } from './result';
+import type { Challenge, Verdict } from './types';
+import { euros, reasonsOf } from './words';
+
+interface Pile {
+  challenge: Challenge;
+  handed: (Sender & DesignResult)[];
+  copies: string[];
+}
+
+async function pilesOf({ challenges: { links, files }, unread }: Gathered): Promise<Pile[]> {
+  const known = [...CHALLENGES];
+  for (const { name, bytes } of files) {
+    const read = readChallenge(name, bytes);
+    if (read.ok) known.push(read.value);
+    else unread.push(read.problem);
+  }
+  for (const { guide } of links) {
+    const read = guide && typeof guide === 'object' ? await readChallengeLink(guide) : null;
+    if (read?.ok) known.push(read.value);
+  }
+  const piles = new Map(
+    known.map((challenge): [string, Pile] => [markOf(challenge), { challenge, handed: [], copies: [] }]),
+  );
+  for (const { result, place, isQuoted } of links) {
+    const read = result && (await readDesignResult(result));
+    if (!read?.ok) {
+      if (read) unread.push(oneLine(`${place}: the result was not read: ${read.problem}`));
+      else if (!isQuoted)
+        unread.push(
+          `${place}: a link to a challenge, without a design. If a student has sent it, ask for the link under “Hand in”.`,
+        );
+      continue;
+    }
+    const { mark, name } = read.value;
+    const pile = piles.get(mark);
+    const path = pile ? await resultPath(pile.challenge, read.value) : null;
+    if (!pile)
+      unread.push(
+        `${place}: the result of “${name}” has no whole challenge in its link. Add the file of its challenge.`,
+      );
+    else if (pile.handed.some((one) => one.path === path)) pile.copies.push(name);
+    else pile.handed.push({ ...read.value, place, path });
+  }
+  return [...piles.values()]
+    .filter(({ handed }) => handed.length > 0)
+    .sort((a, b) => b.handed.length - a.handed.length);
+}
+
+function cellOf(challenge: Challenge, verdict: Verdict) {
+  const { passes, cost, held, seeds, scenario } = verdict;
+  return {
+    outcome: passes ? ('good' as const) : ('bad' as const),
+    says: passes
+      ? `passed for ${euros(cost)}, in ${held} of ${seeds} seeds`
+      : `not passed: ${reasonsOf(challenge, verdict).slice(0, 3).join(' ')}`,
+    knobs: cardsOf(scenario)
+      .filter(({ name }) => !(name in challenge.given))
+      .map(({ count, part, name }) => `${part?.title ?? name} × ${count}`)
+      .join(', '),
+  };
+}
+
+/**
+ * A table for each challenge. What cannot be read or judged is added to `unread`.
+ * @param onWay called with the share that is done
+ */
+export async function challengeTables(
+  gathered: Gathered,
+  judge: (challenge: Challenge, design: Scenario) => Promise<Verdict>,
+  onWay?: (share: number) => void,
+): Promise<ClassTable[]> {
+  const piles = await pilesOf(gathered);
+  const tables: ClassTable[] = [];
+  for (const [k, { challenge, handed, copies }] of piles.entries()) {
+    const marked: (Sender & { verdict: Verdict })[] = [];
+    const verdicts = new Map<string, Verdict>();
+    for (const [i, one] of handed.entries()) {
+      const key = JSON.stringify(one.design.nodes);
+      try {
+        const verdict = verdicts.get(key) ?? (await judge(challenge, one.design));
+        verdicts.set(key, verdict);
+        marked.push({ ...one, verdict });
+      } catch (error) {
+        gathered.unread.push(
+          oneLine(
+            `${one.place}: the design of “${one.name}” was not judged. ${error instanceof Error ? error.message : ''}`,
+          ),
+        );
+      }
+      onWay?.((k + (i + 1) / handed.length) / piles.length);
+    }
+    if (marked.length === 0) continue;
+    const says = `${challenge.targets.map((one) => one.says).join('; ')}; at most ${euros(challenge.budget)}`;
+    const table = tableBy(
+      challenge.title,
+      [{ kind: 'Goal', says, right: '', cell: ({ verdict }) => cellOf(challenge, verdict) }],
+      marked,
+      copies,
+    );
+    const others = [...CHALLENGES, ...piles.map((pile) => pile.challenge)].filter((one) => one !== challenge);
+    if (!CHALLENGES.includes(challenge) && others.some(({ title }) => title === challenge.title))
+      table.remarks.push(
+        'A different challenge has the same title. Check that this is the one that you have set.',
+      );
+    tables.push(table);
+  }
+  return tables;
+}

@@ -1,0 +1,263 @@
+/** Challenges 15 to 20. */
+import type { Challenge } from '../types';
+import { COMMON, WITH_DATABASES } from './offers';
+
+export const HARD: readonly Challenge[] = [
+  {
+    id: 'buyers-first',
+    title: 'Buyers first',
+    brief:
+      'Five times as many come to look, and there is no money for more servers. Those who buy must get through.',
+    task: 'Serve all buyers, and as many lookers as you can. Requests of buyers have a high priority.',
+    given: {
+      lookers: { part: 'clients', params: { ratePerSec: 50, writeRatio: 0, priority: 'low' } },
+      buyers: { part: 'clients', params: { ratePerSec: 15, writeRatio: 1, priority: 'high' } },
+      db: { part: 'database' },
+    },
+    offers: COMMON,
+    rules: ['stored', 'served'],
+    trials: [{ title: 'Five times the lookers from 6 s on', inputs: ['6s..18s spike lookers 5'] }],
+    targets: [
+      { says: '99 % of the buyers answered', of: 'answered', atLeast: 99, at: 'buyers', between: [6, 18] },
+      {
+        says: '1,100 lookers answered in the crowd',
+        of: 'count',
+        metric: 'lookers.requests.completed',
+        between: [6, 18],
+        atLeast: 1100,
+      },
+      {
+        says: '95 % of the buyers’ answers within 900 ms',
+        of: 'p95',
+        at: 'buyers',
+        between: [6, 18],
+        atMost: 900,
+      },
+    ],
+    budget: 270,
+    untilSec: 18,
+    hints: [
+      'Somebody will be refused. Who chooses?',
+      'Put 2 servers behind one balancer, and let them shed load by priority.',
+    ],
+    reference: {
+      lookers: { params: { to: 'lb' } },
+      buyers: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 2, params: { data: 'db', sheds: true } },
+    },
+    lesson: 'In an overload somebody is refused. Shedding by priority chooses who, and wastes no capacity.',
+    next: 'Who decides what is important, and can a client lie about it?',
+  },
+  {
+    id: 'limping',
+    title: 'Not dead, but slow',
+    brief: 'One server becomes twenty times slower, and still answers every health check.',
+    task: 'Build a shop that keeps requests away from a slow server.',
+    given: { clients: { part: 'clients', params: { ratePerSec: 100 } }, db: { part: 'database' } },
+    offers: COMMON,
+    rules: ['stored', 'served'],
+    trials: [{ title: 'One server of each service is slow from 5 s on', inputs: ['5s slow @service 20'] }],
+    targets: [
+      { says: '98 % answered', of: 'answered', atLeast: 98, between: [7, 20] },
+      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400, between: [7, 20] },
+    ],
+    budget: 400,
+    untilSec: 20,
+    hints: [
+      'Does the balancer know how many requests each server still has?',
+      'Take 4 servers, and set the strategy of the balancer to least connections.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api', strategy: 'leastConnections' } },
+      api: { part: 'service', count: 4, params: { data: 'db' } },
+    },
+    lesson:
+      'Health checks miss a server that is only slow. A balancer that looks at the real requests does not.',
+    next: 'What if the sick server fails fast instead?',
+  },
+  {
+    id: 'flaky',
+    title: 'Ask again, but kindly',
+    brief: 'A partner fails one call in twenty. When it is down, you must not flood it with calls.',
+    task: 'Build a service that calls the partner and hides its rare failures.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 60 } },
+      partner: { part: 'partner', params: { failureRatio: 0.05 } },
+    },
+    offers: WITH_DATABASES,
+    rules: [],
+    trials: [
+      { title: 'All calls to the partner fail from 15 s on', inputs: ['15s set partner.failureRatio 1'] },
+    ],
+    targets: [
+      { says: '99 % answered before the trouble', of: 'answered', atLeast: 99, between: [3, 15] },
+      {
+        says: 'Answers come from the partner',
+        of: 'count',
+        metric: 'partner.requests.completed',
+        over: 'requests.completed',
+        between: [3, 15],
+        atLeast: 95,
+      },
+      {
+        says: 'At most 150 calls for 100 requests in the outage',
+        of: 'count',
+        metric: 'partner.requests.arrived',
+        over: 'clients.requests.arrived',
+        between: [15, 25],
+        atMost: 150,
+      },
+    ],
+    budget: 190,
+    untilSec: 25,
+    hints: [
+      'A second attempt cures a rare failure. What does it do to a partner that is down?',
+      'Give 3 servers retries with a short delay, and a retry budget of 0.2.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: {
+        part: 'service',
+        count: 3,
+        params: { calls: 'partner', retry: true, retryBaseMs: 10, retryBudget: true, retryBudgetRatio: 0.2 },
+      },
+    },
+    lesson:
+      'Retries cure rare failures, and multiply the load in an outage. A budget allows the first and stops the second.',
+    next: 'Three layers try three times each. How many calls reach the last one?',
+  },
+  {
+    id: 'failover',
+    title: 'The primary dies',
+    brief: 'An order that was confirmed must never be lost, and the shop must be back within five seconds.',
+    task: 'Put a service in front of db, and choose when the primary confirms a write.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 40, writeRatio: 0.5, keys: 200 } },
+      db: {
+        part: 'replica-router',
+        params: { replicas: 'copy', readsFrom: 'any', timeoutMs: 300 },
+        free: ['readsFrom', 'timeoutMs'],
+      },
+      copy: {
+        part: 'replica',
+        count: 3,
+        params: { witness: 'witness' },
+        free: ['waitsFor', 'waitsForCount', 'fallsBackMs'],
+      },
+      witness: { part: 'witness', params: { replicas: 'copy' } },
+    },
+    offers: COMMON,
+    rules: ['stored', 'served'],
+    trials: [
+      { title: 'The primary is down from 8 to 14 s', inputs: ['8s..14s crash copy1'] },
+      { title: 'A copy dies at 8 s', inputs: ['8s crash copy3'] },
+    ],
+    targets: [
+      { says: 'No confirmed write is lost', of: 'count', metric: 'lostWrites', atMost: 0 },
+      { says: '90 % answered afterwards', of: 'answered', atLeast: 90, between: [13, 20] },
+    ],
+    budget: 700,
+    untilSec: 20,
+    hints: [
+      'Who has the write when the buyer hears "done"?',
+      'What if the one you wait for is the one that died?',
+      'Take 4 servers, and let the primary wait for one copy.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      copy: { params: { waitsFor: 'some' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 4, params: { data: 'db' } },
+    },
+    lesson: 'Waiting for no copy loses writes. Waiting for all stops when one dies. Wait for some.',
+    next: 'What does the buyer pay for this on every ordinary day?',
+  },
+  {
+    id: 'writes',
+    title: 'Too many writes',
+    brief:
+      'Sensors write two hundred times a second, and one database writes 130. The low numbers are the busy ones.',
+    task: 'Build a service and a store that keep up.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 200, writeRatio: 0.95, keys: 4000, keySkew: 0.8 } },
+    },
+    offers: WITH_DATABASES,
+    rules: ['stored', 'served'],
+    trials: [{ title: 'An ordinary day', inputs: [] }],
+    targets: [
+      { says: '99 % answered', of: 'answered', atLeast: 99 },
+      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400 },
+    ],
+    budget: 770,
+    untilSec: 15,
+    hints: [
+      'Does a cache help a write? Does a copy?',
+      'Which keys lie together?',
+      'Take 6 servers, and a Sharded database with 3 shards by hash.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 6, params: { data: 'db' } },
+      db: { part: 'shard-router', params: { shards: 'shard' } },
+      shard: { part: 'shard', count: 3, params: { planner: 'planner' } },
+      planner: { part: 'shard-planner', params: { shards: 'shard' } },
+    },
+    lesson: 'Caches and copies help reads. Only shards help writes, and only when the busy keys are spread.',
+    next: 'How do you add a fourth shard while it runs?',
+  },
+  {
+    id: 'votes',
+    title: 'Everybody votes at once',
+    brief:
+      'For five seconds eight times as many votes come. They may be counted later, but none may be lost, even if a machine restarts.',
+    task: 'Accept each vote at once, and get all of them into db.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 40, writeRatio: 1 } },
+      db: { part: 'database' },
+    },
+    offers: COMMON,
+    rules: ['served'],
+    trials: [
+      {
+        title: 'Eight times the votes from 5 to 10 s, and queues restart at 11 s',
+        inputs: [
+          '5s..10s spike clients 8',
+          '11s..12s crash @queue',
+          '11s..12s crash @topic',
+          '26s spike clients 0',
+        ],
+      },
+    ],
+    targets: [
+      { says: '99 % accepted in the rush', of: 'answered', atLeast: 99, between: [5, 11] },
+      {
+        says: 'Every accepted vote is stored',
+        of: 'count',
+        metric: 'db.writes',
+        over: 'requests.completed',
+        between: [0, 35],
+        atLeast: 100,
+      },
+    ],
+    budget: 470,
+    untilSec: 35,
+    hints: [
+      'Must a vote be counted before the voter gets an answer?',
+      'Where are the votes while they wait?',
+      'Link 5 servers to a Queue on disk, the queue to a Worker, and the worker to db.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 5, params: { events: 'votes' } },
+      votes: { part: 'queue' },
+      counter: { part: 'worker', params: { takesFrom: 'votes', data: 'db' } },
+    },
+    lesson: 'A queue turns a peak into a delay. It keeps its promise only when it is on disk.',
+    next: 'A vote comes twice. Is it counted twice?',
+  },
+];

@@ -1,0 +1,283 @@
+/** Challenges 8 to 14. */
+import type { Challenge } from '../types';
+import { COMMON, SERVING, WITH_ALL_STORES } from './offers';
+
+export const MIDDLE: readonly Challenge[] = [
+  {
+    id: 'hot',
+    title: 'Everybody looks at one thing',
+    brief: 'Four of five look at the same product.',
+    task: 'Serve 260 requests a second with this one database.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 260, hotRatio: 0.8, writeRatio: 0.01 } },
+      db: { part: 'database' },
+    },
+    offers: COMMON,
+    rules: ['stored', 'served'],
+    trials: [{ title: 'An ordinary day', inputs: [] }],
+    targets: [
+      { says: '99 % answered', of: 'answered', atLeast: 99 },
+      { says: '95 % of answers within 300 ms', of: 'p95', atMost: 300 },
+    ],
+    budget: 480,
+    untilSec: 15,
+    hints: ['The database does two hundred a second.', 'Link 5 servers to a Cache and to db.'],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 5, params: { data: 'cache db' } },
+      cache: { part: 'cache' },
+    },
+    lesson: 'A hot key is the worst case for a database, and the best case for a cache.',
+    next: 'What happens in the second in which its entry expires?',
+  },
+  {
+    id: 'tide',
+    title: 'Ebb and flood',
+    brief: 'For twenty seconds four times as many come, then few again. Servers are paid by the second.',
+    task: 'Have enough servers in the flood, and do not pay for them afterwards.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 40 } },
+      db: { part: 'database', params: { workers: 8 } },
+    },
+    offers: SERVING,
+    rules: ['stored', 'served'],
+    trials: [{ title: 'Four times the load from 10 to 30 s', inputs: ['10s..30s spike clients 4'] }],
+    targets: [
+      { says: '90 % answered', of: 'answered', atLeast: 90 },
+      { says: '95 % of answers within 250 ms', of: 'p95', atMost: 250, between: [18, 30] },
+    ],
+    budget: 280,
+    untilSec: 70,
+    hints: [
+      'Who could look at how busy the servers are?',
+      'Link an Autoscaler to one server behind a balancer. Let it measure every 500 ms, with an average and a cool-down of 1,500 ms.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', spare: 4, params: { data: 'db' } },
+      scaler: {
+        part: 'autoscaler',
+        params: {
+          group: 'api',
+          balancer: 'lb',
+          min: 1,
+          extra: 4,
+          lookEveryMs: 500,
+          averageMs: 1500,
+          coolDownMs: 1500,
+          target: 0.7,
+        },
+      },
+    },
+    lesson:
+      'An autoscaler saves money between the peaks. The price is the requests that fail until it has reacted.',
+    next: 'What if a server takes a minute to start?',
+  },
+  {
+    id: 'fresh',
+    title: 'Old prices',
+    brief:
+      'Prices change all the time, the database is too small for all who look, and nobody may see an old price.',
+    task: 'Spare the database, and keep the prices fresh.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 150, writeRatio: 0.05, keys: 50 } },
+      db: { part: 'database', params: { workers: 2 } },
+    },
+    offers: COMMON,
+    rules: ['stored', 'served'],
+    trials: [{ title: 'An ordinary day', inputs: [] }],
+    targets: [
+      { says: 'At most 2 % of reads are stale', of: 'stale', atMost: 2 },
+      { says: '99 % answered', of: 'answered', atLeast: 99 },
+      { says: '95 % of answers within 300 ms', of: 'p95', atMost: 300 },
+    ],
+    budget: 400,
+    untilSec: 20,
+    hints: [
+      'How many copies of a price are there, and who tells them?',
+      'Link 3 servers to one Cache and to db. A service clears the cache after each write.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 3, params: { data: 'cache db' } },
+      cache: { part: 'cache' },
+    },
+    lesson:
+      'A copy is fresh only when each write reaches it. One shared cache is easy to tell, and separate ones are not.',
+    next: 'What would you tell a shop in another country?',
+  },
+  {
+    id: 'keep',
+    title: 'What was said stays said',
+    brief:
+      'For six seconds two of five nodes cannot reach the other three. Nobody may read what was overwritten.',
+    task: 'Choose how many nodes of db must confirm a read and a write.',
+    given: {
+      clients: {
+        part: 'clients',
+        params: {
+          ratePerSec: 40,
+          writeRatio: 0.4,
+          keys: 100,
+          retry: true,
+          retryAttempts: 4,
+          timeoutMs: 400,
+          to: 'db',
+        },
+      },
+      db: {
+        part: 'key-value',
+        count: 5,
+        params: { replicas: 5, readLevel: 'one', writeLevel: 'one' },
+        free: ['readLevel', 'writeLevel'],
+      },
+    },
+    offers: [],
+    rules: ['stored'],
+    trials: [
+      { title: 'The network splits from 6 to 12 s', inputs: ['6s..12s partition db1,db2 | db3,db4,db5'] },
+    ],
+    targets: [
+      { says: 'No read is stale', of: 'stale', atMost: 0 },
+      { says: '97 % answered', of: 'answered', atLeast: 97 },
+    ],
+    budget: 300,
+    untilSec: 18,
+    hints: [
+      'How many must have a write, and how many are asked, so that they always meet?',
+      'Two majorities always share a node. Use a quorum for both.',
+    ],
+    reference: { db: { params: { readLevel: 'quorum', writeLevel: 'quorum' } } },
+    lesson: 'When readers and writers each need a majority, they always meet. The larger side keeps working.',
+    next: 'And if three of five are gone?',
+  },
+  {
+    id: 'region',
+    title: 'A region is gone',
+    brief: 'A flash sale, and in the middle of it one of your three zones loses its power.',
+    task: 'Build a shop that can lose any zone. The servers of each part are spread over east, west and north, unless you place them.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 80, retry: true, retryAttempts: 3, timeoutMs: 500 } },
+    },
+    offers: WITH_ALL_STORES,
+    rules: ['stored', 'served'],
+    zones: ['east', 'west', 'north'],
+    trials: [
+      {
+        title: '2.5 times the load from 5 s on, and a zone dies at 7 s',
+        inputs: ['5s..17s spike clients 2.5', '7s crash @zone'],
+      },
+    ],
+    targets: [{ says: '95 % answered', of: 'answered', atLeast: 95, between: [10, 17] }],
+    budget: 560,
+    untilSec: 17,
+    hints: [
+      'What is left must do all the work.',
+      'Which store still has a majority? How long does a service wait for its dead node?',
+      'Take 2 balancers, 8 servers with a call timeout of 50 ms, and a Key-value store of 3.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', count: 2, params: { servers: 'api' } },
+      api: { part: 'service', count: 8, params: { data: 'db', downstreamTimeoutMs: 50 } },
+      db: { part: 'key-value', count: 3, params: { replicaTimeoutMs: 40 } },
+    },
+    lesson: 'Plan for the peak with one zone gone. With three zones, a store keeps its majority.',
+    next: 'What would you do with only two zones?',
+  },
+  {
+    id: 'cold-cache',
+    title: 'The cache is gone',
+    brief: 'The database carries only what the cache lets through. Then a cache dies.',
+    task: 'Build a shop that survives the loss of one cache server.',
+    given: {
+      clients: { part: 'clients', params: { ratePerSec: 130, keys: 100, writeRatio: 0.01 } },
+      db: { part: 'database', params: { workers: 2 } },
+    },
+    offers: COMMON,
+    rules: ['stored', 'served'],
+    trials: [
+      { title: 'One server of each cache and CDN dies at 8 s', inputs: ['8s crash @cache', '8s crash @cdn'] },
+    ],
+    targets: [{ says: '97 % answered', of: 'answered', atLeast: 97, between: [8, 18] }],
+    budget: 600,
+    untilSec: 18,
+    hints: [
+      'How long does a worker wait for a cache that is dead?',
+      'What share of the keys should one death take away?',
+      'Take 3 cache servers, and 6 servers with a call timeout of 200 ms.',
+    ],
+    reference: {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 6, params: { data: 'cache db', downstreamTimeoutMs: 200 } },
+      cache: { part: 'cache', count: 3 },
+    },
+    lesson:
+      'A cache that the database cannot do without is a critical part. Split it, and do not wait long for it.',
+    next: 'How would you fill a new cache before it gets requests?',
+  },
+  {
+    id: 'sick-bank',
+    title: 'The bank is sick',
+    brief:
+      'Buyers need the bank, which may take a second on a good day. When it hangs, those who only look should not notice.',
+    task: 'Serve both from db, and call the bank for each order.',
+    given: {
+      lookers: { part: 'clients', params: { ratePerSec: 60, writeRatio: 0 } },
+      buyers: { part: 'clients', params: { ratePerSec: 12, writeRatio: 1, timeoutMs: 5000 } },
+      db: { part: 'database' },
+      bank: { part: 'partner', params: { serviceTimeMs: 250 } },
+    },
+    offers: COMMON,
+    rules: ['stored', 'served'],
+    trials: [{ title: 'The bank hangs from 15 s on', inputs: ['15s..25s slow bank 1000'] }],
+    targets: [
+      {
+        says: '95 % of the buyers answered before the trouble',
+        of: 'answered',
+        atLeast: 95,
+        at: 'buyers',
+        between: [3, 15],
+      },
+      {
+        says: 'The bank is asked for every order',
+        of: 'count',
+        metric: 'bank.requests.completed',
+        over: 'buyers.requests.completed',
+        between: [3, 15],
+        atLeast: 95,
+      },
+      {
+        says: '99 % of the lookers answered while it hangs',
+        of: 'answered',
+        atLeast: 99,
+        at: 'lookers',
+        between: [15, 25],
+      },
+    ],
+    budget: 360,
+    untilSec: 25,
+    hints: [
+      'Whose workers wait for the bank?',
+      'A ship has walls inside.',
+      'Give the buyers a service of their own, with 2 servers. Only that one calls the bank.',
+    ],
+    reference: {
+      lookers: { params: { to: 'api' } },
+      buyers: { params: { to: 'till' } },
+      api: { part: 'service', count: 2, params: { data: 'db' } },
+      till: {
+        part: 'service',
+        count: 2,
+        params: { data: 'db', callsOnWrite: 'bank', downstreamTimeoutMs: 2000 },
+      },
+    },
+    lesson:
+      'A slow dependency takes all the workers that it can get. A bulkhead limits which ones those are.',
+    next: 'What do you tell a buyer whose payment may have gone through?',
+  },
+];

@@ -1,0 +1,82 @@
+/** Links to challenges, and results. A result holds the design and no verdict: whoever reads it runs it again. */
+import * as v from 'valibot';
+import type { Checked } from '../patterns/reading/checked';
+import { textOf, wholeBetween } from '../scenario/checking';
+import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../scenario/guide-result';
+import { pack, unpack } from '../scenario/pack';
+import type { Packed } from '../scenario/result-links';
+import { digitsOf } from '../scenario/revision';
+import { checkScenario } from '../scenario/schema';
+import type { Scenario } from '../scenario/types';
+import { canonical } from './fairness';
+import { checkChallenge, writeChallenge } from './file';
+import { CHALLENGES } from './list/index';
+import { CHALLENGE_VERSION, type Challenge } from './types';
+
+export interface DesignResult {
+  /** See `markOf`. */
+  mark: string;
+  name: string;
+  atSec: number;
+  design: Scenario;
+}
+
+/** The name of a challenge in results and in the browser: the id of one of ours, or digits that any change alters. */
+export const markOf = (challenge: Challenge): string =>
+  CHALLENGES.includes(challenge) ? challenge.id : digitsOf(canonical({ ...challenge, reference: undefined }));
+
+/** Digits before the JSON show whether a character has changed on the way. */
+async function codeOf(version: number, content: object): Promise<string> {
+  const json = JSON.stringify(content);
+  return `${version}.${await pack(digitsOf(json) + json)}.e`;
+}
+
+const DAMAGED = { ok: false, problem: 'it is cut off or damaged. Ask for it again.' } as const;
+
+async function contentOf({ version, packed }: Packed, newest: number): Promise<Checked<unknown>> {
+  if (version > newest) return { ok: false, problem: 'a newer version of Faultline has made it.' };
+  const text = await unpack(packed);
+  const json = text.ok ? text.value.slice(8) : '';
+  try {
+    return text.ok && text.value.startsWith(digitsOf(json)) ? { ok: true, value: JSON.parse(json) } : DAMAGED;
+  } catch {
+    return DAMAGED;
+  }
+}
+
+export async function challengePath(challenge: Challenge): Promise<string> {
+  return `/challenges/${CHALLENGES.includes(challenge) ? challenge.id : `g/${await codeOf(CHALLENGE_VERSION, writeChallenge(challenge))}`}`;
+}
+
+export async function readChallengeLink(code: Packed): Promise<Checked<Challenge>> {
+  const content = await contentOf(code, CHALLENGE_VERSION);
+  return content.ok ? checkChallenge(content.value) : content;
+}
+
+export async function resultPath(
+  challenge: Challenge,
+  { name, atSec, design }: Omit<DesignResult, 'mark'>,
+): Promise<string> {
+  const start = CHALLENGES.includes(challenge)
+    ? '/challenges'
+    : await challengePath({ ...challenge, reference: undefined });
+  // The verdict lays the links itself.
+  const content = { c: markOf(challenge), n: name, t: atSec, d: { ...design, links: [] } };
+  return `${start}/r/${await codeOf(RESULT_VERSION, content)}`;
+}
+
+const written = v.strictObject({
+  c: textOf(40),
+  n: textOf(NAME_LENGTH),
+  t: wholeBetween(0, 1e11),
+  d: v.unknown(),
+});
+
+export async function readDesignResult(code: Packed): Promise<Checked<DesignResult>> {
+  const content = await contentOf(code, RESULT_VERSION);
+  if (!content.ok) return content;
+  if (!v.is(written, content.value)) return DAMAGED;
+  const { c: mark, n, t: atSec, d } = content.value;
+  const design = checkScenario(d);
+  return design.ok ? { ok: true, value: { mark, name: oneLine(n), atSec, design: design.value } } : design;
+}

@@ -1,0 +1,91 @@
+/** Runs all trials of a challenge with one seed. */
+import { priceOf } from '../drawing/cost';
+import type { Model } from '../kernel/model';
+import { Simulation } from '../kernel/simulation';
+import { RunStopped } from '../kernel/stopped';
+import { US_PER_S } from '../kernel/time';
+import type { Steps } from '../run/judging/walk';
+import { viewOf } from '../run/measuring/view';
+import { buildModel } from '../scenario/build';
+import type { Catalogue } from '../scenario/catalogue';
+import type { Scenario } from '../scenario/types';
+import { formatInput } from '../scenario/words';
+import { causeOf } from './cause';
+import { meets, spanOf, unstored, valueOf, wrongAtSec } from './figures';
+import { inputsOf, runsOf } from './trials';
+import type { Challenge, Figure, TrialRun, Tried } from './types';
+
+/** Twenty times what the largest of our references takes. */
+const MOST_EVENTS = 1_000_000;
+const TOO_MUCH =
+  'A run sends too many messages to be judged. Look for a circle of queues, very short intervals, or a very high load.';
+/** The present members are counted so often in a second. */
+const BILLS = 10;
+
+export interface TrialPlan {
+  challenge: Challenge;
+  /** As `admit` gives it. */
+  scenario: Scenario;
+}
+
+function* tryRun(
+  catalogue: Catalogue,
+  { challenge, scenario }: TrialPlan,
+  plain: Model,
+  run: TrialRun,
+): Steps<Tried> {
+  const { untilSec, targets, rules } = challenge;
+  const inputs = inputsOf(plain, run.inputs);
+  const model = inputs.some(({ action }) => action === 'set')
+    ? buildModel(catalogue, scenario, {}, run.seed, [], inputs)
+    : plain;
+  const prices = scenario.nodes.map((node) => priceOf(node));
+  const tried: Tried = {
+    ...run,
+    inputs: inputs.map(formatInput),
+    figures: [],
+    cost: 0,
+    unstored: null,
+    stopped: null,
+  };
+  try {
+    const sim = new Simulation(model, { seed: run.seed, without: ['hash', 'invariants'] });
+    sim.setInputs(inputs);
+    let paid = 0;
+    for (let bill = 1; bill <= untilSec * BILLS; bill++) {
+      sim.advance((bill * US_PER_S) / BILLS, MOST_EVENTS - sim.world.events);
+      if (sim.world.events >= MOST_EVENTS) return { ...tried, stopped: TOO_MUCH };
+      paid += sim.world.nodes.reduce((sum, { present }, i) => sum + (present ? prices[i] : 0), 0);
+      yield;
+    }
+    const done = { model, view: viewOf({ model, sim, playheadUs: untilSec * US_PER_S }) };
+    const figures = targets.flatMap((one, target): Figure[] => {
+      if ((one.trial ?? run.trial) !== run.trial) return [];
+      const span = spanOf(done, one);
+      const value = valueOf(done, one, span);
+      if (meets(one, value)) return [{ target, value, miss: null }];
+      const cause = one.of === 'count' || one.of === 'stale' ? '' : causeOf(done, scenario, inputs, span);
+      return [{ target, value, miss: { opensAtSec: Math.max(0, wrongAtSec(done, one) - 1), cause } }];
+    });
+    const cost = Math.round(paid / untilSec / BILLS);
+    return { ...tried, figures, cost, unstored: rules.includes('stored') ? unstored(done) : null };
+  } catch (error) {
+    if (error instanceof RunStopped) return { ...tried, stopped: error.message };
+    throw error;
+  }
+}
+
+/** The function that runs a seed. What the seeds share is made once. */
+export function trierOf(catalogue: Catalogue, plan: TrialPlan): (seed: number) => Steps<Tried[]> {
+  const model = buildModel(catalogue, plan.scenario);
+  return function* (seed) {
+    const all: Tried[] = [];
+    for (const run of runsOf(plan.challenge, plan.scenario, seed)) {
+      const tried = yield* tryRun(catalogue, plan, model, run);
+      all.push(tried);
+      // A design that is far too dear may have a hundred parts to take away.
+      if (tried.stopped !== null || tried.cost > 2 * plan.challenge.budget) break;
+    }
+    return all;
+  };
+}

@@ -1,0 +1,31 @@
+import type { Edit } from '../../drawing/settle';
+import { finish } from '../../run/judging/walk';
+import { builtIn } from '../../scenario/parts';
+import type { Scenario } from '../../scenario/types';
+import { admit } from '../admit';
+import { designOf } from '../design';
+import { CHALLENGES } from '../list/index';
+import { trierOf } from '../seed';
+import type { Challenge, Sketch, Verdict } from '../types';
+import { Jury } from '../verdict';
+
+export function byId(id: string): Challenge {
+  const challenge = CHALLENGES.find((one) => one.id === id);
+  if (!challenge) throw new Error(`There is no challenge ${id}.`);
+  return challenge;
+}
+
+export function done(edit: Edit): Scenario {
+  if (!edit.ok) throw new Error(edit.problem);
+  return edit.value;
+}
+
+export const drawn = (challenge: Challenge, sketch: Sketch | undefined = challenge.reference): Scenario =>
+  done(designOf(builtIn, challenge, sketch));
+
+export async function judged(challenge: Challenge, design: Scenario, seeds?: number): Promise<Verdict> {
+  const admitted = admit(builtIn, challenge, design);
+  const jury = new Jury(challenge, admitted, seeds);
+  await jury.work((seed) => Promise.resolve(finish(trierOf(builtIn, { challenge, ...admitted })(seed))));
+  return jury.verdict();
+}

@@ -1,0 +1,128 @@
+/** A challenge as data, and what its verdict is made of. */
+import type { ParamValues } from '../kernel/params';
+import type { Scenario, ScenarioNode } from '../scenario/types';
+
+export const CHALLENGE_VERSION = 1;
+/** A design is run with the seeds from 1 to this one, and may fail in one of them. */
+export const SEEDS = 30;
+export const SPARED_SEEDS = 1;
+export const WARM_UP_SEC = 3;
+export const ZONE_LATENCY_MS = 1;
+
+export const RULES = {
+  stored: 'Reads and writes reach a store',
+  served: 'Clients reach data only through a service',
+  'one-door': 'All clients ask the same part',
+} as const;
+export type Rule = keyof typeof RULES;
+
+export const UNITS = { answered: '%', 'any-answer': '%', p95: 'ms', stale: '%', count: '' } as const;
+
+/** A part of the palette, with the values that differ from the palette's. */
+export interface Piece extends Pick<ScenarioNode, 'callSettings'> {
+  part?: string;
+  count?: number;
+  /** Further members, which an autoscaler can start. */
+  spare?: number;
+  params?: Readonly<ParamValues>;
+  /** In place of all the above, for what the palette cannot describe. */
+  nodes?: readonly ScenarioNode[];
+}
+
+/** Parts by name. For a given part, only what changes. */
+export type Sketch = Readonly<Record<string, Piece>>;
+
+export interface Target {
+  says: string;
+  of: keyof typeof UNITS;
+  /** Given clients; all clients when left out. */
+  at?: string;
+  /** For `count`: a counter, and another one of which it is a percentage. */
+  metric?: string;
+  over?: string;
+  /** The index of the only trial in which it must hold. */
+  trial?: number;
+  between?: readonly [fromSec: number, toSec: number];
+  atLeast?: number;
+  atMost?: number;
+}
+
+export interface Challenge {
+  id: string;
+  title: string;
+  /** The situation, and what to do about it. */
+  brief: string;
+  task?: string;
+  given: Readonly<Record<string, Piece & { free?: readonly string[] }>>;
+  offers: readonly string[];
+  rules: readonly Rule[];
+  zones?: readonly string[];
+  trials: readonly { title: string; inputs: readonly string[] }[];
+  targets: readonly Target[];
+  budget: number;
+  untilSec: number;
+  hints: readonly string[];
+  reference?: Sketch;
+  lesson?: string;
+  /** What an interviewer would ask next. */
+  next?: string;
+}
+
+/** A design after the checks that need no run. */
+export interface Admitted {
+  /** As it is run: with the challenge's links, zones and warm-up. */
+  scenario: Scenario;
+  /** Why it is not run. */
+  problems: string[];
+  broken: Partial<Record<Rule, string>>;
+  /** What the challenge has put in the place of the design's own values. */
+  notes: string[];
+}
+
+/** Enough to open one run. */
+export interface TrialRun {
+  trial: number;
+  /** The machine or zone that the trial has chosen; empty when it chooses none. */
+  about: string;
+  seed: number;
+  inputs: string[];
+}
+
+export interface Figure {
+  target: number;
+  /** Null for the response time of a run without answers. */
+  value: number | null;
+  /** For a missed target: a second before it goes wrong, and what the run shows of the cause. */
+  miss: { opensAtSec: number; cause: string } | null;
+}
+
+export interface Tried extends TrialRun {
+  figures: Figure[];
+  cost: number;
+  /** How the run broke the rule `stored`, and why it did not reach its end. */
+  unstored: string | null;
+  stopped: string | null;
+}
+
+export interface TargetVerdict {
+  says: string;
+  unit: string;
+  /** The number of seeds that missed it. */
+  misses: number;
+  /** Null when nothing was run. */
+  worst: (TrialRun & Figure) | null;
+  /** For a trial of each machine or zone, the worst run with each. */
+  each: (TrialRun & Figure)[];
+}
+
+export interface Verdict extends Admitted {
+  challenge: string;
+  passes: boolean;
+  /** The seeds that were run, and those in which all targets, rules and the budget held. */
+  seeds: number;
+  held: number;
+  /** € a month: the mean over time, in the dearest run. */
+  cost: number;
+  budget: number;
+  targets: TargetVerdict[];
+}

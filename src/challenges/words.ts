@@ -1,0 +1,44 @@
+/** A verdict in words, the same on the page, on the command line and in the table of a class. */
+import { SEEDS, SPARED_SEEDS, type Challenge, type Target, type TrialRun, type Verdict } from './types';
+import { unitOf } from './verdict';
+
+export const PASS_MARK = `${SEEDS - SPARED_SEEDS} of ${SEEDS} seeds must hold.`;
+
+export const euros = (cost: number): string => `${cost.toLocaleString('en')} €`;
+
+/** It rounds to the bad side, so that a missed target never looks met. */
+export function numberWords(target: Target, value: number): string {
+  const steps = unitOf(target) === '%' ? 10 : 1;
+  const round = target.atLeast === undefined || value > (target.atMost ?? Infinity) ? Math.ceil : Math.floor;
+  return (round(value * steps) / steps).toLocaleString('en');
+}
+
+export const figureWords = (target: Target, value: number | null): string =>
+  value === null ? 'no answers' : `${numberWords(target, value)} ${unitOf(target)}`.trim();
+
+export const spanWords = ({ between }: Target): string =>
+  between ? `from ${between[0]} to ${between[1]} s` : '';
+
+export const runWords = ({ trials }: Challenge, { trial, about, seed }: TrialRun): string =>
+  `${trials[trial].title}${about && ` (${about})`}, seed ${seed}`;
+
+/** Each reason why a design has not passed. */
+export function reasonsOf(
+  challenge: Challenge,
+  { problems, broken, cost, budget, targets }: Verdict,
+): string[] {
+  return [
+    ...problems,
+    ...Object.values(broken),
+    ...(cost > budget ? [`It costs ${euros(cost - budget)} more than the budget.`] : []),
+    ...targets.flatMap(({ says, worst }, i) =>
+      worst?.miss ? `“${says}” is missed with ${figureWords(challenge.targets[i], worst.value)}.` : [],
+    ),
+  ];
+}
+
+export function verdictWords({ passes, held, seeds, problems }: Verdict): string {
+  if (passes) return `Passed: it held in ${held} of ${seeds} seeds.`;
+  if (problems.length > 0) return 'Not passed: this design cannot be tried.';
+  return `Not passed: it failed in ${seeds - held} of the first ${seeds} seeds.`;
+}
