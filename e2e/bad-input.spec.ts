@@ -86,7 +86,7 @@ test('a scenario that cannot go on stops there and says why, and the lab can be 
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.goBack();
   await expect(page.locator('.react-flow__node[data-id="s1"]')).toBeVisible();
-  await clock(page).toBeGreaterThan(1);
+  await clock(page).toBe(1);
 });
 
 test.describe('a worker that breaks', () => {

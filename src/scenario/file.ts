@@ -99,7 +99,7 @@ function contentOf({ content, whereabouts }: JsonFile): Checked<FileContent> {
 }
 
 /** The content without the field that tells editors the schema of the file. */
-export function withoutSchema(content: unknown): unknown {
+function withoutSchema(content: unknown): unknown {
   if (typeof content !== 'object' || content === null || Array.isArray(content)) return content;
   return Object.fromEntries(Object.entries(content).filter(([name]) => name !== '$schema'));
 }

@@ -17,7 +17,9 @@ export async function openOwnFile(name: string, bytes: Uint8Array): Promise<void
   if (moment) await openOwnMoment(moment, name);
   if (!scenario) return;
   const labId = useShare.getState().hasArrived ? useLab.getState().labId : '';
-  const onOpen = (): void => void notify(`Opened ${name}: ${scenario.title}.`);
+  const onOpen = (): void => {
+    notify(`Opened ${name}: ${scenario.title}.`);
+  };
   openSystem(await withOriginal(scenario, labId), { from: { onOpen } });
 }
 

@@ -31,6 +31,7 @@ export function Stage() {
   const chart = useGuide((state) => (state.phase === 'standing' ? lookOf(state)?.chart : undefined));
   const stop = useGuide(({ guide, index, phase }) => (phase === 'astray' ? undefined : guide?.stops[index]));
   const isPrepared = usePrepared();
+  const hasStops = useTalk(({ stops }) => stops.length > 0);
   const hasEnded = useTalk(isOver);
   const isBlank = useOnStage(({ isBlank }) => isBlank);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
@@ -69,7 +70,7 @@ export function Stage() {
         </>
       )}
       <footer className={styles.foot}>
-        {isPrepared && <Progress />}
+        {isPrepared && hasStops && <Progress />}
         {!isAtThing && selection && selection.kind !== 'message' && (
           <div className={styles.actions}>
             <ActionButtons about={selection} />
