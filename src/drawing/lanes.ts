@@ -12,7 +12,8 @@ export interface Spot {
   row?: number;
 }
 
-const STEP = { lane: 330, row: 150, inner: 110 };
+/** No lab has rows of this odd height, so it tells what the builder has arranged. */
+const STEP = { lane: 330, row: 151, inner: 110 };
 
 export function lanesOf(scenario: Scenario): Lanes {
   const cards = cardsOf(scenario).toSorted((a, b) => a.front.at[1] - b.front.at[1]);
@@ -21,8 +22,12 @@ export function lanesOf(scenario: Scenario): Lanes {
 }
 
 /** Tells whether the places are lanes already. Those of a lab or a file can be anywhere. */
-export const isArranged = (scenario: Scenario): boolean =>
-  cardsOf(scenario).every(({ front }) => front.at[0] % STEP.lane === 0);
+export function isArranged(scenario: Scenario): boolean {
+  const isDrawn = scenario.nodes.some(({ part }) => part);
+  return cardsOf(scenario).every(
+    ({ front: { at } }) => at[0] % STEP.lane === 0 && (isDrawn || at[1] % STEP.row === 0),
+  );
+}
 
 export function arranged(scenario: Scenario, lanes: Lanes): Scenario {
   const places = new Map<ScenarioNode, ScenarioNode['at']>();
@@ -87,8 +92,20 @@ export function byFlow(scenario: Scenario, links: readonly DrawnLink[]): Scenari
   const names = cardsOf(scenario)
     .toSorted((a, b) => a.front.at[1] - b.front.at[1])
     .map(({ name }) => name);
+  // Of a circle, the link that is furthest from the clients goes backwards.
+  const order = [
+    ...reached(
+      links,
+      names.filter((name) => !links.some(({ to }) => to === name)),
+    ),
+    ...names,
+  ];
+  const sorted = links.toSorted((a, b) => order.indexOf(a.from) - order.indexOf(b.from));
   const lanes = lanesOf(
-    links.reduce((one, { from, to }) => flowing(one, links, from, to), arranged(scenario, [names])),
+    sorted.reduce(
+      (one, { from, to }, i) => flowing(one, sorted.slice(0, i), from, to),
+      arranged(scenario, [names]),
+    ),
   );
   const laneOf = (name: string): number => {
     if (links.some(({ to }) => to === name)) return lanes.findIndex((lane) => lane.includes(name));

@@ -168,12 +168,21 @@ function lanesIn({ cards, isTurned }: Pick<Layout, 'cards' | 'isTurned'>): Box[]
   return lanes;
 }
 
+/** Points of a curve, as shares of its way along and across. Where links cross, their buttons take different ones. */
+const ON_CURVE = [
+  { x: 0.5, y: 0.5 },
+  { x: 0.66, y: 0.78 },
+  { x: 0.34, y: 0.22 },
+];
+const HANDLE = 20;
+
 function placeLinks(
   links: readonly DrawnLink[],
   cards: readonly PlacedCard[],
   isTurned: boolean,
 ): Layout['links'] {
   const [lanes, byName] = [lanesIn({ cards, isTurned }), new Map(cards.map((one) => [one.card.name, one]))];
+  const taken: Point[] = [];
   return links.flatMap((link) => {
     const [from, to] = [byName.get(link.from), byName.get(link.to)];
     if (!from || !to) return [];
@@ -195,7 +204,15 @@ function placeLinks(
       from.lane < to.lane ? 1 : -1,
     ).map((point) => turned(isTurned, point));
     const [a = start, b = end] = points.slice(from.lane < to.lane ? -2 : 1);
-    return { link, path: pathThrough(points, isTurned), middle: { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } };
+    const places = ON_CURVE.map((share) => turned(isTurned, share)).map(({ x, y }) => ({
+      x: a.x + (b.x - a.x) * x,
+      y: a.y + (b.y - a.y) * y,
+    }));
+    const isFree = ({ x, y }: Point): boolean =>
+      taken.every((other) => Math.abs(other.x - x) > HANDLE || Math.abs(other.y - y) > HANDLE);
+    const middle = places.find(isFree) ?? places[0] ?? a;
+    taken.push(middle);
+    return { link, path: pathThrough(points, isTurned), middle };
   });
 }
 

@@ -74,7 +74,7 @@ export function Line({ ready }: { ready: ReactNode }) {
         ) : (
           <>
             {!keepsCure && <Fixes finding={finding} />}
-            {finding.fixes.length === 0 && finding.about !== 'gap' && ready}
+            {finding.fixes.length < 2 && finding.about !== 'gap' && ready}
           </>
         )}
       </div>
