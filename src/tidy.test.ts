@@ -102,6 +102,14 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'run/sweeping/figures',
     'run/sweeping/statistics',
     'scenario/axis',
+    // Which runs a report and a search for rescues need, and their words. Workers make the runs.
+    'run/breaking/jobs',
+    'run/breaking/report',
+    'run/breaking/report-words',
+    'run/breaking/no-return',
+    'run/breaking/no-return-words',
+    'run/breaking/rescues',
+    'types:run/breaking/findings',
     'kernel/params',
     'kernel/time',
     // The page shows the steps of a lookup on a ring with the same search function.

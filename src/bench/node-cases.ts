@@ -1,6 +1,7 @@
 import { cases } from './cases';
 import { holdSimjs, mm1Simjs } from './peer-simjs';
 import { processorMs } from './processor';
+import { reportSec } from './report-case';
 import { slowestVerdict } from './verdict-case';
 
 /** All cases: simjs runs in Node alone. */
@@ -10,5 +11,6 @@ export const nodeCases: typeof cases = {
   'verdict-bad': () => slowestVerdict(false),
   'verdict-good': () => slowestVerdict(true),
   'mm1-simjs': mm1Simjs,
+  report: reportSec,
   'simjs-processor': () => holdSimjs(processorMs),
 };

@@ -15,6 +15,8 @@ const LOOKUPS_M = 5;
 /** A sweep of 20 points × 20 seeds of a minute. The goal is for two cores; one core takes twice as long. */
 const SWEEP_CORES = 2;
 const SWEEP_SEC = 60;
+/** *Break it for me* on ten parts, with as many cores. */
+const REPORT_SEC = 10;
 /** Retry storms and shard splits run at least in real time. */
 const REAL_PACE = 1;
 /** The longest allowed check of a history with 1,000 operations, in milliseconds. */
@@ -80,14 +82,6 @@ export function singleRows(stage: Stage): SingleRow[] {
       return { says: `${Math.round(rate).toLocaleString('en')} runs/s`, met: rate >= atLeast };
     },
   });
-  const sweep: SingleRow = {
-    name: 'sweep of 20 points × 20 seeds of 60 s, 2 cores, Node',
-    goal: `< ${SWEEP_SEC} s`,
-    measure: async () => {
-      const seconds = (await inNode(stage.setting)('sweep')) / SWEEP_CORES;
-      return { says: `${seconds.toFixed(1)} s`, met: seconds < SWEEP_SEC };
-    },
-  };
   const atPace = (name: string, one: string): SingleRow => ({
     name: `${name}, Node`,
     goal: `≥ ${REAL_PACE} × real time`,
@@ -111,7 +105,8 @@ export function singleRows(stage: Stage): SingleRow[] {
     atPace('retry storm, 100,000 requests a second', 'retry-storm'),
     atPace('log of 12 partitions, 50,000 records a second', 'partitioned-log'),
     atPace('split of a shard, 100,000 rows under 10,000 writes a second', 'shard-split'),
-    sweep,
+    onCores(stage, 'sweep of 20 points × 20 seeds of 60 s', 'sweep', SWEEP_SEC),
+    onCores(stage, 'report on ten parts', 'report', REPORT_SEC),
     verdict(stage, 'bad', 1),
     verdict(stage, 'good', 5),
     lookups(stage),
@@ -130,6 +125,17 @@ export function singleRows(stage: Stage): SingleRow[] {
     ...sizes(stage),
     ...labRows(stage),
   ];
+}
+
+function onCores({ setting }: Stage, name: string, one: string, mostSec: number): SingleRow {
+  return {
+    name: `${name}, 2 cores, Node`,
+    goal: `< ${mostSec} s`,
+    measure: async () => {
+      const seconds = (await inNode(setting)(one)) / SWEEP_CORES;
+      return { says: `${seconds.toFixed(1)} s`, met: seconds < mostSec };
+    },
+  };
 }
 
 function lookups({ setting }: Stage): SingleRow {

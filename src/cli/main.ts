@@ -13,6 +13,7 @@ import { helpForLab } from './help';
 import { judgeFile, showChallenges } from './judge';
 import { mergeFiles } from './merge';
 import { note } from './note';
+import { printReport } from './report';
 import { printResults } from './results';
 import { runLab } from './run';
 import { printSchema } from './schema';
@@ -42,6 +43,7 @@ ${INDENT}[--faults 4] [--healed] [--until 20s] [--set …] [--json]
   ${COMMAND} sweep <lab> [--vary lb.strategy=roundRobin,powerOfTwo] [--vary servers.present=2..6:2]
 ${INDENT}[--seeds 1..20] [--until 30s] [--set …] [--input …]
 ${INDENT}[--workers 4] [--shard 1/8] [--json]
+  ${COMMAND} report <lab> [--limit 500ms] [--seed 7] [--set …] [--workers 4] [--json]
   ${COMMAND} merge <files…>
   ${COMMAND} challenges [<challenge>] [--starter] [--reference] [--json]
   ${COMMAND} judge <challenge> <file> [--workers 2] [--json]
@@ -60,7 +62,8 @@ time. The result is the same for any number of workers. The exit code is 0 when 
 sweep runs every value of up to two knobs with every seed. It prints one row for each point, with the mean of each
 figure and its 95 % interval. With --json it prints one line for each run, in the same order for any number of workers.
 mermaid prints the parts and links as a flowchart. A file with a Mermaid flowchart can stand in place of a lab.
-
+report takes each part away, makes each slow, and raises the load. It prints the worst single failures, and the load at
+which the system tips over. A request is harmed without a good answer within --limit, by default twice the calm p99.
 schema prints the JSON schema of scenario files or of challenges, for editors.
 merge combines the lines of all shards into those of the whole sweep.
 challenges lists the challenges, or prints the task of one. --starter prints a scenario with its given parts.
@@ -89,13 +92,14 @@ async function main(words: string[]): Promise<void> {
     throw new UsageError('results needs the files with the results, or - for standard input.');
   else if (subject === undefined)
     throw new UsageError(
-      `${command} needs the name of a lab${command === 'run' ? ', or a scenario file' : ''}.`,
+      `${command} needs the name of a lab${command === 'run' || command === 'report' ? ', or a scenario file' : ''}.`,
     );
   else if (command === 'run') await runLab(host, subject, values);
   else if (command === 'mermaid')
     process.stdout.write(toMermaid(builtIn, (await findScenario(subject)).scenario));
   else if (command === 'check') await checkLab(subject, values.json === true);
   else if (command === 'search') await searchLab(host, subject, values);
+  else if (command === 'report') await printReport(host, subject, values);
   else if (command === 'sweep') await sweepLab(host, subject, values);
   else if (command === 'results') await printResults(host, positionals.slice(1), values);
   else mergeFiles(positionals.slice(1));

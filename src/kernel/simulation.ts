@@ -11,7 +11,7 @@ import { applyEdge, edgesOf, type Edge } from './faults';
 import type { Input } from './input';
 import { arriveAtDown } from './kill';
 import { bootNode, dieOfItself, handlersOf, joinNode, leaveNode, park, type Handlers } from './lifecycle';
-import { CANCEL, type LossReason, type Message, type Named, type NodeId } from './message';
+import { CANCEL, type LossReason, type Message, type Named, type NodeId, type Status } from './message';
 import { closeSampled } from './gauges';
 import type { Metrics } from './metrics';
 import type { Model } from './model';
@@ -48,6 +48,8 @@ export class Simulation {
   readonly happenings: Happenings = { modeChanges: 0, inputs: 0, invariantsBroken: 0, delivered: null };
   /** Called with a sentence when an input could not be carried out. */
   onRefusal: ((input: Input, sentence: string) => void) | null = null;
+  /** Called when a logical request begins at a node, without a status, and when it ends. */
+  onRequest: ((node: number, startedAtUs: number, status: Status | null) => void) | null = null;
   /**
    * A counter per node that grows whenever something happens to the node. The page uses it to find the faces that
    * changed.

@@ -3,6 +3,8 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { trierOf, type TrialPlan } from '../challenges/seed';
 import type { Tried } from '../challenges/types';
 import { finish } from '../run/judging/walk';
+import { sharedAmong, type Ask, type BreakingPlan, type Job, type JobResult } from '../run/breaking/jobs';
+import { runnerOf } from '../run/breaking/runner';
 import { Searcher, type Hit, type SearchPlan } from '../run/searching/search';
 import { SeedBook, type Searched, type Seeds } from '../run/searching/seeds';
 import { InOrder, Sweeper, type Spared, type Swept } from '../run/sweeping/sweep';
@@ -20,8 +22,9 @@ const SLICE_MS = 50;
 /** The task of a thread. */
 type Task =
   | { kind: 'search'; plan: SearchPlan }
-  | { kind: 'sweep'; plan: SweepPlan; without: Spared }
-  | { kind: 'trials'; plan: TrialPlan };
+  | { kind: 'trials'; plan: TrialPlan }
+  | { kind: 'breaking'; plan: BreakingPlan }
+  | { kind: 'sweep'; plan: SweepPlan; without: Spared };
 
 /** The function with which a thread handles the seeds it receives. */
 function searchFor(catalogue: Catalogue, plan: SearchPlan): (seeds: Seeds) => Searched<Hit> {
@@ -55,6 +58,10 @@ export async function serveThread(
     await load?.(scenario, []);
     const trier = trierOf(catalogue, task.plan);
     serve((seed) => finish(trier(seed as number)));
+  } else if (task.kind === 'breaking') {
+    await load?.(scenario, task.plan.invariants);
+    const run = runnerOf(catalogue, task.plan);
+    serve((job) => run(job as Job));
   } else {
     await load?.(scenario, task.plan.invariants);
     const sweep = sweepFor(catalogue, task.plan, task.without);
@@ -86,16 +93,17 @@ async function withThreads<Q, A>(
     await work((question) => Promise.resolve(answer(question)));
     return;
   }
-  // The flags of the user's program are not for these threads: with --input-type they would not start.
-  const workers = Array.from(
-    { length: threads },
-    () => new Worker(bundle, { workerData: task, execArgv: [] }),
-  );
+  const workers = startThreads(task, threads, bundle);
   try {
     await Promise.all(workers.map((worker) => work((question) => ask(worker, question) as Promise<A>)));
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));
   }
+}
+
+function startThreads(task: Task, length: number, bundle: URL): Worker[] {
+  // The flags of the user's program are not for these threads: with --input-type they would not start.
+  return Array.from({ length }, () => new Worker(bundle, { workerData: task, execArgv: [] }));
 }
 
 function ask(worker: Worker, question: unknown): Promise<unknown> {
@@ -116,6 +124,24 @@ function ask(worker: Worker, question: unknown): Promise<unknown> {
     worker.on('error', fail);
     worker.postMessage(question);
   });
+}
+
+/** Lets this many threads do the jobs that `lead` asks for. The result is the same for any number. */
+export async function breakInThreads<T>(
+  host: Host,
+  plan: BreakingPlan,
+  threads: number,
+  lead: (ask: Ask) => Promise<T>,
+): Promise<T> {
+  // This reports problems with the plan before any thread is started.
+  const run = runnerOf(host.catalogue, plan);
+  if (threads === 1) return lead(sharedAmong([(job) => Promise.resolve(run(job))]));
+  const workers = startThreads({ kind: 'breaking', plan }, threads, host.thread);
+  try {
+    return await lead(sharedAmong(workers.map((worker) => (job) => ask(worker, job) as Promise<JobResult>)));
+  } finally {
+    await Promise.all(workers.map((worker) => worker.terminate()));
+  }
 }
 
 /** Searches with this many threads. The result is the same for any number. */

@@ -5,6 +5,7 @@
 import type { TrialPlan } from '../challenges/seed';
 import type { Admitted, Tried } from '../challenges/types';
 import type { Plain } from '../kernel/plain';
+import type { BreakingPlan, Job, JobResult } from '../run/breaking/jobs';
 import type { ChartData } from '../run/measuring/charts';
 import type { Glance, NodeDetails, PictureAsk } from '../run/cards/faces';
 import type { Divergence } from '../run/steering/divergence';
@@ -164,6 +165,10 @@ export interface Requests extends StoryRequests {
   searchSeeds: { ask: { seeds: Seeds; budgetMs: number }; answer: Searched<Hit> };
   /** Shrinks a hit for about this many milliseconds. With null it continues with the last one. */
   shrinkHit: { ask: { hit: Hit | null; budgetMs: number }; answer: { hit: Hit; done: boolean } };
+  /** Prepares the runs of a report, or of a search for rescues. */
+  openBreaking: { ask: { plan: BreakingPlan }; answer: null };
+  /** Works on a job for about this many milliseconds, with null on the last one. Null while it is not done. */
+  breakingJob: { ask: { job: Job | null; budgetMs: number }; answer: JobResult | null };
   /** Prepares the runs of a sweep. The number of the run identifies the sweep. */
   openSweep: {
     ask: { plan: SweepPlan; charts: readonly ChartSpec[]; lines: readonly ChartStretch[] };

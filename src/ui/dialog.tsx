@@ -7,10 +7,12 @@ import styles from './dialog.module.css';
 export function Dialog({
   title,
   onClose,
+  isWide,
   children,
 }: {
   title: string;
   onClose: () => void;
+  isWide?: true;
   children: ReactNode;
 }) {
   return (
@@ -22,7 +24,7 @@ export function Dialog({
     >
       <Radix.Portal>
         <Radix.Overlay className={styles.scrim} />
-        <Radix.Content className={styles.dialog} aria-describedby={undefined}>
+        <Radix.Content className={styles.dialog} data-wide={isWide} aria-describedby={undefined}>
           <header className={styles.head}>
             <Radix.Title className={styles.title}>{title}</Radix.Title>
             <Radix.Close className={styles.close} aria-label="Close">

@@ -16,6 +16,7 @@ import { machinesOf } from '../run/cards/faces';
 import { EditProblem } from '../run/history/log';
 import { ScenarioProblem } from '../scenario/build';
 import { formatInput } from '../scenario/words';
+import type { Breaking, BreakingMessage } from './breaking';
 import { buffersOf } from './frame';
 import { glance } from './glances';
 import type { HostOptions } from './host-options';
@@ -57,6 +58,7 @@ type AboutRun = Exclude<
   RequestMessage,
   | { type: 'open' | 'close' | 'stop' | 'prepare' | 'readFile' }
   | SearchMessage
+  | BreakingMessage
   | SweepMessage
   | TaskMessage
   | JudgingMessage
@@ -69,6 +71,7 @@ export class Host {
   private readonly line = new Line();
   /** Created with the first of their requests. */
   private searches: Searches | null = null;
+  private breaking: Breaking | null = null;
   private sweeps: Sweeps | null = null;
   private tasks: Tasks | null = null;
   private longTasks: LongTasks | null = null;
@@ -164,6 +167,10 @@ export class Host {
       case 'shrinkHit':
         this.searches ??= new PARTS.searches.code.Searches(this.options.clockMs);
         return this.searches.answer(message);
+      case 'openBreaking':
+      case 'breakingJob':
+        this.breaking ??= new PARTS.breaking.code.Breaking();
+        return this.breaking.answer(message, this.options.clockMs);
       case 'openSweep':
       case 'sweepRun':
         this.sweeps ??= new PARTS.sweeps.code.Sweeps(this.options.clockMs);

@@ -38,6 +38,7 @@ export const PARTS = {
   lookingBack: new Part(() => import('./looking-back')),
   operations: new Part(() => import('./operations')),
   searches: new Part(() => import('./searches')),
+  breaking: new Part(() => import('./breaking')),
   sweeps: new Part(() => import('./sweeps')),
   tasks: new Part(() => import('./tasks')),
   longTasks: new Part(() => import('./long-tasks')),
@@ -69,20 +70,30 @@ function startLoading(message: RequestMessage): Promise<unknown> | null {
       const { scenario, outcome } = message.plan;
       return together(PARTS.searches.load(), loadParts(scenario, promisesOf(outcome)));
     }
+    case 'openBreaking':
+      return together(PARTS.breaking.load(), loadParts(message.plan.scenario, message.plan.invariants));
     case 'openSweep':
       return together(PARTS.sweeps.load(), loadParts(message.plan.scenario, message.plan.invariants));
     case 'rights':
     case 'tryGoal':
     case 'questions':
       return together(PARTS.judging.load(), loadParts(message.lab.scenario, message.lab.invariants));
+    case 'admit':
+    case 'trySeed':
+      return together(PARTS.verdicts.load(), loadParts(message.scenario, []));
+    default:
+      return loadCode(message);
+  }
+}
+
+/** For a request that brings no scenario. */
+function loadCode(message: RequestMessage): Promise<unknown> | null {
+  switch (message.type) {
     case 'sweepRun':
       return PARTS.sweeps.load();
     case 'searchSeeds':
     case 'shrinkHit':
       return PARTS.searches.load();
-    case 'admit':
-    case 'trySeed':
-      return together(PARTS.verdicts.load(), loadParts(message.scenario, []));
     case 'task':
       return PARTS.tasks.load();
     case 'step':

@@ -32,10 +32,23 @@ const ShareDialog = dialog(
 );
 const KeptRuns = dialog('Your kept runs', async () => (await import('../share/kept-runs')).KeptRuns);
 const Film = dialog('Save a film', async () => (await import('../film/film-dialog')).FilmDialog);
+const Report = dialog(
+  'Break it for me',
+  async () => (await import('../breaking/report-dialog')).ReportDialog,
+);
+const Rescue = dialog(
+  'The point of no return',
+  async () => (await import('../breaking/rescue-dialog')).RescueDialog,
+);
 const Trouble = dialog('Find a failure', async () => (await import('./trouble')).Trouble);
 
 /** After this time in milliseconds, the lab itself has loaded its code. */
 const PALETTE_AFTER_MS = 3_000;
+
+/** *Break it for me*, which the builder has too. */
+export function ReportHost() {
+  return useDialogs(({ open }) => open === 'report') && <Report />;
+}
 
 /** The keyboard commands of a lab, its dialogs, and the area for dropped files. */
 export function Dialogs() {
@@ -60,6 +73,8 @@ export function Dialogs() {
       {open === 'challenge' && <ChallengeMaker />}
       {open === 'sides' && <Sides />}
       {open === 'trouble' && <Trouble />}
+      <ReportHost />
+      {open === 'rescue' && <Rescue />}
       {open === 'share' && <ShareDialog />}
       {open === 'kept' && <KeptRuns />}
       {open === 'film' && <Film />}

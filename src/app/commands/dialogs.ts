@@ -7,7 +7,19 @@ import { controller } from '../run/controller';
 import { useLab } from '../run/store';
 
 interface Dialogs {
-  open: 'palette' | 'help' | 'sides' | 'trouble' | 'share' | 'kept' | 'film' | 'guide' | 'challenge' | null;
+  open:
+    | 'palette'
+    | 'help'
+    | 'sides'
+    | 'trouble'
+    | 'share'
+    | 'kept'
+    | 'film'
+    | 'guide'
+    | 'report'
+    | 'rescue'
+    | 'challenge'
+    | null;
   /** The run continues when the dialog is closed. */
   resume: boolean;
   /** The outcome that is selected when *Find a failure* opens; null selects the first one. */
@@ -47,6 +59,13 @@ export function openKeptRuns(): void {
   const resume = useLab.getState().life === 'running';
   controller.pause();
   useDialogs.setState({ open: 'kept', resume });
+}
+
+/** Opens *Break it for me*, or the point of no return. The run pauses meanwhile. */
+export function openBreaking(open: 'report' | 'rescue'): void {
+  const resume = useLab.getState().life === 'running';
+  controller.pause();
+  useDialogs.setState({ open, resume });
 }
 
 /** Opens the dialog for a film. The run pauses, so that its end stays where it is. */

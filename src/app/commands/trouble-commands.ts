@@ -2,9 +2,14 @@
 import { outcomesOf } from '../../scenario/outcome';
 import { NONE, type LabState } from '../run/store';
 import type { Command } from './action';
-import { openTrouble } from './dialogs';
+import { openBreaking, openTrouble } from './dialogs';
 
-/** One command for the dialog, and one for each outcome of the lab. */
+const BREAKING = [
+  { id: 'report', title: 'Break it for me', keywords: ['report', 'weakest', 'bottleneck'] },
+  { id: 'rescue', title: 'The point of no return', keywords: ['rescue', 'outage'] },
+] as const;
+
+/** One command for each dialog, and one for each outcome of the lab. */
 export function troubleCommands({ lab, opened }: LabState): Command[] {
   const outcomes = outcomesOf(lab?.outcomes ?? NONE, opened?.invariants ?? NONE);
   const group = 'Find a failure';
@@ -29,5 +34,12 @@ export function troubleCommands({ lab, opened }: LabState): Command[] {
       openTrouble(id);
     },
   }));
-  return [any, ...named];
+  const breaking = BREAKING.map((one): Command => ({
+    ...one,
+    group,
+    run: () => {
+      openBreaking(one.id);
+    },
+  }));
+  return [any, ...named, ...breaking];
 }

@@ -8,6 +8,8 @@ import { classes } from '../../ui/classes';
 import { BeatButton } from '../beats/beat-button';
 import { BeatSteps } from '../beats/beat-steps';
 import { useBeatPlace, useInvitation } from '../beats/store';
+import { isOnScreen } from '../breaking/on-screen';
+import { useOpenedRun } from '../breaking/opened';
 import { ActionButtons } from '../canvas/action-buttons';
 import { useBarPlace } from '../canvas/bar-place';
 import { ShowMe } from '../guide/show-me';
@@ -22,6 +24,7 @@ import { BreakButton } from './break-button';
 import { CureButton } from './cure-button';
 import { followLine, useHeldLine } from './held-line';
 import { lossesIn } from './pointed';
+import { RescueButton } from './rescue-button';
 import styles from './speaking-line.module.css';
 import { StepByStepButton, StepThroughButton } from './step-buttons';
 import { StepLine } from './step-line';
@@ -63,6 +66,10 @@ function Invitation() {
   const isLoading = useLab(({ missing }) => !hasArrived && !missing);
   const invitation = useInvitation();
   const { isOffered } = useBeatPlace();
+  const opened = useOpenedRun((state) => state.opened);
+  const isPrepared = useLab((state) => opened !== null && isOnScreen(state));
+  // Another fault would make it another run than the one that was asked for.
+  if (isPrepared) return <p className={styles.words}>This is just before it goes wrong.</p>;
   if (isLoading) return <p className={classes(styles.words, styles.try)}>Loading…</p>;
   return (
     <>
@@ -91,6 +98,7 @@ function Telling({ told }: { told: Told }) {
   const isHealed = useLab((state) => healRefusal(state) !== null);
   // The line of a beat names the beat, so the deed is that of the run's own line.
   const ofRun = useLab((state) => (told.rule === 'beat' ? state.told : told));
+  const isSelecting = useLab(({ selection }) => selection !== null);
   const { isOffered, staged } = useBeatPlace();
   // A beat asks about its own harm. A beat without a trouble has nothing to ask about.
   const why = staged ? staged.now.inputs.length > 0 && (() => void askWhy(null)) : ofRun && whyOf(ofRun);
@@ -116,6 +124,7 @@ function Telling({ told }: { told: Told }) {
             Why?
           </Button>
         )}
+        {ofRun && <RescueButton told={ofRun} isSmall={isOffered || isSelecting} />}
         {ofRun && <StepThroughButton input={ofRun.aboutInput} />}
         {isOffered ? <BeatButton /> : isHealed ? <BreakButton /> : <CureButton />}
       </Buttons>

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import { Button } from '../../ui/button';
+import { ReportButton } from '../breaking/report-button';
 import { Builder } from '../builder/builder';
 import { goingOn } from './going-on';
 import { ShareButton } from './share-button';
@@ -39,7 +40,13 @@ export function Editor() {
         runSystem(next?.from);
       }}
       title={<TitleMenu />}
-      actions={<ShareButton scenario={scenario} />}
+      actions={
+        <>
+          {scenario.nodes.length > 0 && <ReportButton isInBar />}
+          <ShareButton scenario={scenario} />
+        </>
+      }
+      ready={<ReportButton />}
       empty={<Starts />}
       banner={banner}
     />

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { TipProvider } from '../../ui/tip-provider';
+import { ReportHost } from '../commands/dialog-host';
 import { FileDrop } from '../commands/file-drop';
 import { part } from '../loading/part';
 import { notify } from '../run/store';
@@ -53,6 +54,7 @@ export function OwnPage() {
       <div className={shell.page}>
         <Editor key={opened} />
         <FileDrop />
+        <ReportHost />
       </div>
     </TipProvider>
   );

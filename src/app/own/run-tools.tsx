@@ -1,6 +1,7 @@
 import { ArrowLeft, Pencil } from 'lucide-react';
 import { navigate } from 'wouter/use-hash-location';
 import { Button } from '../../ui/button';
+import { ReportButton } from '../breaking/report-button';
 import { knobsNow, notify, partsOf, useLab } from '../run/store';
 import { afterRun } from './after-run';
 import styles from './own.module.css';
@@ -40,6 +41,7 @@ export function RunTools() {
   const back = useOwn(({ from }) => from.back);
   return (
     <span className={styles.main}>
+      <ReportButton isInBar />
       {back ? (
         <Button
           onClick={() => {

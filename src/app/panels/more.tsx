@@ -13,12 +13,13 @@ import {
   SlidersHorizontal,
   Sun,
   Waypoints,
+  Zap,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { Chip } from '../../ui/chip';
-import { openHelp, openPalette, openTrouble } from '../commands/dialogs';
+import { openBreaking, openHelp, openPalette, openTrouble } from '../commands/dialogs';
 import { shortcutOf } from '../commands/keys';
 import { headlineWords } from '../canvas/card-words';
 import { CompareDoor } from '../compare/compare-menu';
@@ -56,6 +57,15 @@ export function More() {
       )}
       <nav className={styles.doors} aria-label="Further tools">
         {!wide && <NarrowDoors hasStory={isLab} />}
+        <Door
+          title="Break it for me"
+          icon={<Zap size={18} />}
+          onClick={() => {
+            openBreaking('report');
+          }}
+        >
+          find the weakest part
+        </Door>
         <ToolDoor id="inspect" title="Inspect" icon={<Search size={18} />}>
           all values, settings and actions
         </ToolDoor>

@@ -1,20 +1,30 @@
 import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { DismissButton } from '../../ui/dismiss-button';
+import { useOpenedRun } from '../breaking/opened';
+import { part } from '../loading/part';
 import { useLab } from '../run/store';
 import { backToMyRun, useTrouble } from '../run/trouble';
 import { Line } from '../share/moment-bar';
 import { openHome } from './open-home';
+
+const OpenedLine = part(
+  'The line about this run',
+  async () => (await import('../breaking/opened-line')).OpenedLine,
+  { waiting: null },
+);
 
 /** One line each for why the run does not go on, and for what the last search has found. */
 export function RunLines() {
   const stopped = useLab((state) => state.stopped);
   const isLab = useLab(({ labId }) => labId !== OWN_LAB);
   const loading = useLab((state) => state.loading);
+  const isOpened = useOpenedRun(({ opened }) => opened !== null);
   return (
     <>
       {loading && <Line text="The simulator is still loading. The lab continues when loading is done." />}
       <Found />
+      {isOpened && <OpenedLine />}
       {stopped !== null && (
         <Line text={stopped}>
           {isLab && (

@@ -75,15 +75,21 @@ export function addInput(
   if (playheadUs >= branch.headUs) {
     return { log: changeBranch(log, { inputs: [...branch.inputs, ...parts] }), forked: false };
   }
+  const inputs = [...branch.inputs.filter((known) => known.atUs <= playheadUs), ...parts];
+  return { log: withFork(log, `after ${inputWords(input)}`, inputs, playheadUs), forked: true };
+}
+
+/** Returns the log on a new branch, which leaves the current one at a time. */
+export function withFork(log: InputLog, title: string, inputs: readonly Input[], atUs: number): InputLog {
   const fork: Branch = {
     id: freshBranchId(log),
-    parentId: branch.id,
-    forkAtUs: playheadUs,
-    title: freshTitle(log, `after ${inputWords(input)}`),
-    inputs: [...branch.inputs.filter((known) => known.atUs <= playheadUs), ...parts],
-    headUs: playheadUs,
+    parentId: log.current,
+    forkAtUs: atUs,
+    title: freshTitle(log, title),
+    inputs,
+    headUs: atUs,
   };
-  return { log: { ...log, branches: [...log.branches, fork], current: fork.id }, forked: true };
+  return { ...log, branches: [...log.branches, fork], current: fork.id };
 }
 
 function freshBranchId(log: InputLog): string {

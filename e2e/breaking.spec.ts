@@ -1,0 +1,62 @@
+import { writeFileSync } from 'node:fs';
+import { barriers, clock, drop, expect, openAt, sim, test } from './support';
+
+const SYSTEM = JSON.stringify({
+  version: 1,
+  title: 'Small shop',
+  nodes: [
+    {
+      id: 'clients',
+      kind: 'traffic-source',
+      params: { to: 'api', ratePerSec: 8, writeRatio: 0.5, timeoutMs: 1000 },
+    },
+    { id: 'api', kind: 'service', params: { workers: 2, serviceTimeMs: 10, callsOnWrite: 'bank' } },
+    { id: 'bank', kind: 'service', params: { workers: 1, serviceTimeMs: 60 } },
+  ],
+});
+
+test('a drawing gets the report of the command line, and a row opens its run', async ({ page }, info) => {
+  const file = info.outputPath('shop.scenario.json');
+  writeFileSync(file, SYSTEM);
+  const {
+    says,
+    failures: [{ title, run }],
+  } = JSON.parse(sim('report', file, '--json', '--workers', '1')) as {
+    says: string;
+    failures: [{ title: string; run: { asked: number; harmed: number; wrongAtUs: number } }];
+  };
+  const button = (name: string) => page.getByRole('button', { name });
+  await page.goto('/#/build');
+  await expect(page.getByText('Start from an example')).toBeVisible();
+  await drop(page, SYSTEM);
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
+  await button('Break it for me').click();
+  await expect(page.getByRole('dialog')).toContainText(says);
+  expect(await barriers(page, '[role=dialog]')).toEqual([]);
+  await button(title).click();
+  await expect(page.getByText(`${run.harmed} of ${run.asked} requests fail`)).toBeVisible();
+  await clock(page).toBeCloseTo(run.wrongAtUs / 1e6 - 1, 0);
+  await button('Back to the report').click();
+  await expect(page.getByRole('dialog')).toContainText(says);
+  await page.getByRole('spinbutton').fill('1');
+  await button('Run again').click();
+  await expect(page.getByRole('dialog')).toContainText('Even without a failure');
+});
+
+test('a broken promise has a point of no return, and its rescue plays as a branch', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name });
+  await openAt(page, 'replication', 8, [3_000_000, 'isolate', 'db1']);
+  await expect(button('Promise broken')).toBeVisible();
+  await button('Too late?').click();
+  await expect(page.getByRole('progressbar', { name: 'Progress' })).toBeVisible();
+  await button('Stop').click();
+  await expect.poll(() => page.workers().length).toBe(1);
+  await button('Start again').click();
+  await expect(page.getByRole('dialog')).toContainText(/Healing the links would have saved it until [34]/);
+  expect(await barriers(page, '[role=dialog]')).toEqual([]);
+  await page.getByRole('slider', { name: 'Moment of healing the links' }).press('Enter');
+  await expect(page.getByText('This branch ends well.')).toBeVisible();
+  await clock(page).toBeGreaterThan(8);
+  await expect(button('Promise broken')).toBeHidden();
+});

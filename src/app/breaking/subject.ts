@@ -1,0 +1,68 @@
+/** The system that a report is about, and the way to the run of a row. */
+import { US_PER_S } from '../../kernel/time';
+import type { RunSpec } from '../../protocol/messages';
+import type { Sample } from '../../run/breaking/findings';
+import type { BreakingPlan } from '../../run/breaking/jobs';
+import { createLog } from '../../run/history/log';
+import { labAround } from '../../run/history/made-with';
+import { OWN_LAB } from '../../scenario/types';
+import { parseInput } from '../../scenario/words';
+import { runSystem, useOwn } from '../own/store';
+import { controller } from '../run/controller';
+import { knobsNow, partsOf, useLab, type LabState } from '../run/store';
+import { sayOfRun } from './on-screen';
+
+export interface Subject {
+  plan: BreakingPlan;
+  /** It is the drawing of an own system, and not the scenario of the run on screen. */
+  isDrawing: boolean;
+}
+
+/** Also the settings that are no knobs of the lab. */
+function settingsOf(state: LabState): RunSpec['knobs'] {
+  const { us } = state.position;
+  const knobs = { ...knobsNow(state) };
+  for (const { input, endsAtUs } of state.clips) {
+    const [value] = input.args;
+    const holds = !input.muted && input.atUs <= us + 1 && (endsAtUs ?? Infinity) > us + 1;
+    if (input.action === 'set' && holds && value !== undefined) knobs[input.target] = value;
+  }
+  return knobs;
+}
+
+/** The seed is that of the scenario, as on the command line. */
+export async function subjectNow(): Promise<Subject> {
+  const state = useLab.getState();
+  const { system, from } = useOwn.getState();
+  // Parts that joined a run are absent at its start, but present in the drawing.
+  const hasChanged =
+    from.scenario !== undefined || state.clips.some(({ input }) => ['join', 'leave'].includes(input.action));
+  const spec = state.labId === OWN_LAB && hasChanged && !from.back ? null : state.spec;
+  const { scenario, invariants } = spec ?? (await labAround(system.scenario));
+  const names = ['links', ...scenario.nodes.flatMap(({ id, group = id }) => [id, group])];
+  const settings = Object.entries(state.spec ? settingsOf(state) : {});
+  const knobs = Object.fromEntries(settings.filter(([target]) => names.includes(partsOf(target)[0])));
+  return { plan: { scenario, invariants, knobs, seed: scenario.seed, inputs: [] }, isDrawing: !spec };
+}
+
+/** Opens the run of a row, paused a second before it goes wrong. */
+export async function openSample({ plan, isDrawing }: Subject, sample: Sample, text: string): Promise<void> {
+  const { scenario, knobs, invariants } = plan;
+  const { seed } = sample;
+  const inputs = sample.inputs.flatMap((words, i) => {
+    const read = parseInput(words, `i${i + 1}`);
+    return read.ok ? read.value : [];
+  });
+  const atUs = Math.max(0, sample.wrongAtUs - US_PER_S);
+  const onOpen = (): void => {
+    sayOfRun('report', text);
+  };
+  if (isDrawing) {
+    runSystem({ seed, knobs, inputs, atUs, playing: false, onOpen });
+    return;
+  }
+  const log = createLog(inputs);
+  const at = { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
+  const start = { spec: { scenario, knobs, invariants, seed, log }, at, playing: false };
+  if (await controller.openInstead('open a run of the report', start)) onOpen();
+}

@@ -1,0 +1,47 @@
+/** *Break it for me* on a shop of ten parts. */
+import { sharedAmong } from '../run/breaking/jobs';
+import { makeReport } from '../run/breaking/report';
+import { runnerOf } from '../run/breaking/runner';
+import { BUDGET_EVENTS } from '../run/breaking/sizing';
+import { builtIn, loadParts } from '../scenario/parts';
+import type { Scenario, ScenarioNode } from '../scenario/types';
+import { check, sized } from './measure';
+import { processorMs } from './processor';
+
+function node(id: string, kind: string, params: ScenarioNode['params'], group?: string): ScenarioNode {
+  return { id, kind, group, at: [0, 0], params };
+}
+
+const WEB = { workers: 16, serviceTimeMs: 10, callsOnRead: 'catalog', callsOnWrite: 'checkout' };
+const nodes = [
+  node('clients', 'traffic-source', { to: 'lb', ratePerSec: 100, writeRatio: 0.2, timeoutMs: 2000 }),
+  node('lb', 'balancer', { servers: 'web' }),
+  ...[1, 2, 3].map((nth) => node(`web${nth}`, 'service', WEB, 'web')),
+  node('catalog', 'service', { workers: 16, serviceTimeMs: 10, data: 'cache products' }),
+  node('cache', 'cache', {}),
+  node('products', 'database', { workers: 8, serviceTimeMs: 10 }),
+  node('checkout', 'service', {
+    workers: 16,
+    serviceTimeMs: 10,
+    calls: 'bank',
+    data: 'orders',
+    events: 'mails',
+  }),
+  node('bank', 'service', { workers: 16, serviceTimeMs: 80 }),
+  node('orders', 'database', { workers: 8, writeTimeMs: 10 }),
+  node('mails', 'queue', {}),
+  node('mailer', 'service', { workers: 16, serviceTimeMs: 100, takesFrom: 'mails' }),
+];
+const scenario: Scenario = { version: 1, title: 'Shop', seed: 1, pace: 1, nodes, links: [] };
+
+/** Seconds of processor time. */
+export async function reportSec(): Promise<number> {
+  await loadParts(scenario, []);
+  const plan = { scenario, knobs: {}, seed: 1, invariants: [], inputs: [] };
+  const startMs = processorMs();
+  const run = runnerOf(builtIn, plan);
+  const ask = sharedAmong([(job) => Promise.resolve(run(job))]);
+  const report = await makeReport(plan, ask, { budgetEvents: Math.max(20_000, sized(BUDGET_EVENTS)) });
+  check(typeof report !== 'string', 'There is no report.');
+  return (processorMs() - startMs) / 1000;
+}

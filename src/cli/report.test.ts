@@ -1,0 +1,28 @@
+/** Tests the command `report` from outside. A browser test compares its numbers with those of the page. */
+import { expect, it, vi } from 'vitest';
+import { part, systemOf } from '../labs/testing/own-system';
+import { fileOf, sim } from './testing/sim';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const api = part('api', 'service', { workers: 1, serviceTimeMs: 100 });
+
+it('prints the weakest part, and a command for its run', () => {
+  const system = systemOf(part('clients', 'traffic-source', { to: 'api', ratePerSec: 3 }), api);
+  const file = fileOf('weak.scenario.json', JSON.stringify(system));
+  const { code, out } = sim('report', file, '--limit', '2s', '--seed', '4', '--workers', '2');
+  expect(code).toBe(0);
+  expect(out).toMatch(/^The weakest part is api: .*within 2000 ms.*Tips over at .*full: api\./s);
+  expect(out).toContain("--seed 4 --until 40s --input '10s crash api'");
+});
+
+it('says why there is no report, and refuses a wrong limit', () => {
+  const file = fileOf('lonely.scenario.json', JSON.stringify(systemOf(api)));
+  const { code, out } = sim('report', file, '--json', '--workers', '1');
+  expect(code).toBe(1);
+  expect((JSON.parse(out) as { says: string }).says).toMatch(/has no clients/);
+  expect(sim('report', file, '--limit', 'soon')).toMatchObject({
+    code: 2,
+    err: '--limit must be a duration from 1ms to 60s, such as 500ms, not "soon".\n',
+  });
+});

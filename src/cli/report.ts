@@ -1,0 +1,91 @@
+/** `report`: breaks each part of a system, raises its load, and prints what harms it most. */
+import { parseDurationUs, US_PER_MS, US_PER_S } from '../kernel/time';
+import type { Host } from '../library/host';
+import { readKnobs } from '../library/knobs';
+import { lacksIn } from '../library/notes';
+import { readSeed, readWorkers } from '../library/options';
+import { knobsOf, nameOf } from '../library/plan';
+import { breakInThreads } from '../library/threads';
+import { UsageError } from '../library/usage-error';
+import type { Report, Sample } from '../run/breaking/findings';
+import type { BreakingPlan } from '../run/breaking/jobs';
+import { LIMIT_MS, makeReport } from '../run/breaking/report';
+import { calmWords, failureNote, loadWords, methodWords, percents } from '../run/breaking/report-words';
+import { currentBranch } from '../run/history/log';
+import { quoted } from '../scenario/words';
+import { COMMAND } from './command';
+import { findScenario } from './subject';
+
+interface ReportWords {
+  seed?: string;
+  set?: readonly string[];
+  limit?: string;
+  workers?: string;
+  json?: boolean;
+}
+
+/** The exit code is 1 when the system allows no report. */
+export async function printReport(host: Host, subject: string, options: ReportWords): Promise<void> {
+  const found = await findScenario(subject);
+  const { scenario, invariants, recorded } = found;
+  const knobs = { ...knobsOf(found), ...readKnobs(host, scenario, options.set ?? []) };
+  const seed = readSeed(options.seed, recorded?.moment.seed ?? scenario.seed);
+  const plan: BreakingPlan = { scenario, knobs, seed, invariants, inputs: [] };
+  const limitMs = readLimit(options.limit);
+  const hasInputs = recorded !== undefined && currentBranch(recorded.moment.log).inputs.length > 0;
+  if (hasInputs) host.note('The inputs of the recording have no effect: a report begins with a calm system.');
+  lacksIn(host.catalogue, found, { knobs, axes: [], inputs: [] }).forEach(host.note);
+  const report = await breakInThreads(host, plan, readWorkers(options.workers), (ask) =>
+    makeReport(plan, ask, { limitMs }),
+  );
+  const isMissing = typeof report === 'string';
+  if (isMissing) process.exitCode = 1;
+  if (options.json === true)
+    process.stdout.write(`${JSON.stringify(isMissing ? { says: report } : report, null, 2)}\n`);
+  else if (isMissing) process.stdout.write(`${report}\n`);
+  else {
+    // A run of a recording would have its inputs too.
+    const again =
+      hasInputs && nameOf(found) === subject ? '' : commandOf(nameOf(found), plan, report.failures[0].run);
+    process.stdout.write(`${asText(report)}\n${again}`);
+  }
+}
+
+function readLimit(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const ms = (parseDurationUs(text) ?? NaN) / US_PER_MS;
+  if (ms >= LIMIT_MS.least && ms <= LIMIT_MS.most) return ms;
+  throw new UsageError(`--limit must be a duration from 1ms to 60s, such as 500ms, not "${text}".`);
+}
+
+function asText(report: Report): string {
+  const { says, failures, slowness, load, limitMs } = report;
+  const row = (number: string, title: string, note = ''): string =>
+    `${number.padStart(10)}  ${title}. ${note}`.trimEnd();
+  const tipping = load && loadWords(load, report);
+  const blocks = [
+    [says, calmWords(report) ?? []].flat(),
+    [
+      `Single failures, and the requests without a good answer within ${limitMs} ms`,
+      ...failures.map((one) => row(percents(one.harmed), one.title, failureNote(one))),
+    ],
+    slowness.length > 0
+      ? [
+          'The least slowness that harms',
+          ...slowness.map(({ run, title }) => row(percents(run.share), title)),
+        ]
+      : [],
+    tipping ? [`${tipping.title}. ${tipping.note}`] : [],
+    [methodWords(report)],
+  ];
+  return blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
+}
+
+function commandOf(subject: string, { knobs }: BreakingPlan, { seed, toUs, inputs }: Sample): string {
+  const words = [
+    `--seed ${seed} --until ${toUs / US_PER_S}s`,
+    ...Object.entries(knobs).map(([knob, value]) => `--set ${quoted(`${knob}=${String(value)}`)}`),
+    ...inputs.map((input) => `--input ${quoted(input)}`),
+  ];
+  return `The run of the first row:\n${COMMAND} run ${quoted(subject)} ${words.join(' ')}\n`;
+}

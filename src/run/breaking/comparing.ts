@@ -1,0 +1,62 @@
+/** Compares a run with the calm run of its seed. */
+import { counted } from '../../scenario/wording';
+import { formatInput } from '../../scenario/words';
+import type { Failure, Range, Sample } from './findings';
+import type { Part, Tally, Trial, Tried } from './jobs';
+
+/** A load or a slowness is too much when it harms this share of the requests that a calm run serves well. */
+export const TOO_MUCH = 0.05;
+/** Fewer harmed requests than these may be chance. */
+const LEAST_HARMED = 2;
+
+export interface Compared {
+  tried: Tried;
+  calm: Tried;
+  run: Sample;
+  /** The harmed share of the requests that the calm run serves well. */
+  added: number;
+}
+
+export function rangeOf(values: readonly number[]): Range {
+  return [Math.min(...values), Math.max(...values)];
+}
+
+export function shareOf({ asked, harmed }: Tally): number {
+  return asked === 0 ? 0 : harmed / asked;
+}
+
+function addedBy(now: Tally, calm: Tally): number {
+  const more = shareOf(now) - shareOf(calm);
+  return more * now.asked < LEAST_HARMED ? 0 : more / (1 - shareOf(calm));
+}
+
+export function compare({ seed, fromUs }: Trial, tried: Tried, calm: Tried): Compared {
+  const { asked, harmed, toUs } = tried;
+  // Users who wait send nothing. A few requests less without any harm are chance.
+  const isHeldUp = toUs === calm.toUs && (shareOf(tried) > shareOf(calm) || asked < calm.asked / 2);
+  const unsent = isHeldUp ? Math.max(0, calm.asked - asked) : 0;
+  const all = { asked: asked + unsent, harmed: harmed + unsent };
+  const inputs = tried.inputs.map(formatInput);
+  const wrongAtUs = tried.firstHarmUs ?? fromUs;
+  const run = { seed, inputs, fromUs, toUs, wrongAtUs, asked, harmed, unsent, share: shareOf(all) };
+  return { tried, calm, run, added: addedBy(all, calm) };
+}
+
+/** The worst harm to a sort of requests that does not need the part, if every seed shows it. */
+export function spreadOf({ notNeededBy }: Part, runs: readonly Compared[]): Failure['spreads'] {
+  const of = ({ sorts }: Tried, sort: string): Tally => sorts.get(sort) ?? { asked: 0, harmed: 0 };
+  const spreads = notNeededBy
+    .filter((sort) => runs.every(({ tried, calm }) => addedBy(of(tried, sort), of(calm, sort)) > TOO_MUCH))
+    .map((to) => ({ to, harmed: rangeOf(runs.map(({ tried }) => shareOf(of(tried, to)))) }));
+  return spreads.sort((a, b) => b.harmed[1] - a.harmed[1]).at(0) ?? null;
+}
+
+/** A promise that only this run breaks, or another harm that is far above the calm one. @param times the load */
+export function alsoOf({ tried, calm }: Compared, times = 1): string | null {
+  const promise = tried.broken.find((title) => !calm.broken.includes(title));
+  if (promise !== undefined) return `The promise “${promise}” breaks`;
+  for (const [words, count] of tried.others)
+    if (count > 3 * times * ((calm.others.get(words) ?? 0) + 1))
+      return counted(Math.round(count), words, words);
+  return null;
+}

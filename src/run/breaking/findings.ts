@@ -1,0 +1,80 @@
+/** What a report has found. `faultline report --json` prints it as it is. Types only. */
+import type { Fault } from './jobs';
+
+/** The lowest and the highest value over the seeds. */
+export type Range = [low: number, high: number];
+
+/** One run behind a number. */
+export interface Sample {
+  seed: number;
+  /** In the words of the command line. */
+  inputs: string[];
+  /** Requests count that were sent between these times. */
+  fromUs: number;
+  toUs: number;
+  /** When the first harmed request was sent; `fromUs` without one. */
+  wrongAtUs: number;
+  asked: number;
+  harmed: number;
+  /** Requests of the calm run that waiting users did not get to send. They count as harmed. */
+  unsent: number;
+  share: number;
+}
+
+export interface Failure {
+  part: string;
+  fault: Fault['action'];
+  /** `db crashes` */
+  title: string;
+  harmed: Range;
+  /** It harms clearly more requests than the calm runs have. */
+  harms: boolean;
+  /** Harm to requests that do not need the part. */
+  spreads: { to: string; harmed: Range } | null;
+  /** Harm that requests do not show: `180 messages wait`. */
+  also: string | null;
+  /** The worst seed. */
+  run: Sample;
+}
+
+/** The least slowness of a part that harms. */
+export interface Slowness {
+  part: string;
+  factor: number;
+  title: string;
+  run: Sample;
+}
+
+export interface Load {
+  /** False when all seeds have held up to the highest load that was tried. The ranges are then of that load. */
+  tips: boolean;
+  /** The number of seeds in the ranges. */
+  seeds: number;
+  perSec: Range;
+  /** The load over that of the calm run. */
+  times: Range;
+  /** The parts that are full there. */
+  full: string[];
+  /** Users wait for their answers, so the load rose less than it was told to. */
+  isClosedLoop: boolean;
+  also: string | null;
+  /** The seed with the lowest load. */
+  run: Sample;
+}
+
+export interface Report {
+  /** One sentence. It names the weakest part. */
+  says: string;
+  weakest: string | null;
+  limitMs: number;
+  seeds: number[];
+  runs: number;
+  calm: { perSec: Range; harmed: Range };
+  /** The worst first. */
+  failures: Failure[];
+  /** The most sensitive part first. */
+  slowness: Slowness[];
+  load: Load | null;
+  /** What was left out to save time, in a sentence each. */
+  cuts: string[];
+}

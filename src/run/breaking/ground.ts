@@ -1,0 +1,51 @@
+/** The model of a plan, and runs of it that begin in the middle. */
+import type { Model } from '../../kernel/model';
+import { Simulation } from '../../kernel/simulation';
+import { copyWorld, type World } from '../../kernel/world';
+import { buildModel } from '../../scenario/build';
+import type { Catalogue } from '../../scenario/catalogue';
+import type { BreakingPlan, Sliced } from './jobs';
+
+export const SLICE_EVENTS = 1_000;
+
+export function* runTo(sim: Simulation, us: number): Sliced<void> {
+  while (sim.advance(us, SLICE_EVENTS) === SLICE_EVENTS) yield;
+}
+
+export class Ground {
+  readonly plan: BreakingPlan;
+  readonly model: Model;
+  private readonly kept = new Map<string, World>();
+
+  /** @throws ScenarioProblem when the scenario or a knob is invalid */
+  constructor(catalogue: Catalogue, plan: BreakingPlan) {
+    this.plan = plan;
+    this.model = buildModel(catalogue, plan.scenario, plan.knobs, plan.seed, plan.invariants, plan.inputs);
+  }
+
+  /** A run at its start. It closes no windows, so its counters count from there. */
+  start(checksPromises: boolean, seed = this.plan.seed): Simulation {
+    const without = ['windows', 'hash', ...(checksPromises ? [] : (['invariants'] as const))] as const;
+    const sim = new Simulation(this.model, { seed, without });
+    sim.setInputs(this.plan.inputs);
+    return sim;
+  }
+
+  /** A run just before a time. The way there is computed once. */
+  *before(us: number, checksPromises: boolean, seed = this.plan.seed): Sliced<Simulation> {
+    const sim = this.start(checksPromises, seed);
+    const key = `${seed} ${us} ${String(checksPromises)}`;
+    if (!this.kept.has(key)) yield* runTo(sim, us - 1);
+    const world = this.kept.get(key) ?? sim.world;
+    this.kept.set(key, world);
+    sim.restore(copyWorld(world));
+    return sim;
+  }
+}
+
+/** The present value of a counter or gauge; 0 where there is none. */
+export function valueOf({ model, world }: Simulation, metric: string): number {
+  const place = model.catalog.places.get(metric);
+  if (!place || place.type === 'histogram') return 0;
+  return world.metrics[place.type === 'gauge' ? 'gauges' : 'counters'][place.index] || 0;
+}

@@ -1,0 +1,99 @@
+/** Follows each request of the clients from its start to its end. */
+import { isGood, type Message } from '../../kernel/message';
+import type { Simulation } from '../../kernel/simulation';
+import { RunStopped } from '../../kernel/stopped';
+import { createRecorder, ENTRY, type Recorder } from '../../kernel/trace';
+import { SLICE_EVENTS } from './ground';
+import type { Sliced } from './jobs';
+
+export interface Request {
+  source: number;
+  /** The type of its first message. */
+  type: string;
+  sentUs: number;
+  /** Infinity while it is open. */
+  endedUs: number;
+  isGood: boolean;
+}
+
+export class Ledger {
+  readonly requests: Request[] = [];
+  /** Sees each entry of the trace, by its place in the ring. */
+  onEntry: ((recorder: Recorder, at: number) => void) | null = null;
+  private readonly sim: Simulation;
+  private readonly recorder = createRecorder(16 * SLICE_EVENTS);
+  private readonly first: number;
+  private readonly lastEvent: number;
+  private readonly hasOneSource: boolean;
+
+  constructor(sim: Simulation, mostEvents: number) {
+    this.sim = sim;
+    this.first = sim.world.requests + 1;
+    this.lastEvent = sim.world.events + mostEvents;
+    const sources = sim.model.nodes.filter(({ kind, present }) => kind.isSource && present);
+    this.hasOneSource = new Set(sources.map(({ group }) => group)).size === 1;
+    sim.recorder = this.recorder;
+    sim.onRequest = (source, sentUs, status) => {
+      if (status === null) this.requests.push({ source, type: '', sentUs, endedUs: Infinity, isGood: false });
+      else this.end(source, sentUs, isGood(status));
+    };
+  }
+
+  /** An end names its request only by source and start. */
+  private end(source: number, sentUs: number, good: boolean): void {
+    const { requests } = this;
+    let low = 0;
+    for (let high = requests.length; low < high;) {
+      const middle = (low + high) >> 1;
+      if (requests[middle].sentUs < sentUs) low = middle + 1;
+      else high = middle;
+    }
+    for (; low < requests.length && requests[low].sentUs === sentUs; low++) {
+      const request = requests[low];
+      if (request.source !== source || request.endedUs < Infinity) continue;
+      request.endedUs = this.sim.world.nowUs;
+      request.isGood = good;
+      return;
+    }
+  }
+
+  servedBy({ request }: Message): Request | undefined {
+    return request >= this.first ? this.requests[request - this.first] : undefined;
+  }
+
+  /** The name of requests like this one: `reads`, `writes of buyers`. */
+  sortOf({ source, type }: Request): string {
+    const what = type === 'read' ? 'reads' : type === 'write' ? 'writes' : 'requests';
+    return this.hasOneSource ? what : `${what} of ${this.sim.model.nodes[source].group}`;
+  }
+
+  /** @returns false when the run has too many events to get there */
+  *runTo(us: number): Sliced<boolean> {
+    const { sim } = this;
+    try {
+      while (sim.world.events < this.lastEvent) {
+        const handled = sim.advance(us, SLICE_EVENTS);
+        this.read();
+        if (handled < SLICE_EVENTS) return true;
+        yield;
+      }
+    } catch (error) {
+      if (!(error instanceof RunStopped)) throw error;
+    }
+    return false;
+  }
+
+  private read(): void {
+    const { recorder } = this;
+    for (let i = recorder.first; i < recorder.written; i++) {
+      const at = i % recorder.size;
+      if (recorder.kinds[at] === ENTRY.send) {
+        const message = recorder.subjects[at] as Message;
+        const request = this.servedBy(message);
+        if (request?.type === '') request.type = message.type;
+      }
+      this.onEntry?.(recorder, at);
+    }
+    recorder.first = recorder.written = 0;
+  }
+}

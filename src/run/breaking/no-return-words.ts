@@ -1,0 +1,112 @@
+/** The sentences about a point of no return. */
+import { US_PER_S } from '../../kernel/time';
+import { counted } from '../../scenario/wording';
+import type { Futures } from './jobs';
+import { onGrid, saves, SAVES, type Curve, type NoReturn } from './no-return';
+
+/** Luck played no part when at most this share of the futures ends well by itself. */
+const FLAT = 0.1;
+
+export const momentWords = (us: number): string => `${Number((us / US_PER_S).toFixed(1))} s`;
+
+export const sentenceCase = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+const failures = (count: number): string =>
+  counted(Math.round(Number(count.toPrecision(2))), 'failed request');
+
+/** An outage that an act ends even at the last moment has no point of no return. */
+export function isNeverLate({ trouble }: NoReturn, { saving }: Curve): boolean {
+  return !('promise' in trouble.goal) && saving?.last.atUs === onGrid(trouble.toUs);
+}
+
+/** When an act helps: `until 13.8 s`, `from 9 s on`. Its first moment is told when it is not the first of all. */
+export function whenWords(found: NoReturn, curve: Curve): string {
+  if (!curve.saving) return curve.points.some(saves) ? 'not needed' : 'not enough';
+  const { first, last } = curve.saving;
+  const between = curve.points.filter(({ atUs }) => atUs > first.atUs && atUs < last.atUs);
+  const gaps = between.some(({ well }) => well < 0.5) ? ' (not at every moment)' : '';
+  const isFromStart = first.atUs <= found.trouble.fromUs + US_PER_S / 10;
+  const [from, until] = [momentWords(first.atUs), momentWords(last.atUs)];
+  if (isNeverLate(found, curve))
+    return (isFromStart && gaps === '' ? 'at any time' : `from ${from} on`) + gaps;
+  if (first === last) return `only at ${from}`;
+  return `${isFromStart ? '' : `from ${from} `}until ${until}${gaps}`;
+}
+
+/** The acts, and then what luck and waiting do. */
+export function noReturnWords(found: NoReturn): { says: string; adds: string } {
+  const { luck, curves } = found;
+  if (luck.every(saves) && !('promise' in found.trouble.goal)) return passingWords(found);
+  const helping = curves.filter(({ saving }) => saving !== null);
+  const open = helping.filter((curve) => isNeverLate(found, curve));
+  const tell = (some: readonly Curve[], does: string): string[] => {
+    const each = some.map(
+      (curve, i) => `${curve.rescue.title} ${i === 0 ? `${does} ` : ''}${whenWords(found, curve)}`,
+    );
+    return each.length > 0 ? [`${sentenceCase(each.join(', '))}.`] : [];
+  };
+  const acts = [
+    ...tell(
+      helping.filter((one) => !open.includes(one)),
+      'would have saved it',
+    ),
+    ...tell(open, 'ends the outage'),
+  ];
+  const none =
+    curves.length > 0 ? 'No act that was tried would have saved it.' : 'There was no fault to heal.';
+  if (acts.length === 0) return { says: luckWords(found), adds: none };
+  return {
+    says: acts.join(' '),
+    adds: [...waitingWords(open.at(0)), luckWords(found, ' unless somebody acted')].join(' '),
+  };
+}
+
+function luckWords({ luck, futures }: NoReturn, unless = ''): string {
+  // The highest of many estimates would be too high.
+  const first = luck.find(({ well }) => well > FLAT);
+  if (!first) return `It was bound to happen${unless}.`;
+  const lost = luck.at(luck.findLastIndex(({ well }) => well > 0) + 1);
+  const then = `at ${momentWords(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} futures end well without help`;
+  return `${saves(first) ? 'It was bad luck' : 'Luck played a part'}: ${then}.${lost ? ` From ${momentWords(lost.atUs)} on, none does.` : ''}`;
+}
+
+function waitingWords(curve: Curve | undefined): string[] {
+  if (!curve?.saving) return [];
+  // The median of all slopes, between the moments that save most: futures that never recover would hide the cost.
+  const best = Math.max(...curve.points.map(({ well }) => well));
+  const good = curve.points.filter(({ well }) => well >= best - FLAT / 2);
+  const slopes = good.flatMap((a, i) =>
+    good.slice(i + 1).map((b) => ((b.failed - a.failed) * US_PER_S) / (b.atUs - a.atUs)),
+  );
+  const perSec = slopes.sort((a, b) => a - b).at(slopes.length >> 1) ?? 0;
+  return perSec >= 0.5 ? [`Each second of waiting costs about ${failures(perSec)}.`] : [];
+}
+
+/** An outage that ends by itself can only be made smaller. */
+function passingWords({ luck, curves }: NoReturn): { says: string; adds: string } {
+  const { failed } = luck[luck.length - 1];
+  const best = curves
+    .flatMap(({ rescue, points }) => points.filter(saves).map((point) => ({ ...point, title: rescue.title })))
+    .sort((a, b) => a.failed - b.failed)
+    .find((point) => point.failed < failed / 2 - 1);
+  return {
+    says: `There is no point of no return: the system recovers by itself${failed < 1 ? '' : `, after about ${failures(failed)}`}.`,
+    adds: best
+      ? `${sentenceCase(best.title)} at ${momentWords(best.atUs)} would have left about ${failures(best.failed)}.`
+      : '',
+  };
+}
+
+export function pointWords(title: string, { atUs, well }: Futures, futures: number): string {
+  return `${sentenceCase(title)} at ${momentWords(atUs)}: ${Math.round(well * futures)} of ${futures} futures end well`;
+}
+
+export function futuresWords({ trouble: { goal, endUs }, futures, untried }: NoReturn): string {
+  const well = 'promise' in goal ? `“${goal.title}” still holds` : 'requests are answered as usual';
+  return [
+    `From each moment, ${futures} futures were run with other random numbers.`,
+    `One ends well if ${well} at ${momentWords(endUs)}.`,
+    `An act counts if it saves ${100 * SAVES} % of them.`,
+    ...(untried.length > 0 ? [`Not tried: ${untried.join(', ')}.`] : []),
+  ].join(' ');
+}

@@ -1,0 +1,110 @@
+/** The sentences of a report, for the page and the command line. */
+import { US_PER_S } from '../../kernel/time';
+import { counted } from '../../scenario/wording';
+import { TOO_MUCH } from './comparing';
+import type { Failure, Load, Range, Report, Sample } from './findings';
+import type { Fault, Part } from './jobs';
+
+export const NO_REPORT = {
+  noClients: 'This system has no clients, so there are no requests that a failure could harm.',
+  noRequests: 'The clients of this system send no steady requests, so there is no harm to count.',
+  noParts: 'There are only clients, so add a part that answers them.',
+  noAnswers: 'No request gets a good answer even without a failure, so run the system and repair that first.',
+  tooHeavy:
+    'This system has too much traffic for so many runs, so lower its rates and its workers by the same factor.',
+};
+
+function span(range: Range, show: (value: number) => string): string {
+  return [...new Set(range.map(show))].join('–');
+}
+
+/** `28–37 %`. It says 100 only for all. */
+export function percents(range: Range | number): string {
+  const show = (share: number): string => String(share < 1 ? Math.min(99, Math.round(100 * share)) : 100);
+  return `${typeof range === 'number' ? show(range) : span(range, show)} %`;
+}
+
+export function amounts(range: Range): string {
+  return span(range, (value) => Number(value.toPrecision(value < 100 ? 2 : 3)).toLocaleString('en'));
+}
+
+export function faultTitle({ name, isZone, members }: Part, fault: Fault, isLeader: boolean): string {
+  if (isZone) return `zone ${name} goes down`;
+  const who = members === 1 ? name : isLeader ? `the leader of ${name}` : `1 of ${members} in ${name}`;
+  if (fault.action === 'slow') return `${who} is ${fault.factor} times slower`;
+  return `${who} ${fault.action === 'crash' ? 'crashes silently' : 'refuses connections'}`;
+}
+
+export function headline(found: Omit<Report, 'says' | 'weakest'>): Pick<Report, 'says' | 'weakest'> {
+  const { failures, slowness, load, calm } = found;
+  const [{ part, title, harms, harmed, spreads, also }] = failures;
+  const named = (weakest: string, when: string, follows: string) => {
+    const what = when.startsWith(`${weakest} `)
+      ? `it${when.slice(weakest.length)}`
+      : when.replace(`the leader of ${weakest}`, 'its leader').replace(` in ${weakest} `, ' members ');
+    return { says: `The weakest part is ${weakest}: when ${what}, ${follows}.`, weakest };
+  };
+  if (spreads)
+    return named(
+      part,
+      title,
+      `${percents(spreads.harmed)} of ${spreads.to} are harmed, though they do not need it`,
+    );
+  if (harms)
+    return named(part, title, `${harmed[0] === 1 ? 'all' : `${percents(harmed)} of`} requests are harmed`);
+  if (calm.harmed[1] >= 1 - TOO_MUCH)
+    return {
+      says: 'Nearly all requests are harmed without any failure, so no part stands out.',
+      weakest: null,
+    };
+  if (also !== null) return named(part, title, also.replace(/^The /, 'the '));
+  const holds = 'No single failure does much harm';
+  const [full, slow] = [load?.full.at(0), slowness.at(0)];
+  if (full !== undefined)
+    return { says: `${holds}, and under load the weakest part is ${full}.`, weakest: full };
+  return slow
+    ? { says: `${holds}, until ${slow.title}.`, weakest: slow.part }
+    : { says: `${holds}.`, weakest: null };
+}
+
+/** The warning for a system that fails by itself; else null. */
+export function calmWords({ calm }: Report): string | null {
+  if (calm.harmed[1] < TOO_MUCH / 2) return null;
+  return `Even without a failure, ${percents(calm.harmed)} of requests are harmed. The numbers include them.`;
+}
+
+/** What a failure does besides its number; may be empty. */
+export function failureNote({ spreads, also }: Failure): string {
+  const spread = spreads && `Harms ${percents(spreads.harmed)} of ${spreads.to}, which do not need it`;
+  return [spread, also].flatMap((one) => (one === null ? [] : `${one}.`)).join(' ');
+}
+
+export function loadWords(load: Load, { seeds }: Report): { title: string; note: string } {
+  const { tips, perSec, times, full, isClosedLoop, also } = load;
+  const notes = [
+    `That is ${amounts(times)} times the usual load.`,
+    full.length > 0 && `The part that is full: ${full.join(' or ')}.`,
+    tips && load.seeds < seeds.length && `It tips over with only ${load.seeds} of ${seeds.length} seeds.`,
+    isClosedLoop && 'Users wait for their answers, which limits the load.',
+    also !== null && `${also}.`,
+  ];
+  return {
+    title: `${tips ? 'Tips over at' : 'Does not tip over up to'} ${amounts(perSec)} requests a second`,
+    note: notes.filter((note) => note !== false).join(' '),
+  };
+}
+
+/** How the number of a row comes from its run. */
+export function sampleWords(
+  { seed, fromUs, toUs, asked, harmed, unsent, share }: Sample,
+  limitMs: number,
+): string {
+  const when = `From ${fromUs / US_PER_S} to ${toUs / US_PER_S} s`;
+  const count = `${harmed.toLocaleString('en')} of ${counted(asked, 'request')}`;
+  const more = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
+  return `${percents(share)} harmed with seed ${seed}. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
+}
+
+export function methodWords({ runs, seeds, cuts }: Report): string {
+  return [`${counted(runs, 'run')}. Ranges are over ${seeds.length} seeds.`, ...cuts].join(' ');
+}

@@ -1,0 +1,57 @@
+/** Bounds the work of a report. It counts events and reads no clock, so every machine makes the same runs. */
+import { US_PER_S } from '../../kernel/time';
+import { counted } from '../../scenario/wording';
+import type { Part, Survey } from './jobs';
+
+export const WARM_SEC = 10;
+export const FAULT_SEC = 30;
+const LEAST_SEC = 3;
+/** The events that all runs with faults should have together. */
+export const BUDGET_EVENTS = 2_000_000;
+/** A part has three faults with three seeds, and two runs for its least slowness. A light report has two seeds. */
+const RUNS_OF_PART = { whole: 11, light: 6 };
+
+export interface Size {
+  parts: Part[];
+  seeds: number;
+  seeksSlowness: boolean;
+  fromUs: number;
+  toUs: number;
+  /** The most events of one run. */
+  mostEvents: number;
+  cuts: string[];
+}
+
+/** Shortens the runs first. Then it drops a seed and the least slowness, and at last the quietest parts. */
+export function sizeOf(
+  { parts, eventsPerSec }: Survey,
+  warmSec: number,
+  limitUs: number,
+  budget: number,
+): Size {
+  const limitSec = limitUs / US_PER_S;
+  const affordedSec = budget / eventsPerSec;
+  const fitsSec = Math.floor(affordedSec / (RUNS_OF_PART.whole * parts.length) - limitSec);
+  const sec = Math.max(LEAST_SEC, Math.min(FAULT_SEC, fitsSec));
+  const isLight = fitsSec < LEAST_SEC;
+  // A missing part is worse than a longer wait.
+  const most = Math.floor((3 * affordedSec) / (RUNS_OF_PART.light * (sec + limitSec)));
+  const fromSec = Math.max(1, Math.min(warmSec, Math.floor(affordedSec / 20)));
+  const left = parts.slice(most).map(({ name }) => name);
+  const cuts = [
+    sec < FAULT_SEC && `To save time, each failure ran for ${sec} s instead of ${FAULT_SEC} s.`,
+    fromSec < warmSec && `The system warmed up for ${fromSec} s instead of ${warmSec} s.`,
+    isLight && 'Two seeds were used instead of three, and the least slowness was not searched.',
+    left.length > 0 &&
+      `Left out: the ${counted(left.length, 'part')} with the least traffic (${left.join(', ')}).`,
+  ];
+  return {
+    parts: parts.slice(0, most),
+    seeds: isLight ? 2 : 3,
+    seeksSlowness: !isLight,
+    fromUs: fromSec * US_PER_S,
+    toUs: (fromSec + sec) * US_PER_S,
+    mostEvents: Math.max(budget / 30, 3 * eventsPerSec * (sec + limitSec)),
+    cuts: cuts.filter((cut) => cut !== false),
+  };
+}
