@@ -49,6 +49,8 @@ test('a run becomes a challenge, as a file and as a link', async ({ page }) => {
   await button(page, 'Make a challenge of this').click();
   await page.getByLabel('Title', { exact: true }).fill('Homework <b>');
   await expect(page.getByText('Your own system was checked. Passed')).toBeVisible();
+  // All parts of this lab have values of their own, so all are given.
+  await expect(page.getByText('students have nothing to do')).toBeVisible();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
   await page.goto(await copied(page, 'Copy link'));
   await expect(panel(page)).toContainText('Homework <b>');

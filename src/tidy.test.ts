@@ -72,6 +72,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // The results of a class are found and tabled by the code of the command line. The worker judges them.
     'scenario/guide-result',
     'scenario/class-table',
+    'scenario/result-links',
     'labs/first-revisions',
     'run/judging/class-results',
     'scenario/first-break',

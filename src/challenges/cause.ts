@@ -32,7 +32,10 @@ export function causeOf(run: Finished, scenario: Scenario, inputs: readonly Inpu
   );
   const wires = wiresOf(model);
   const alone = wires.find(({ to }) => to.every((node) => dead.includes(node)));
-  if (alone) return `When ${alone.name} is gone, nothing takes its place.`;
+  if (alone) {
+    const isRouter = alone.to[0].kind.kind.endsWith('-router');
+    return `When ${isRouter ? 'the router of ' : ''}${alone.name} is gone, nothing takes its place.`;
+  }
   const full = model.nodes.filter(({ id, params }) => {
     const gauge = `${id}.busyWorkers`;
     return hasMetric(model, gauge) && view.mean(gauge, ...span) >= FULL * Number(params.workers);

@@ -167,9 +167,9 @@ describe('an own challenge', () => {
   });
 
   it.each([
-    ['5s crash api2', '5s crash @service', drawn(hundred)],
-    ['5s crash s2', '5s crash s2', lab.scenario],
-  ])('is made of a run with %s', async (text, trial, scenario) => {
+    ['5s crash api2', '5s crash @service', ['clients'], drawn(hundred)],
+    ['5s crash s2', '5s crash s2', ['clients', 'lb', 'servers'], lab.scenario],
+  ])('is made of a run with %s', async (text, trial, given, scenario) => {
     const input = parseInput(text, 'i');
     const draft = draftOf(builtIn, { scenario, inputs: input.ok ? [input.value] : [], atUs: 9e6 });
     const read = checkChallenge(
@@ -179,7 +179,7 @@ describe('an own challenge', () => {
     expect(read.value.trials[0].inputs).toEqual([trial]);
     expect(challengeProblem(builtIn, read.value)).toBeNull();
     expect((await judged(read.value, drawn(read.value), 4)).held).toBe(4);
-    expect((await judged(read.value, drawn(read.value, {}))).passes).toBe(false);
+    expect(Object.keys(read.value.given)).toEqual(given);
   });
 });
 

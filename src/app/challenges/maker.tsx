@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { Link } from 'wouter';
+import { designOf } from '../../challenges/design';
 import { checkChallenge, writeChallenge } from '../../challenges/file';
 import { draftOf, fitted, isRepeatable, targetsOf, type Made } from '../../challenges/make';
 import { challengePath } from '../../challenges/result';
@@ -210,6 +211,9 @@ function Sending({ task, whole, design }: { task: Challenge; whole: Challenge; d
   const checked = useMemo(() => checkChallenge(writeChallenge(whole)), [whole]);
   const link = useLink(useMemo(() => (checked.ok ? challengePath(checked.value) : null), [checked]));
   const { verdict, isDone, failure } = useVerdict(task, design, SEEDS);
+  const start = useMemo(() => designOf(kinds, task), [task]);
+  const isTrivial =
+    useVerdict(task, start.ok ? start.value : null, FIRST_SEEDS).verdict?.held === FIRST_SEEDS;
   const refusal = checked.ok ? (link ? null : 'One moment.') : checked.problem;
   const says =
     verdict && isDone
@@ -231,6 +235,12 @@ function Sending({ task, whole, design }: { task: Challenge; whole: Challenge; d
       <p role="status" className={classes((!checked.ok || (isDone && !verdict?.passes)) && styles.problem)}>
         {checked.ok ? (failure ?? says) : checked.problem}
       </p>
+      {isTrivial && (
+        <p role="alert" className={styles.problem}>
+          The given parts meet these targets as they are, so students have nothing to do. Tighten the targets,
+          or give fewer parts.
+        </p>
+      )}
       <div className={styles.buttons}>
         <CopyButton look="primary" refusal={refusal} text={link ?? ''}>
           Copy link

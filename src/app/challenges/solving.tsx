@@ -4,6 +4,7 @@ import { Link, useLocation } from 'wouter';
 import { designOf } from '../../challenges/design';
 import { markOf } from '../../challenges/result';
 import { SEEDS, type TrialRun } from '../../challenges/types';
+import { costOf } from '../../drawing/cost';
 import { US_PER_S } from '../../kernel/time';
 import type { Scenario } from '../../scenario/types';
 import { parseInput } from '../../scenario/words';
@@ -13,6 +14,8 @@ import { select } from '../builder/desk';
 import { kinds } from '../builder/kinds';
 import { FileDrop } from '../commands/file-drop';
 import { openSystem } from '../own/store';
+import { WIDE } from '../shell/sheet';
+import { useMedia } from '../shell/use-media';
 import type { Asked } from './address';
 import styles from './challenges.module.css';
 import { HandIn } from './hand-in';
@@ -20,6 +23,7 @@ import { useVerdict } from './judge';
 import { keepFor, keptFor } from './kept';
 import { ChallengeList } from './list';
 import { Panel } from './panel';
+import { Cost } from './targets';
 
 /** A challenge in the builder. */
 export function Solving(asked: Asked) {
@@ -40,6 +44,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   const isWhole = checked === design;
   const judging = useVerdict(challenge, design, isWhole ? SEEDS : 1);
   const { verdict } = judging;
+  const isWide = useMedia(WIDE);
   useEffect(() => {
     document.title = `${challenge.title} · Faultline`;
     if (verdict?.passes && !guest)
@@ -51,7 +56,10 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
   };
   const check = (): void => {
     select();
-    setChecked(design);
+    // After a failure of the workers, a copy starts them again.
+    const next = judging.failure === null ? design : { ...design };
+    setDesign(next);
+    setChecked(next);
   };
   const watch = (run: TrialRun | null | undefined, atSec: number): void => {
     const inputs = run?.inputs
@@ -91,7 +99,15 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
         scenario={design}
         onChange={change}
         limits={challenge}
-        banner={banner}
+        banner={
+          banner ??
+          (!isWide && (
+            <p>
+              <b>{challenge.title}.</b> {challenge.task ?? challenge.brief} The targets are below.
+            </p>
+          ))
+        }
+        actions={isWide && <Cost cost={verdict?.cost ?? costOf(design)} budget={challenge.budget} />}
         title={
           <Link href="/challenges" className={styles.up}>
             <ChevronLeft size={16} aria-hidden="true" /> Challenges

@@ -70,6 +70,15 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: Watch })
   });
 }
 
+/** For the bar at the top, where it stays in sight. */
+export function Cost({ cost, budget }: { cost: number; budget: number }) {
+  return (
+    <span className={classes(styles.cost, toneOf(cost <= budget))}>
+      {euros(cost)} of {euros(budget)}
+    </span>
+  );
+}
+
 export function Budget({ cost, budget }: { cost: number; budget: number }) {
   return (
     <section>
