@@ -55,7 +55,10 @@ export function readScenario(
   if (mistakes.length > 0) return refuse(mistakes);
   const outlaw = outlawProblem(content, 'scenario', whereabouts);
   if (outlaw !== null) return { ok: false, problem: outlaw };
-  const { $schema: _, defaultDelays = !fields.links, ...given } = soundFields(writtenScenario, content);
+  const { defaultDelays = !fields.links, ...given } = soundFields(writtenScenario, {
+    ...fields,
+    $schema: undefined,
+  });
   const listed = {
     ...emptyScenario(title),
     ...given,
