@@ -79,7 +79,9 @@ export function checkChallenge(content: unknown, whereabouts = NOWHERE): Checked
     return refused('it is a scenario, and no challenge.');
   const read = v.safeParse(challengeForm, content, { abortEarly: true });
   if (!read.success) return refused(describeIssue(read.issues[0], 'challenge', whereabouts));
-  const { faultline: _, version: _version, designs, ...fields } = read.output;
+  const { designs, ...fields } = read.output;
+  delete fields.faultline;
+  delete fields.version;
   const whole = designs?.find(({ is }) => is === 'reference')?.scenario.nodes;
   const value = defined({ ...fields, reference: fields.reference ?? (whole && sketchOf(whole)) });
   for (const [path, says] of mistakesOf(value))
