@@ -5,7 +5,7 @@ import { NEEDS } from '../scenario/needs';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, changed, namesOf, type DrawnCard } from './cards';
 import { defined, namedIn, refsOf, specOf, withParams, type Kinds } from './kinds';
-import { flowing } from './lanes';
+import { byFlow, flowing } from './lanes';
 import { drawnLinks, isCall, portsOf, reached, type DrawnLink } from './links';
 import { merge, setCount } from './members';
 import { repointed } from './names';
@@ -71,6 +71,7 @@ export function linkProblem(
   from: DrawnCard,
   port: string,
   to: DrawnCard,
+  links = drawnLinks(kinds, scenario),
 ): string | null {
   if (from === to) return `${from.name} cannot be linked to itself. Choose another part.`;
   const filling = fillingOf(kinds, from, port, to);
@@ -79,7 +80,6 @@ export function linkProblem(
       return `Only a worker or a service takes messages from ${from.name}.`;
     return `${from.name} sends no ${port.replace('.', '')}. Draw the link from the part that asks.`;
   }
-  const links = drawnLinks(kinds, scenario);
   const isSame = (link: DrawnLink): boolean =>
     link.port === port || (link.type !== 'own' && !port.startsWith('.'));
   if (links.some((link) => link.from === from.name && link.to === to.name && isSame(link)))
@@ -197,6 +197,44 @@ export function connect(
     chosen === 'members' ? andThen(edit, (one) => scaled(kinds, one, filling)) : edit,
     old && `This port of ${from} has one link: it now goes to ${to}, and no longer to ${old.name}.`,
   );
+}
+
+/**
+ * Draws many links, each at the port that fits best. The network is laid once for all ports that take several links.
+ * @returns also the sentence about each link that was refused, or that has changed another one
+ */
+export function connectAll(
+  kinds: Kinds,
+  scenario: Scenario,
+  pairs: readonly (readonly [from: string, to: string])[],
+): { edit: Edit; notes: string[] } {
+  const notes: string[] = [];
+  const leaveOut = (from: string, to: string, why: string) =>
+    notes.push(`The arrow from ${from} to ${to} was left out: ${why}`);
+  const listed = (now: Scenario, from: string, to: string) => {
+    const [start, end] = [cardOf(now, from), cardOf(now, to)];
+    if (!start || !end) return null;
+    const filling = fillingOf(kinds, start, portFor(kinds, now, start, end), end);
+    return filling?.spec.many && filling.spec.port ? { start, end, filling, ...filling.spec.port } : null;
+  };
+  const before = pairs.reduce((now, [from, to]) => {
+    if (listed(scenario, from, to)) return now;
+    const edit = connect(kinds, now, from, null, to);
+    if (!edit.ok) leaveOut(from, to, edit.problem);
+    else if (edit.says) notes.push(edit.says);
+    return edit.ok ? edit.value : now;
+  }, scenario);
+  const links = [...drawnLinks(kinds, before)];
+  const after = pairs
+    .flatMap(([from, to]) => listed(before, from, to) ?? [])
+    .reduce((now, { start, end, filling, type, reversed = false }) => {
+      const problem = linkProblem(kinds, before, start, type, end, links);
+      if (problem === null)
+        links.push({ from: start.name, to: end.name, port: type, type, params: [filling.param], reversed });
+      else leaveOut(start.name, end.name, problem);
+      return problem === null ? filled(kinds, now, filling) : now;
+    }, before);
+  return { edit: settle(kinds, before, byFlow(after, links)), notes };
 }
 
 export function disconnect(kinds: Kinds, scenario: Scenario, link: DrawnLink): Edit {

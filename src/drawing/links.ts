@@ -109,7 +109,9 @@ export function portsOf(kinds: Kinds, scenario: Scenario, card: DrawnCard): Draw
 
 /** The cards that can be reached from these along the links, and they themselves. */
 export function reached(links: readonly DrawnLink[], names: readonly string[]): Set<string> {
+  const next = new Map<string, string[]>();
+  for (const { from, to } of links) if (!next.get(from)?.push(to)) next.set(from, [to]);
   const found = new Set(names);
-  for (const name of found) for (const { from, to } of links) if (from === name) found.add(to);
+  for (const name of found) for (const to of next.get(name) ?? []) found.add(to);
   return found;
 }

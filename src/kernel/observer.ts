@@ -25,6 +25,8 @@ export interface DataWay<P = ParamValues> {
 
 export type Operation = 'read' | 'write';
 
+type End = { name: string; isStore: boolean };
+
 export class Observer {
   private readonly run: { readonly model: Model; readonly world: World };
 
@@ -48,7 +50,7 @@ export class Observer {
    * its requests end.
    */
   storesBehind(name: string, op: Operation): string[] {
-    const ends = this.endsOf(name, op, new Set());
+    const ends = this.endsOf(name, op, new Map());
     const stores = ends.filter(({ isStore }) => isStore);
     return [...new Set((stores.length > 0 ? stores : ends).map((end) => end.name))].sort();
   }
@@ -62,15 +64,15 @@ export class Observer {
       : model.nodes[index].kind.data?.answerBytes?.(world.nodes[index].params);
   }
 
-  private endsOf(
-    name: string,
-    op: Operation,
-    passed: ReadonlySet<string>,
-  ): { name: string; isStore: boolean }[] {
+  /** @param known each name is followed once, however many ways lead to it. A way that comes back to it has no end */
+  private endsOf(name: string, op: Operation, known: Map<string, End[]>): End[] {
+    if (!known.has(name)) known.set(name, []).set(name, [...new Set(this.follow(name, op, known))]);
+    return known.get(name) ?? [];
+  }
+
+  private follow(name: string, op: Operation, known: Map<string, End[]>): End[] {
     const { model, world } = this.run;
-    const members = passed.has(name) ? [] : (model.groups.get(name) ?? []);
-    const further = new Set([...passed, name]);
-    const ways = new Set<string>();
+    const members = model.groups.get(name) ?? [];
     return members.flatMap((index) => {
       const { kind, group, tables } = model.nodes[index];
       const { store, answersFrom } = kind.data ?? {};
@@ -82,10 +84,7 @@ export class Observer {
       const next =
         answersFrom?.(params, op, (one) => kindOf(model, one), tables) ?? talkedTo(kind.params, params);
       if (next.length === 0) return [{ name, isStore: false }];
-      // Members mostly have the same way on, which needs to be followed only once.
-      if (ways.has(next.join())) return [];
-      ways.add(next.join());
-      const ends = next.map((one) => this.endsOf(one, op, further));
+      const ends = next.map((one) => this.endsOf(one, op, known));
       return (answersFrom && ends.find((some) => some.some(({ isStore }) => isStore))) ?? ends.flat();
     });
   }

@@ -53,13 +53,16 @@ function NoticeLine({ notice, isOutdated }: { notice: Notice; isOutdated: boolea
   const { id, text, tone, action } = notice;
   useEffect(() => {
     if (tone === 'bad') return;
-    const timer = setTimeout(() => {
-      dismissNotice(id);
-    }, SHOWN_MS);
+    const timer = setTimeout(
+      () => {
+        dismissNotice(id);
+      },
+      SHOWN_MS * text.split('\n').length,
+    );
     return () => {
       clearTimeout(timer);
     };
-  }, [id, tone]);
+  }, [id, text, tone]);
   if (isOutdated) return null;
   return (
     <div className={classes(styles.notice, styles[tone])} role={tone === 'bad' ? 'alert' : 'status'}>

@@ -1,12 +1,13 @@
 /** Makes a system of a flowchart. All that is guessed or left out is told in a note. */
 import type { Checked } from '../../patterns/reading/checked';
-import { LIMITS } from '../../scenario/schema';
+import { checkScenario, LIMITS } from '../../scenario/schema';
 import { emptyScenario, type Scenario } from '../../scenario/types';
 import { add } from '../add';
 import { cardOf, changed } from '../cards';
-import { connect } from '../connect';
+import { connectAll } from '../connect';
 import { setNote } from '../edits';
 import { specOf, type Kinds } from '../kinds';
+import { drawnLinks } from '../links';
 import { freeName, nameProblem, takenNames } from '../names';
 import { partById } from '../palette';
 import { readFlowchart, type Arrow, type Flowchart } from './flowchart';
@@ -23,6 +24,8 @@ const SOURCES = ['clients', 'job'];
 const BROKERS = ['queue', 'topic'];
 /** An arrow with such a word points at the queue, though the messages come from there. */
 const TAKES = /\b(consum|poll|subscrib|pull|dequeu|listen|read)/i;
+/** Its operations name whom it calls, and it holds no request back. */
+const ROUTING = { workers: 200, calls: '', data: '', events: '' };
 const MOST_NOTES = 8;
 
 type Link = { from: Guess; to: Guess };
@@ -151,36 +154,34 @@ function draw(
   const unknown = guesses.filter(({ part }) => !part).map(called);
   if (unknown.length > 0)
     notes.push(`Taken as services, since no word says what they are: ${unknown.join(', ')}.`);
-  const joined = links.filter(({ from, to }) => {
-    const linked = link(kinds, scenario, called(from), called(to));
-    if (linked.ok) scenario = linked.value;
-    const note = linked.ok
-      ? linked.says
-      : `The arrow from ${called(from)} to ${called(to)} was left out: ${linked.problem}`;
-    if (note) notes.push(note);
-    return linked.ok;
-  });
+  const { edit, notes: said } = connectAll(
+    kinds,
+    scenario,
+    links.map(({ from, to }) => askerFirst(kinds, scenario, called(from), called(to))),
+  );
+  if (!edit.ok) return edit;
+  scenario = edit.value;
+  notes.push(...said);
   for (const router of routers) {
+    const own = drawnLinks(kinds, edit.value).filter(({ from }) => from === called(router));
     scenario = spreading(
       scenario,
       called(router),
-      joined.filter(({ from }) => from === router).map(({ to }) => called(to)),
+      own.map(({ to }) => to),
     );
     notes.push(
       `${called(router)} leads to different parts, so it is a service that sends an equal share to each.`,
     );
   }
-  return { ok: true, value: scenario };
+  return checkScenario(scenario);
 }
 
 /** An arrow from a store to a service shows where the data goes. The service is the one that asks. */
-function link(kinds: Kinds, scenario: Scenario, from: string, to: string): ReturnType<typeof connect> {
+function askerFirst(kinds: Kinds, scenario: Scenario, from: string, to: string): [string, string] {
   const [tail, head] = [from, to]
     .map((name) => cardOf(scenario, name))
     .map((card) => card && specOf(kinds, card.front).takes);
-  return tail === 'data' && head === 'requests'
-    ? connect(kinds, scenario, to, null, from)
-    : connect(kinds, scenario, from, null, to);
+  return tail === 'data' && head === 'requests' ? [to, from] : [from, to];
 }
 
 function spreading(scenario: Scenario, name: string, targets: readonly string[]): Scenario {
@@ -188,7 +189,7 @@ function spreading(scenario: Scenario, name: string, targets: readonly string[])
   if (ways.length === 0) return scenario;
   return changed(scenario, cardOf(scenario, name)?.nodes ?? [], (node) => ({
     ...node,
-    params: { workers: 200 },
+    params: { ...node.params, ...ROUTING },
     operations: { read: ways, write: ways },
   }));
 }

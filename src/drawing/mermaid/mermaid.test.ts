@@ -91,6 +91,13 @@ describe('reading', () => {
     );
   });
 
+  it('a system with a trillion ways through it is drawn and starts', () => {
+    const layers = Array.from({ length: 40 }, (_, i) => `api${i}a & api${i}b`);
+    const { scenario } = read(`graph LR\nusers --> api --> ${layers.join(' --> ')} --> db`);
+    expect(linksOf(scenario)).toHaveLength(161);
+    expect(arrivals(scenario)('db')).toBeGreaterThan(0);
+  });
+
   const boxes = (count: number, name: string): string =>
     Array.from({ length: count }, (_, i) => name + String(i)).join(' & ');
   it.each([

@@ -6,7 +6,7 @@ import type { Arrow, Box } from './flowchart';
 const WORDS = Object.entries({
   'api-gateway': 'api gateway|api gw|kong',
   partner:
-    'payment gateway|(external|third party)( api| service)?|provider|stripe|paypal|bank|twilio|sendgrid',
+    'payment gateway|(external|third party|provider|stripe|paypal|bank|twilio|sendgrid)( api| service)?',
   balancer: '(load ?)?balancer|[aen]?lb|nginx|haproxy|traefik|envoy|ingress|proxy|gateway',
   cdn: 'cdn|cloud ?front|cloudflare|varnish|edge cache',
   limiter: '(rate ?)?limiter',
@@ -82,8 +82,10 @@ export function guessParts(boxes: readonly Box[], arrows: readonly Arrow[]): Gue
       count: count ? Number(count) : undefined,
     };
   });
-  const callersOf = ({ boxes: [{ id }] }: Guess): string[] =>
-    arrows.filter(({ to }) => to === id).map(({ from }) => from);
+  const callers = new Map(
+    boxes.map(({ id }) => [id, arrows.filter(({ to }) => to === id).map(({ from }) => from)]),
+  );
+  const callersOf = ({ boxes: [{ id }] }: Guess): string[] => callers.get(id) ?? [];
   const stemOf = ({ label }: Guess): string => label.replace(NUMBER, '');
   const isBalanced = (one: Guess): boolean =>
     guesses.some(({ part, boxes: [{ id }] }) => part === 'balancer' && callersOf(one).includes(id));
