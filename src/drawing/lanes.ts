@@ -1,4 +1,5 @@
 /** Where cards stand. There is no free placing: a card is in a lane, and only the order of places counts. */
+import { lanesAlong } from '../scenario/flow';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, cardsOf, type DrawnCard } from './cards';
 import { reached, type DrawnLink } from './links';
@@ -92,29 +93,15 @@ export function byFlow(scenario: Scenario, links: readonly DrawnLink[]): Scenari
   const names = cardsOf(scenario)
     .toSorted((a, b) => a.front.at[1] - b.front.at[1])
     .map(({ name }) => name);
-  // Of a circle, the link that is furthest from the clients goes backwards.
-  const order = [
-    ...reached(
-      links,
-      names.filter((name) => !links.some(({ to }) => to === name)),
-    ),
-    ...names,
-  ];
-  const sorted = links.toSorted((a, b) => order.indexOf(a.from) - order.indexOf(b.from));
-  const lanes = lanesOf(
-    sorted.reduce(
-      (one, { from, to }, i) => flowing(one, sorted.slice(0, i), from, to),
-      arranged(scenario, [names]),
-    ),
+  const next = new Map(names.map((name) => [name, new Set<string>()]));
+  for (const { from, to } of links) next.get(from)?.add(to);
+  const lanes = lanesAlong(
+    next,
+    names.filter((name) => !links.some(({ to }) => to === name)),
+    [],
   );
-  const laneOf = (name: string): number => {
-    if (links.some(({ to }) => to === name)) return lanes.findIndex((lane) => lane.includes(name));
-    const called = links.filter(({ from }) => from === name).map(({ to }) => to);
-    return Math.max(0, lanes.findIndex((lane) => lane.some((one) => called.includes(one))) - 1);
-  };
-  const places = names.map(laneOf);
   return arranged(
     scenario,
-    lanes.map((_, lane) => names.filter((_name, i) => places[i] === lane)),
+    names.map((_, lane) => names.filter((name) => lanes.get(name) === lane)),
   );
 }

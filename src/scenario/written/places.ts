@@ -2,6 +2,7 @@
 import { namesIn } from '../../kernel/params';
 import { calleesOf } from '../../nodes/serving/operations';
 import type { Catalogue } from '../catalogue';
+import { lanesAlong } from '../flow';
 import type { ScenarioNode } from '../types';
 import type { Entry } from './members';
 
@@ -13,7 +14,8 @@ export function placedNodes(catalogue: Catalogue, entries: readonly Entry[]): Sc
   const nodes = entries.flatMap(({ members }) => members);
   const given = entries.flatMap(({ written, members }) => (written.at ? members : []));
   if (given.length === nodes.length) return nodes;
-  const lanes = lanesOf(catalogue, nodes);
+  const clients = nodes.filter(({ kind }) => catalogue.kind(kind)?.isSource).map(partOf);
+  const lanes = lanesAlong(flowOf(catalogue, nodes), clients);
   const lowest = new Map<number, number>();
   for (const { at } of given) lowest.set(at[0], Math.max(at[1], lowest.get(at[0]) ?? at[1]));
   return nodes.map((node) => {
@@ -42,28 +44,4 @@ function flowOf(catalogue: Catalogue, nodes: readonly ScenarioNode[]): Map<strin
     }
   }
   return next;
-}
-
-/** The lane of a part is the longest way to it. A reference that closes a circle does not count. */
-function lanesOf(catalogue: Catalogue, nodes: readonly ScenarioNode[]): Map<string, number> {
-  const next = flowOf(catalogue, nodes);
-  const lanes = new Map<string, number>();
-  const order: string[] = [];
-  const visit = (part: string): void => {
-    if (lanes.has(part)) return;
-    lanes.set(part, 0);
-    next.get(part)?.forEach(visit);
-    order.unshift(part);
-  };
-  const clients = nodes.filter(({ kind }) => catalogue.kind(kind)?.isSource).map(partOf);
-  [...clients, ...next.keys()].forEach(visit);
-  const laneOf = (part: string): number => lanes.get(part) ?? 0;
-  const behind = (part: string) =>
-    order.slice(order.indexOf(part) + 1).filter((one) => next.get(part)?.has(one));
-  for (const part of order)
-    for (const one of behind(part)) lanes.set(one, Math.max(laneOf(one), laneOf(part) + 1));
-  // A helper that nobody calls, such as an autoscaler, stands just before what it looks after.
-  for (const part of order.filter((one) => laneOf(one) === 0 && !clients.includes(one)))
-    lanes.set(part, Math.max(1, ...behind(part).map(laneOf)) - 1);
-  return lanes;
 }
