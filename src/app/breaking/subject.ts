@@ -10,6 +10,7 @@ import { parseInput } from '../../scenario/words';
 import { runSystem, useOwn } from '../own/store';
 import { controller } from '../run/controller';
 import { knobsNow, partsOf, useLab, type LabState } from '../run/store';
+import { pathOf } from '../share/address';
 import { sayOfRun } from './on-screen';
 
 export interface Subject {
@@ -33,14 +34,15 @@ function settingsOf(state: LabState): RunSpec['knobs'] {
 /** The seed is that of the scenario, as on the command line. */
 export async function subjectNow(): Promise<Subject> {
   const state = useLab.getState();
-  const { system, from } = useOwn.getState();
+  const { system, from, isEditing } = useOwn.getState();
+  const isOwn = pathOf(location.hash).split('/')[1] === OWN_LAB;
   // Parts that joined a run are absent at its start, but present in the drawing.
   const hasChanged =
     from.scenario !== undefined || state.clips.some(({ input }) => ['join', 'leave'].includes(input.action));
-  const spec = state.labId === OWN_LAB && hasChanged && !from.back ? null : state.spec;
+  const spec = isOwn && (isEditing || (hasChanged && !from.back)) ? null : state.spec;
   const { scenario, invariants } = spec ?? (await labAround(system.scenario));
   const names = ['links', ...scenario.nodes.flatMap(({ id, group = id }) => [id, group])];
-  const settings = Object.entries(state.spec ? settingsOf(state) : {});
+  const settings = Object.entries(isOwn && isEditing ? {} : settingsOf(state));
   const knobs = Object.fromEntries(settings.filter(([target]) => names.includes(partsOf(target)[0])));
   return { plan: { scenario, invariants, knobs, seed: scenario.seed, inputs: [] }, isDrawing: !spec };
 }

@@ -144,7 +144,7 @@ export function sharedAmong(threads: readonly Thread[]): Ask {
   const free = [...threads];
   const waiting: ((thread: Thread) => void)[] = [];
   let failure: Promise<JobResult> | null = null;
-  const ask: Thread = async (job) => {
+  return async (job) => {
     const thread = free.pop() ?? (await new Promise<Thread>((resolve) => waiting.push(resolve)));
     const result = failure ?? thread(job);
     try {
@@ -158,5 +158,4 @@ export function sharedAmong(threads: readonly Thread[]): Ask {
       else free.push(thread);
     }
   };
-  return ask as Ask;
 }

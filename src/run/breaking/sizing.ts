@@ -7,7 +7,7 @@ export const WARM_SEC = 10;
 export const FAULT_SEC = 30;
 const LEAST_SEC = 3;
 /** The events that all runs with faults should have together. */
-export const BUDGET_EVENTS = 2_000_000;
+export const BUDGET_EVENTS = 1_500_000;
 /** A part has three faults with three seeds, and two runs for its least slowness. A light report has two seeds. */
 const RUNS_OF_PART = { whole: 11, light: 6 };
 
@@ -51,7 +51,7 @@ export function sizeOf(
     seeksSlowness: !isLight,
     fromUs: fromSec * US_PER_S,
     toUs: (fromSec + sec) * US_PER_S,
-    mostEvents: Math.max(budget / 30, 3 * eventsPerSec * (sec + limitSec)),
+    mostEvents: Math.max(budget / 25, 3 * eventsPerSec * (sec + limitSec)),
     cuts: cuts.filter((cut) => cut !== false),
   };
 }
