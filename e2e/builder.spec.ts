@@ -21,10 +21,18 @@ test('a shop is drawn, runs, takes a cache while it runs, and is undone to the e
   for (const [from, to] of [
     ['clients', 'lb'],
     ['lb', 'api'],
-    ['lb', 'api-b'],
   ])
     await button(page, `Draw a link from ${from}: requests`).dragTo(card(page, to));
+  await expect(line(page)).toContainText('It will join api');
+  const places = () =>
+    Promise.all(['clients', 'lb', 'api', 'db'].map((name) => card(page, name).boundingBox()));
+  const before = await places();
+  await button(page, 'Draw a link from lb: requests').click();
+  await expect(page.locator('[data-card="api-b"]')).toContainText('would join api');
+  await card(page, 'api-b').click();
+  await page.locator('[data-canvas]').click({ position: { x: 5, y: 5 } });
   await expect(line(page)).toContainText('api-b has joined api');
+  expect(await places()).toEqual(before);
   await button(page, 'Do it for me').click();
   await expect(line(page)).toContainText('api would be full first: it gets 60 requests a second');
 

@@ -1,9 +1,10 @@
 /** From the list of challenges to the table of a class. */
 import type { Page } from '@playwright/test';
-import { barriers, expect, node, test } from './support';
+import { barriers, drop, expect, node, test } from './support';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Challenge' });
+const line = (page: Page) => page.getByRole('region', { name: 'What the drawing needs' });
 
 async function copied(page: Page, name: string): Promise<string> {
   await button(page, name).click();
@@ -19,8 +20,8 @@ test('a design fails, is watched, mended, passed and handed in', async ({ page }
   await page.locator('[data-part="service"]').click();
   for (let link = 0; link < 2; link++) await button(page, 'Do it for me').click();
   await button(page, 'Check my design').click();
-  await expect(panel(page)).toContainText('it failed in 2 of the first 2 seeds');
-  await expect(panel(page)).toContainText('api is full');
+  await expect(panel(page)).toContainText('it failed in 2 of the first 2 rounds');
+  await expect(line(page)).toContainText('api is full');
   await button(page, 'Hint').click();
   await expect(panel(page).getByText(/^Hint \d/)).toHaveCount(1);
   expect(await barriers(page)).toEqual([]);
@@ -31,6 +32,7 @@ test('a design fails, is watched, mended, passed and handed in', async ({ page }
   for (let more = 0; more < 2; more++) await button(page, 'One more of api').click();
   await button(page, 'Check my design').click();
   await expect(panel(page)).toContainText('The reference costs 310 €');
+  await expect(line(page)).toContainText('Passed');
 
   await button(page, 'Hand in').click();
   await page.getByLabel('Your name').fill('Ada');
@@ -58,4 +60,18 @@ test('a run becomes a challenge, as a file and as a link', async ({ page }) => {
   await expect(page.getByText('0 of 20 passed')).toBeVisible();
   await page.locator('input[type=file]').setInputFiles(await file.path());
   await expect(panel(page)).toContainText('Homework <b>');
+});
+
+test('a dropped scenario becomes the design, until it is undone', async ({ page }) => {
+  await page.goto('/#/challenges/hundred');
+  await expect(panel(page)).toBeVisible();
+  const nodes = [
+    { id: 'clients', kind: 'traffic-source', params: { to: 'mine' } },
+    { id: 'mine', kind: 'service' },
+  ];
+  await drop(page, JSON.stringify({ version: 1, title: 'Mine', nodes }));
+  await expect(button(page, 'Link from clients to mine')).toBeVisible();
+  await expect(panel(page)).toContainText('A hundred a second');
+  await button(page, 'Undo').click();
+  await expect(page.locator('[data-card="db"]')).toBeVisible();
 });

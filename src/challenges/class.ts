@@ -60,7 +60,7 @@ function cellOf(challenge: Challenge, verdict: Verdict) {
   return {
     outcome: passes ? ('good' as const) : ('bad' as const),
     says: passes
-      ? `passed for ${euros(cost)}, in ${held} of ${seeds} seeds`
+      ? `passed for ${euros(cost)}, in ${held} of ${seeds} rounds`
       : `not passed: ${reasonsOf(challenge, verdict).slice(0, 3).join(' ')}`,
     knobs: cardsOf(scenario)
       .filter(({ name }) => !(name in challenge.given))

@@ -2,7 +2,7 @@
 import { SEEDS, SPARED_SEEDS, type Challenge, type Target, type TrialRun, type Verdict } from './types';
 import { unitOf } from './verdict';
 
-export const PASS_MARK = `${SEEDS - SPARED_SEEDS} of ${SEEDS} seeds must hold.`;
+export const PASS_MARK = `${SEEDS - SPARED_SEEDS} of ${SEEDS} rounds must hold, each with its own seed.`;
 
 export const euros = (cost: number): string => `${cost.toLocaleString('en')} €`;
 
@@ -32,13 +32,15 @@ export function reasonsOf(
     ...Object.values(broken),
     ...(cost > budget ? [`It costs ${euros(cost - budget)} more than the budget.`] : []),
     ...targets.flatMap(({ says, worst }, i) =>
-      worst?.miss ? `“${says}” is missed with ${figureWords(challenge.targets[i], worst.value)}.` : [],
+      worst?.miss
+        ? `The target is “${says}”, but the result is ${figureWords(challenge.targets[i], worst.value)}.`
+        : [],
     ),
   ];
 }
 
 export function verdictWords({ passes, held, seeds, problems }: Verdict): string {
-  if (passes) return `Passed: it held in ${held} of ${seeds} seeds.`;
+  if (passes) return `Passed: it held in ${held} of ${seeds} rounds.`;
   if (problems.length > 0) return 'Not passed: this design cannot be tried.';
-  return `Not passed: it failed in ${seeds - held} of the first ${seeds} seeds.`;
+  return `Not passed: it failed in ${seeds - held} of the first ${seeds} rounds.`;
 }

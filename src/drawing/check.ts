@@ -2,7 +2,7 @@
 import type { Scenario } from '../scenario/types';
 import { add } from './add';
 import { cardOf, cardsOf, type DrawnCard } from './cards';
-import { connect, linkProblem, portFor } from './connect';
+import { connect, hostFor, linkProblem, portFor } from './connect';
 import { forMe, type Finding, type Rule } from './finding';
 import { specOf, valuesOf, type Kinds } from './kinds';
 import { drawnLinks, portsOf, reached } from './links';
@@ -130,6 +130,14 @@ function callersFor(kinds: Kinds, scenario: Scenario, card: DrawnCard, used: Set
     .sort((a, b) => distance(a) - distance(b));
 }
 
+/** What is good to know before a link is drawn. */
+function remarkOn(kinds: Kinds, scenario: Scenario, from: DrawnCard, to: DrawnCard): string {
+  const host = hostFor(kinds, scenario, from, to);
+  if (host) return ` It will join {${host.name}}: one card with ${host.count + to.count} servers.`;
+  const isBeside = to.front.kind === 'cache' && from.front.kind === 'service' && !to.front.params?.database;
+  return isBeside ? ` A cache goes beside the database: link {${from.name}} to both.` : '';
+}
+
 const unused: Rule = (kinds, scenario) => {
   const idleIn = (one: Scenario): DrawnCard[] => {
     const used = usedCards(kinds, one);
@@ -143,7 +151,11 @@ const unused: Rule = (kinds, scenario) => {
     const port = portFor(kinds, scenario, caller, card);
     const edit = connect(kinds, scenario, caller.name, port, card.name);
     if (edit.ok && !port.startsWith('.') && idleIn(edit.value).length < idle.length)
-      return gap(says, `Drag from the ${port} port of {${caller.name}} to {${card.name}}.`, edit);
+      return gap(
+        says,
+        `Drag from the ${port} port of {${caller.name}} to {${card.name}}.${remarkOn(kinds, scenario, caller, card)}`,
+        edit,
+      );
   }
   return isWorker(card)
     ? gap(

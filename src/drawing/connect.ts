@@ -155,13 +155,23 @@ function scaled(kinds: Kinds, scenario: Scenario, { owner, named }: Filling): Ed
   );
 }
 
-/** A balancer has one group. A second card of the same part joins it, unless one of the two calls the other. */
-function canJoin(kinds: Kinds, scenario: Scenario, { owner, named }: Filling, old: DrawnCard): boolean {
+/**
+ * The card that `to` would join, if it were linked. A balancer has one group. A second card of the same part joins it,
+ * unless one of the two calls the other.
+ */
+export function hostFor(
+  kinds: Kinds,
+  scenario: Scenario,
+  from: DrawnCard,
+  to: DrawnCard,
+): DrawnCard | undefined {
+  const servers = from.front.kind === 'balancer' ? from.front.params?.servers : undefined;
+  const old = cardOf(scenario, String(servers ?? ''));
+  if (!old || old.name !== servers || old.part !== to.part || old.front.kind !== to.front.kind)
+    return undefined;
   const calls = drawnLinks(kinds, scenario).filter(isCall);
-  const isApart = !reached(calls, [old.name]).has(named.name) && !reached(calls, [named.name]).has(old.name);
-  const isAlike = old.part === named.part && old.front.kind === named.front.kind;
-  const spreads = owner.front.kind === 'balancer' && owner.front.params?.servers === old.name;
-  return spreads && isAlike && isApart && specOf(kinds, old.front).takes === 'requests';
+  const isApart = !reached(calls, [old.name]).has(to.name) && !reached(calls, [to.name]).has(old.name);
+  return isApart && specOf(kinds, old.front).takes === 'requests' ? old : undefined;
 }
 
 /** Fills the reference and adds the links, or refuses in one sentence. @param port null for the one that fits best */
@@ -183,7 +193,7 @@ export function connect(
   const old = filling.spec.many
     ? undefined
     : cardOf(scenario, namedIn(kinds, start.front, filling.param).join());
-  if (old && canJoin(kinds, scenario, filling, old)) {
+  if (old && old === hostFor(kinds, scenario, start, end)) {
     const says = `${to} has joined ${old.name}: ${from} spreads the requests over its ${old.count + end.count} servers.`;
     return saying(merge(kinds, scenario, old, end), says);
   }

@@ -206,7 +206,7 @@ export const PALETTE: readonly Part[] = [
     id: 'cache',
     title: 'Cache',
     name: 'cache',
-    help: 'Keeps recent values in memory, and spares the database.',
+    help: 'Keeps recent values in memory. Link a service to both cache and database, or put the cache between them.',
     family: 'Data',
     kind: 'cache',
     price: 50,

@@ -4,12 +4,11 @@ import { openBreaking } from '../commands/dialogs';
 import styles from './report-button.module.css';
 
 /** *Break it for me* for an own system. */
-export function ReportButton({ isInBar }: { isInBar?: true }) {
+export function ReportButton() {
   return (
     <Button
       className={styles.button}
       aria-label="Break it for me"
-      data-in-bar={isInBar}
       onClick={() => {
         openBreaking('report');
       }}

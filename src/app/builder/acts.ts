@@ -1,7 +1,7 @@
 /** What pointer and keys do to the drawing. */
 import { add } from '../../drawing/add';
 import { cardOf, cardsOf, type DrawnCard } from '../../drawing/cards';
-import { connect, disconnect, linkProblem, portFor } from '../../drawing/connect';
+import { connect, disconnect, hostFor, linkProblem, portFor } from '../../drawing/connect';
 import { paste } from '../../drawing/copying';
 import { remove } from '../../drawing/edits';
 import { arranged, lanesOf, placed, type Spot } from '../../drawing/lanes';
@@ -75,6 +75,17 @@ export function fits(scenario: Scenario, { card, port }: Linking, other: DrawnCa
   if (port === null)
     return linkProblem(kinds, scenario, other, portFor(kinds, scenario, other, begun), begun) === null;
   return linkProblem(kinds, scenario, begun, port, other) === null;
+}
+
+/** Tells beforehand that the link that is being drawn would make one card of two, if it ended at `other`. */
+export function joinWords(scenario: Scenario, linking: Linking, other: DrawnCard): string | undefined {
+  const begun = cardOf(scenario, linking.card);
+  if (!begun) return undefined;
+  const [from, to] = linking.port === null ? [other, begun] : [begun, other];
+  const host = hostFor(kinds, scenario, from, to);
+  return host && fits(scenario, linking, other)
+    ? `${to.name} would join ${host.name}: one card with ${host.count + to.count} servers.`
+    : undefined;
 }
 
 /** Ends the link that is being drawn. One that began at the wrong port of a service takes the right one. */

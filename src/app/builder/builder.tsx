@@ -7,13 +7,14 @@ import { WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
 import styles from './builder.module.css';
 import { Canvas } from './canvas';
-import { DeskContext, select, useDesk, useDoing, type Desk } from './desk';
+import { clearDesk, DeskContext, useDesk, useDoing, type Desk } from './desk';
 import { useHistory } from './history';
 import { useKeys } from './keys';
 import { kinds } from './kinds';
 import { inLanes } from './layout';
-import { Line } from './line';
+import { Line, type Outcome } from './line';
 import { Ghost, Palette } from './palette';
+import { Scroller } from './scroller';
 import { Settings } from './settings';
 import { Summary } from './summary';
 import { TopBar, type BarProps } from './top-bar';
@@ -31,8 +32,7 @@ interface BuilderProps extends BarProps {
   empty?: ReactNode;
   /** Above the canvas. */
   banner?: ReactNode;
-  /** Buttons of the line, once the drawing lacks nothing. */
-  ready?: ReactNode;
+  outcome?: Outcome;
 }
 
 /** The whole page on which a system is drawn. It needs a `TipProvider` around it. */
@@ -44,7 +44,7 @@ export function Builder({
   limits,
   empty,
   banner,
-  ready,
+  outcome,
   ...bar
 }: BuilderProps) {
   const scenario = useMemo(() => inLanes(kinds, given), [given]);
@@ -62,9 +62,17 @@ export function Builder({
     if (edit.says) useDoing.setState({ told: { text: edit.says, isRefusal: false } });
     return null;
   };
-  const desk: Desk = { scenario, limits, isPhone, isTight: isPhone || panel !== undefined, refusalOf, apply };
+  const desk: Desk = {
+    scenario,
+    limits,
+    isPhone,
+    isTight: isPhone || panel !== undefined,
+    refusalOf,
+    apply,
+    replace: history.change,
+  };
   useKeys(desk, history);
-  useEffect(() => select, []);
+  useEffect(() => clearDesk, []);
   return (
     <DeskContext value={desk}>
       <div className={styles.builder}>
@@ -74,7 +82,13 @@ export function Builder({
           <div className={styles.middle}>
             {banner && <div className={styles.banner}>{banner}</div>}
             <Canvas empty={empty} />
-            <Line ready={ready} />
+            {scenario.nodes.length > 0 && (
+              <p className={styles.legend}>
+                <span>For settings, click a part or the dot on a link.</span>{' '}
+                <span>A port with a pink ring needs a link.</span>
+              </p>
+            )}
+            <Line outcome={outcome} />
           </div>
           <Side panel={panel} />
         </main>
@@ -89,10 +103,18 @@ function Side({ panel }: { panel: ReactNode }) {
   const cards = useDoing((doing) => doing.cards).flatMap((name) => cardOf(scenario, name) ?? []);
   return (
     <div className={styles.side}>
-      <div className={styles.whole}>{panel ?? <Summary />}</div>
+      <div className={styles.whole}>
+        {panel ?? (
+          <Scroller>
+            <Summary />
+          </Scroller>
+        )}
+      </div>
       {cards.length > 0 && (
         <div className={styles.selected} data-shares={panel !== undefined || undefined}>
-          <Settings cards={cards} />
+          <Scroller>
+            <Settings cards={cards} />
+          </Scroller>
         </div>
       )}
     </div>

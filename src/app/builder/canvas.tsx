@@ -1,5 +1,5 @@
 import { ZoomIn, ZoomOut } from 'lucide-react';
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { usedCards } from '../../drawing/check';
 import { keyOf } from '../../drawing/links';
 import { IconButton } from '../../ui/button';
@@ -10,9 +10,21 @@ import { Card } from './card';
 import { select, useDesk, useDoing, useShown } from './desk';
 import { inPicture, usePointer } from './dragging';
 import { kinds } from './kinds';
-import { layOut, READABLE } from './layout';
+import { keptInPlace, layOut, READABLE, type Layout } from './layout';
 import { LinkBar } from './link-bar';
 import { Handles, Preview, Wires } from './wires';
+
+function useLayout(width: number, height: number): Layout {
+  const { scenario, isPhone } = useDesk();
+  const anew = (): Layout => layOut(kinds, scenario, width, isPhone, height);
+  const [last, setLast] = useState(() => ({ scenario, width, layout: anew() }));
+  // The height also changes with the words of the line, and they must not arrange the cards anew.
+  const hasSameRoom = last.width === width && last.layout.isTurned === isPhone;
+  if (hasSameRoom && last.scenario === scenario) return last.layout;
+  const layout = (hasSameRoom ? keptInPlace(kinds, scenario, last.layout) : null) ?? anew();
+  setLast({ scenario, width, layout });
+  return layout;
+}
 
 /** The picture of the drawing. @param empty what stands there while it has no parts */
 export function Canvas({ empty }: { empty: ReactNode }) {
@@ -21,10 +33,7 @@ export function Canvas({ empty }: { empty: ReactNode }) {
   const frame = useRef<HTMLDivElement>(null);
   const picture = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } = useSize(frame) ?? {};
-  const layout = useMemo(
-    () => layOut(kinds, scenario, width, isPhone, height),
-    [scenario, width, height, isPhone],
-  );
+  const layout = useLayout(width, height);
   const [showsAll, setShowsAll] = useState(false);
   const chosen = useDoing(({ link }) => linkIn(scenario, link));
   useEffect(() => {
@@ -65,6 +74,15 @@ export function Canvas({ empty }: { empty: ReactNode }) {
           >
             {width > 0 && (
               <>
+                {layout.vacated?.map((box) => (
+                  <p
+                    key={box.says}
+                    className={styles.vacated}
+                    style={{ left: box.x, top: box.y, width: box.width, height: box.height }}
+                  >
+                    {box.says}
+                  </p>
+                ))}
                 <Wires layout={layout} chosen={chosen} />
                 {layout.cards.map((one) => (
                   <Card

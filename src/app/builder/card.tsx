@@ -3,9 +3,9 @@ import { specOf, valuesOf } from '../../drawing/kinds';
 import { isGiven } from '../../drawing/limits';
 import { setCount } from '../../drawing/members';
 import { trapOf } from '../../drawing/traps';
-import { cardAt, endLink, fits, moveCard, reveal, spotOf } from './acts';
+import { cardAt, endLink, fits, joinWords, moveCard, reveal, spotOf } from './acts';
 import styles from './canvas.module.css';
-import { attempt, select, useDesk, useDoing } from './desk';
+import { attempt, select, turnTo, useDesk, useDoing } from './desk';
 import { drag } from './dragging';
 import { editName } from './keys';
 import { kinds } from './kinds';
@@ -38,6 +38,7 @@ export function Card({
   const fit = useDoing(({ linking }) =>
     linking && linking.card !== name ? fits(desk.scenario, linking, card) : undefined,
   );
+  const joins = useDoing(({ linking }) => linking && joinWords(desk.scenario, linking, card));
   const [figure, unit] = figureOf(card);
   const isCounted = !specOf(kinds, front).isSource && !isGiven(desk.limits, front);
   return (
@@ -45,6 +46,7 @@ export function Card({
       className={styles.card}
       style={{ left: x, top: y, width, height }}
       data-card={name}
+      data-stack={card.count > 1 ? Math.min(3, card.count) : undefined}
       data-fits={fit}
       data-idle={isIdle || undefined}
       data-scaled={isScaled || undefined}
@@ -90,6 +92,7 @@ export function Card({
           </small>
         ))}
       </button>
+      {joins && <p className={styles.joins}>{joins}</p>}
       {isCounted && fit === undefined && <Stepper card={card} />}
       {[...(inlet ? [inlet] : []), ...ports].map((port) => (
         <Port key={port.id} card={name} port={port} />
@@ -133,12 +136,7 @@ function Port({
   const port = id === '' ? null : id;
   const isBegun = useDoing(({ linking }) => linking?.card === card && linking.port === port);
   const begin = (): void => {
-    useDoing.setState({
-      linking: { card, port },
-      link: null,
-      told: null,
-      cards: [],
-    });
+    turnTo({ linking: { card, port } });
   };
   return (
     <button

@@ -17,6 +17,8 @@ export interface Desk {
   refusalOf: (edit: Edit) => string | null;
   /** Makes an edit. @returns why it was refused, or null */
   apply: (edit: Edit) => string | null;
+  /** Takes another drawing as one step of undo, whatever the limits. */
+  replace: (next: Scenario) => void;
 }
 
 export const DeskContext = createContext<Desk | null>(null);
@@ -37,12 +39,21 @@ interface Doing {
   told: { text: string; isRefusal: boolean } | null;
 }
 
-export const IDLE: Doing = { cards: [], link: null, linking: null, told: null };
+const IDLE: Doing = { cards: [], link: null, linking: null, told: null };
 
 export const useDoing = create<Doing>(() => IDLE);
 
+/** Ends what the user was doing. What an edit has told stays until the next one; a refusal does not. */
+export function turnTo(next: Partial<Doing>): void {
+  useDoing.setState(({ told }) => ({ ...IDLE, told: told?.isRefusal ? null : told, ...next }));
+}
+
 export function select(...cards: string[]): void {
-  useDoing.setState({ ...IDLE, cards });
+  turnTo({ cards });
+}
+
+export function clearDesk(): void {
+  useDoing.setState(IDLE);
 }
 
 /** Makes an edit, or lets the line say why not. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { cardsOf } from '../../drawing/cards';
 import { check } from '../../drawing/check';
+import { connect } from '../../drawing/connect';
 import { copy, paste } from '../../drawing/copying';
 import { remove, rename } from '../../drawing/edits';
 import { lanesOf, placed } from '../../drawing/lanes';
@@ -11,7 +12,7 @@ import { part, runSystem, systemOf } from '../../labs/testing/own-system';
 import { kindNames } from '../../nodes/index';
 import { buildModel } from '../../scenario/build';
 import { builtIn as kinds } from '../../scenario/parts';
-import { inLanes, layOut, spotAt } from './layout';
+import { inLanes, keptInPlace, layOut, spotAt, type Layout } from './layout';
 
 it.each(testedLabs.map(({ id }) => id))(
   '%s opens in the builder with its hash, and can be edited',
@@ -63,4 +64,31 @@ it('a part is dropped into a lane, or between two', () => {
     'clients new lb api db',
     'clients lb api db new',
   ]);
+});
+
+it.each([
+  [1400, false],
+  [600, false],
+  [375, true],
+])('at %i px, no link to a later lane moves a card', (width, isTurned) => {
+  const placesIn = ({ cards }: Layout) => cards.map(({ card, x, y }) => [card.name, x, y]);
+  let scenario = draw('clients balancer service service service cache database queue worker');
+  const first = layOut(kinds, scenario, width, isTurned);
+  let layout = first;
+  for (const from of first.cards.toReversed())
+    for (const to of first.cards.filter(({ lane }) => lane > from.lane)) {
+      const edit = connect(kinds, scenario, from.card.name, null, to.card.name);
+      if (!edit.ok) continue;
+      scenario = edit.value;
+      layout = keptInPlace(kinds, scenario, layout) ?? layOut(kinds, scenario, width, isTurned);
+      expect(placesIn(first)).toEqual(expect.arrayContaining(placesIn(layout)));
+      expect([layout.width, layout.height]).toEqual([first.width, first.height]);
+    }
+  expect(layout.vacated?.map(({ says }) => says)).toEqual(['api-b has joined api', 'api-c has joined api']);
+  for (const next of [
+    draw('cdn', scenario),
+    draw('cache>db', scenario),
+    made(remove(kinds, scenario, ['db'])),
+  ])
+    expect(keptInPlace(kinds, next, layout)).toBeNull();
 });

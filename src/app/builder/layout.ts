@@ -36,6 +36,8 @@ export interface Layout {
   isTurned: boolean;
   /** Cards say less before they are drawn smaller. */
   isSlim: boolean;
+  /** The places of cards that have joined another one. */
+  vacated?: readonly (Box & { says: string })[];
 }
 
 const [MARGIN, CARD_GAP, FIRST_PORT, PORT_STEP, REMARK] = [28, 32, 84, 28, 20];
@@ -45,6 +47,8 @@ const NEARLY = 0.92;
 export const READABLE = 0.72;
 const LANE_GAP = { least: 44, most: 112, turned: 56 };
 const LEAST = { width: 156, slim: 108, height: 112 };
+/** A slim card has its − and + in a row of their own. */
+const STEPPER = 14;
 
 /**
  * A lab or a file gets the lanes of its running picture, unless links would go backwards there. Only places change, and
@@ -102,6 +106,7 @@ function sized(
   const width = Math.ceil(Math.max(isSlim ? LEAST.slim : LEAST.width, nameWidth(card.name) + 48, needed));
   const height =
     (isTurned ? LEAST.height - 8 : LEAST.height + Math.max(0, own.length - 1) * PORT_STEP) +
+    (isSlim && !isTurned ? STEPPER : 0) +
     remarks.length * REMARK;
   const ports = own.map((port, i) => ({
     ...port,
@@ -228,6 +233,33 @@ export function layOut(
   const room = isTurned ? width : width / Math.max(READABLE, Math.min(1, height / least.height));
   const layout = placeCards(kinds, scenario, room, isTurned, least.width * NEARLY > room);
   return { ...layout, links: placeLinks(drawnLinks(kinds, scenario), layout.cards, isTurned) };
+}
+
+/**
+ * An edited drawing with all cards where they were, so that the next drag finds them.
+ * @returns null when a card was added, deleted or moved, or has another size
+ */
+export function keptInPlace(kinds: Kinds, scenario: Scenario, before: Layout): Layout | null {
+  const { isTurned, isSlim } = before;
+  const gone = before.cards.filter(({ card }) => cardOf(scenario, card.name)?.name !== card.name);
+  const staying = before.cards.filter((one) => !gone.includes(one));
+  const lanes = [...new Set(staying.map(({ lane }) => lane))];
+  const names = lanes.map((lane) => staying.filter((one) => one.lane === lane).map(({ card }) => card.name));
+  if (names.join(' ') !== lanesOf(scenario).join(' ')) return null;
+  const cards = staying.flatMap(({ card, x, y, width, height, lane }) => {
+    const now = sized(kinds, scenario, cardOf(scenario, card.name) ?? card, isTurned, isSlim);
+    return now.width === width && now.height === height ? { ...now, x, y, lane: lanes.indexOf(lane) } : [];
+  });
+  const joined = gone.flatMap(({ card: guest, ...box }) => {
+    const host = staying.find(
+      ({ card }) =>
+        card.part === guest.part && cardOf(scenario, card.name)?.count === card.count + guest.count,
+    );
+    return host ? { ...box, says: `${guest.name} has joined ${host.card.name}` } : [];
+  });
+  if (cards.length + joined.length < before.cards.length) return null;
+  const links = placeLinks(drawnLinks(kinds, scenario), cards, isTurned);
+  return { ...before, cards, links, vacated: [...(before.vacated ?? []), ...joined] };
 }
 
 function placeCards(

@@ -4,7 +4,7 @@ import { check } from '../../drawing/check';
 import type { Finding } from '../../drawing/finding';
 import { Button } from '../../ui/button';
 import speaking from '../line/speaking-line.module.css';
-import { fits, reveal } from './acts';
+import { fits, joinWords, reveal } from './acts';
 import styles from './builder.module.css';
 import { attempt, select, useDesk, useDoing } from './desk';
 import { kinds } from './kinds';
@@ -41,22 +41,40 @@ export function Fixes({ finding }: { finding: Finding }) {
     ));
 }
 
-/** The line below the picture. @param ready buttons for a drawing in which requests flow */
-export function Line({ ready }: { ready: ReactNode }) {
-  const { scenario, limits } = useDesk();
+/** What runs have shown of the drawing. The line says it in place of its estimate. */
+export interface Outcome {
+  says: string;
+  hint: string;
+  /** It also goes before what the drawing lacks. */
+  isFirst?: boolean;
+  button?: ReactNode;
+}
+
+/** The line below the picture. */
+export function Line({ outcome }: { outcome: Outcome | undefined }) {
+  const { scenario } = useDesk();
   const finding = useMemo(() => check(kinds, scenario), [scenario]);
   const { told, linking } = useDoing();
   const hasEnd = linking && cardsOf(scenario).some((card) => fits(scenario, linking, card));
-  // In a challenge, the cure is for the user to find.
-  const keepsCure = limits !== undefined && ['overload', 'ready'].includes(finding.about);
+  const joins =
+    linking &&
+    cardsOf(scenario)
+      .map((card) => joinWords(scenario, linking, card))
+      .find(Boolean);
+  const shown = outcome?.isFirst || ['overload', 'ready'].includes(finding.about) ? outcome : undefined;
+  const [says, hint] = shown
+    ? [shown.says, shown.hint]
+    : [<Words text={finding.says} />, <Words text={finding.hint} />];
   const [first, second] = linking
     ? [
         `A link ${linking.port === null ? 'to' : 'from'} ${linking.card}.`,
-        hasEnd ? 'Choose one of the marked parts.' : 'No part fits this port yet. Add one first.',
+        hasEnd
+          ? `Choose one of the marked parts. ${joins ?? ''}`
+          : 'No part fits this port yet. Add one first.',
       ]
     : told
-      ? [told.text, told.isRefusal ? '' : <Words text={finding.says} />]
-      : [<Words text={finding.says} />, keepsCure ? '' : <Words text={finding.hint} />];
+      ? [told.text, told.isRefusal ? '' : says]
+      : [says, hint];
   return (
     <section className={styles.line} aria-label="What the drawing needs">
       <p role="status">
@@ -73,8 +91,8 @@ export function Line({ ready }: { ready: ReactNode }) {
           </Button>
         ) : (
           <>
-            {!keepsCure && <Fixes finding={finding} />}
-            {finding.fixes.length < 2 && finding.about !== 'gap' && ready}
+            {!shown && <Fixes finding={finding} />}
+            {outcome?.button}
           </>
         )}
       </div>

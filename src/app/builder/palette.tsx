@@ -48,7 +48,13 @@ function Offer({ part }: { part: Part }) {
     >
       <PartIcon part={part} />
       <span className="visually-hidden">Add </span>
-      {part.title} {price > 0 && <small>{price.toLocaleString('en')} €</small>}
+      {part.title}{' '}
+      {price > 0 && (
+        <small>
+          {part.count && `${part.count} × `}
+          {price.toLocaleString('en')} €
+        </small>
+      )}
     </button>
   );
 }

@@ -137,7 +137,8 @@ function Param({ node, param, spec, explains }: Setting & { explains?: boolean }
   );
   const differs =
     other && `${other.id} has ${String(valuesOf(kinds, other)[param]) || 'none'}. A new value holds for all.`;
-  const note = differs ?? adviceOn(spec, value, values)[0] ?? (explains ? spec.help : undefined);
+  const note =
+    differs ?? adviceOn(spec, value, values)[0] ?? (explains || param === 'keys' ? spec.help : undefined);
   return (
     <Field
       spec={spec}

@@ -91,7 +91,7 @@ export function Summary() {
       )}
       <section>
         <details>
-          <summary>Keys</summary>
+          <summary>Keyboard shortcuts</summary>
           {KEYS.map(([key, does]) => (
             <p key={key}>
               <b>{key}</b> {does}

@@ -3,7 +3,7 @@ import { keyOf, type DrawnLink } from '../../drawing/links';
 import type { Scenario } from '../../scenario/types';
 import { formatPercent } from '../format';
 import styles from './canvas.module.css';
-import { IDLE, useDesk, useDoing } from './desk';
+import { turnTo, useDesk, useDoing } from './desk';
 import { usePointer } from './dragging';
 import { kinds } from './kinds';
 import { pathThrough, pointOf, spotAt, type Layout } from './layout';
@@ -24,7 +24,7 @@ function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
 }
 
 const choose = (link: DrawnLink) => (): void => {
-  useDoing.setState({ ...IDLE, link });
+  turnTo({ link });
 };
 
 interface Props {

@@ -4,14 +4,16 @@ import { navigate } from 'wouter/use-hash-location';
 import { designOf } from '../../challenges/design';
 import { CHALLENGES } from '../../challenges/list/index';
 import { SEEDS, type Challenge, type Verdict } from '../../challenges/types';
-import { euros, PASS_MARK, reasonsOf, verdictWords } from '../../challenges/words';
+import { euros, reasonsOf, verdictWords } from '../../challenges/words';
 import { costOf } from '../../drawing/cost';
 import type { Scenario } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { kinds } from '../builder/kinds';
+import { Scroller } from '../builder/scroller';
 import styles from './challenges.module.css';
 import { useVerdict, type Judging } from './judge';
 import { keepFor, keptFor } from './kept';
+import { THE_CHECK, unbroken } from './outcome';
 import { Budget, Rules, Targets, type Watch } from './targets';
 
 interface PanelProps {
@@ -21,8 +23,8 @@ interface PanelProps {
   judging: Judging;
   /** All seeds are asked for, and not only the first. */
   isWhole: boolean;
-  check: () => void;
-  stop: () => void;
+  /** The main button, unless the line has it. */
+  button: ReactNode;
   watch: Watch;
   /** Further buttons. */
   children: ReactNode;
@@ -44,49 +46,51 @@ export function Panel(props: PanelProps) {
   };
   return (
     <aside className={styles.panel} aria-label="Challenge">
-      <header>
-        <p className={styles.row}>
-          <span>Challenge{place > 0 && ` ${place} of ${CHALLENGES.length}`}</span>
-          {tried && (
-            <span>
-              {tried.passes ? all : Math.max(0, all - reasonsOf(challenge, tried).length)} of {all} met
-            </span>
-          )}
-        </p>
-        <h2>{title}</h2>
-        <p>
-          {brief} <b>{task}</b>
-        </p>
-        {trials.map((trial, i) => (
-          <p key={i} title={trial.inputs.join(', ')}>
-            <b>Trial of {untilSec} s:</b> {trial.title}.
+      <Scroller>
+        <header>
+          <p className={styles.row}>
+            <span>Challenge{place > 0 && ` ${place} of ${CHALLENGES.length}`}</span>
+            {tried && !tried.broken.stored && (
+              <span>
+                {tried.passes ? all : Math.max(0, all - reasonsOf(challenge, tried).length)} of {all} met
+              </span>
+            )}
           </p>
-        ))}
-      </header>
-      {tried?.passes && <Afterwards challenge={challenge} verdict={tried} home={home} />}
-      <Targets challenge={challenge} verdict={tried} watch={watch} />
-      <Budget cost={tried?.cost ?? costOf(design)} budget={budget} />
-      {rules.length > 0 && <Rules challenge={challenge} verdict={tried} />}
-      <section>
-        {tried?.notes.map((note) => (
-          <p key={note}>{note}</p>
-        ))}
-        <div aria-live="polite" className={styles.hints}>
-          {hints.slice(0, shown).map((text, i) => (
-            <p key={i} ref={lastHint}>
-              <b>Hint {i + 1}.</b> {text}
+          <h2>{title}</h2>
+          <p>
+            {unbroken(brief)} <b>{task && unbroken(task)}</b>
+          </p>
+          {trials.map((trial, i) => (
+            <p key={i} title={trial.inputs.join(', ')}>
+              <b>Trial of {untilSec} s:</b> {unbroken(trial.title)}.
             </p>
           ))}
-        </div>
-        <div className={styles.buttons}>
-          {children}
-          {reference &&
-            !tried?.passes &&
-            ((hints.length > 0 && shown >= hints.length) || keptFor(challenge).best !== null) && (
-              <ToReference home={home} />
-            )}
-        </div>
-      </section>
+        </header>
+        {tried?.passes && <Afterwards challenge={challenge} verdict={tried} home={home} />}
+        <Targets challenge={challenge} verdict={tried} watch={watch} />
+        <Budget cost={tried?.cost ?? costOf(design)} budget={budget} />
+        {rules.length > 0 && <Rules challenge={challenge} verdict={tried} />}
+        <section>
+          {tried?.notes.map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+          <div aria-live="polite" className={styles.hints}>
+            {hints.slice(0, shown).map((text, i) => (
+              <p key={i} ref={lastHint}>
+                <b>Hint {i + 1}.</b> {unbroken(text)}
+              </p>
+            ))}
+          </div>
+          <div className={styles.buttons}>
+            {children}
+            {reference &&
+              !tried?.passes &&
+              ((hints.length > 0 && shown >= hints.length) || keptFor(challenge).best !== null) && (
+                <ToReference home={home} />
+              )}
+          </div>
+        </section>
+      </Scroller>
       <Foot {...props}>
         {shown < hints.length && !tried?.passes && (
           <Button onClick={hint}>
@@ -98,58 +102,48 @@ export function Panel(props: PanelProps) {
   );
 }
 
-function statusOf({ challenge, judging: { verdict, isDone, failure }, isWhole }: PanelProps): string {
-  if (failure !== null) return failure;
-  if (!verdict || !isDone) return isWhole ? `Checking. ${PASS_MARK}` : PASS_MARK;
-  if (verdict.problems.length > 0) return verdict.problems.slice(0, 3).join(' ');
-  const [reason] = verdict.passes ? [] : reasonsOf(challenge, verdict);
-  if (isWhole) return `${verdictWords(verdict)} ${reason ?? ''}`;
-  return reason ?? `It holds in a first run. The check makes ${SEEDS}, each with other luck: ${PASS_MARK}`;
+function Foot({ judging: { verdict, isDone }, isWhole, button, children }: PanelProps) {
+  const final = isWhole && isDone ? verdict : null;
+  return (
+    <footer>
+      <p role="status" className={final ? (final.passes ? styles.good : styles.bad) : undefined}>
+        {final ? [verdictWords(final), ...final.problems.slice(0, 3)].join(' ') : THE_CHECK}
+      </p>
+      {isWhole && !isDone && (
+        <progress aria-label="Rounds that were played" max={SEEDS} value={verdict?.seeds ?? 0} />
+      )}
+      <div className={styles.buttons}>
+        {button}
+        {children}
+      </div>
+    </footer>
+  );
 }
 
-function Foot(props: PanelProps) {
-  const {
-    challenge,
-    judging: { verdict, isDone },
-    isWhole,
-    check,
-    stop,
-    children,
-  } = props;
+interface MainProps extends Pick<PanelProps, 'challenge' | 'judging' | 'isWhole'> {
+  check: () => void;
+  stop: () => void;
+}
+
+export function MainButton({ challenge, judging: { verdict, isDone }, isWhole, check, stop }: MainProps) {
   const place = CHALLENGES.indexOf(challenge);
   const next = place < 0 ? undefined : CHALLENGES[place + 1];
   const isBusy = isWhole && !isDone;
-  const foot = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (isWhole) foot.current?.scrollIntoView({ block: 'nearest' });
-  }, [isWhole]);
   const goOn = (): void => {
     navigate(`/challenges/${next?.id ?? ''}`);
   };
   return (
-    <footer ref={foot}>
-      <p
-        role="status"
-        className={isWhole && isDone ? (verdict?.passes ? styles.good : styles.bad) : undefined}
-      >
-        {statusOf(props)}
-      </p>
-      {isBusy && <progress aria-label="Seeds that were run" max={SEEDS} value={verdict?.seeds ?? 0} />}
-      <div className={styles.buttons}>
-        <Button look={isBusy ? 'plain' : 'primary'} onClick={verdict?.passes ? goOn : isBusy ? stop : check}>
-          {verdict?.passes ? (
-            <>
-              {next ? 'Next challenge' : 'All challenges'} <ArrowRight size={14} aria-hidden="true" />
-            </>
-          ) : isBusy ? (
-            'Stop'
-          ) : (
-            'Check my design'
-          )}
-        </Button>
-        {children}
-      </div>
-    </footer>
+    <Button look={isBusy ? 'plain' : 'primary'} onClick={verdict?.passes ? goOn : isBusy ? stop : check}>
+      {verdict?.passes ? (
+        <>
+          {next ? 'Next challenge' : 'All challenges'} <ArrowRight size={14} aria-hidden="true" />
+        </>
+      ) : isBusy ? (
+        'Stop'
+      ) : (
+        'Check my design'
+      )}
+    </Button>
   );
 }
 
@@ -178,7 +172,7 @@ function Afterwards({ challenge, verdict, home }: { challenge: Challenge; verdic
   const cost = design && !varies ? costOf(design) : measured;
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
-    section.current?.scrollIntoView({ block: 'center' });
+    section.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
     <section ref={section} className={styles.passed}>

@@ -10,19 +10,20 @@ import type { Scenario } from '../../scenario/types';
 import { parseInput } from '../../scenario/words';
 import { Button } from '../../ui/button';
 import { Builder } from '../builder/builder';
-import { select } from '../builder/desk';
+import { clearDesk } from '../builder/desk';
 import { kinds } from '../builder/kinds';
-import { FileDrop } from '../commands/file-drop';
 import { openSystem } from '../own/store';
 import { WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
 import type { Asked } from './address';
 import styles from './challenges.module.css';
+import { DesignDrop } from './design-drop';
 import { HandIn } from './hand-in';
 import { useVerdict } from './judge';
 import { keepFor, keptFor } from './kept';
 import { ChallengeList } from './list';
-import { Panel } from './panel';
+import { outcomeOf, unbroken } from './outcome';
+import { MainButton, Panel } from './panel';
 import { Cost } from './targets';
 
 /** A challenge in the builder. */
@@ -55,7 +56,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
     if (!guest) keepFor(challenge, { design: next });
   };
   const check = (): void => {
-    select();
+    clearDesk();
     // After a failure of the workers, a copy starts them again.
     const next = judging.failure === null ? design : { ...design };
     setDesign(next);
@@ -70,6 +71,10 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
       from: { seed: run?.seed, inputs, atUs: atSec * US_PER_S, back },
     });
   };
+  const stop = (): void => {
+    setChecked(null);
+  };
+  const button = <MainButton {...{ challenge, judging, isWhole, check, stop }} />;
   const banner = guest && (
     <>
       <p>
@@ -103,7 +108,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
           banner ??
           (!isWide && (
             <p>
-              <b>{challenge.title}.</b> {challenge.task ?? challenge.brief} The targets are below.
+              <b>{challenge.title}.</b> {unbroken(challenge.task ?? challenge.brief)} The targets are below.
             </p>
           ))
         }
@@ -116,14 +121,9 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
         onRun={() => {
           watch(verdict?.targets[0]?.worst, 1);
         }}
-        ready={!isWhole && <Button onClick={check}>Check my design</Button>}
+        outcome={{ ...outcomeOf(challenge, judging, isWhole), button: !isWide && button }}
         panel={
-          <Panel
-            {...{ challenge, home, design, judging, isWhole, check, watch }}
-            stop={() => {
-              setChecked(null);
-            }}
-          >
+          <Panel {...{ challenge, home, design, judging, isWhole, watch }} button={isWide && button}>
             {!guest && <HandIn challenge={challenge} design={design} />}
             {!guest && (
               <Button
@@ -138,7 +138,7 @@ function Drawing({ challenge, home, guest, start }: Asked & { start: Scenario })
           </Panel>
         }
       />
-      <FileDrop />
+      <DesignDrop />
     </>
   );
 }

@@ -2,10 +2,11 @@
 import { Check, Minus, Play, X } from 'lucide-react';
 import { RULES, type Challenge, type TrialRun, type Verdict } from '../../challenges/types';
 import { unitOf } from '../../challenges/verdict';
-import { euros, figureWords, numberWords, runWords, spanWords } from '../../challenges/words';
+import { euros, figureWords, numberWords, spanWords } from '../../challenges/words';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import styles from './challenges.module.css';
+import { unbroken } from './outcome';
 
 export type Watch = (run: TrialRun, atSec: number) => void;
 
@@ -24,28 +25,33 @@ function Mark({ isMet }: { isMet: boolean | null }) {
 
 export function Targets({ challenge, verdict, watch }: Props & { watch: Watch }) {
   return challenge.targets.map((target, i) => {
-    const { worst = null, each = [] } = verdict?.targets[i] ?? {};
+    const measured = verdict?.targets[i];
+    // Answers without data are quick, and prove nothing.
+    const isHollow = verdict?.broken.stored !== undefined && !measured?.worst?.miss;
+    const { worst = null, each = [] } = (isHollow ? undefined : measured) ?? {};
     const miss = worst?.miss;
     return (
       <section key={i}>
-        <h3>{[target.says, spanWords(target)].filter(Boolean).join(', ')}</h3>
+        <h3>{unbroken([target.says, spanWords(target)].filter(Boolean).join(', '))}</h3>
         <p className={classes(styles.figure, toneOf(worst && !miss))}>
           <strong>{worst ? (worst.value === null ? '–' : numberWords(target, worst.value)) : '?'}</strong>{' '}
           {worst?.value === null ? 'no answers' : unitOf(target)} {worst && <Mark isMet={!miss} />}
         </p>
+        {isHollow && <p>It counts once reads and writes reach a store.</p>}
         {each.length > 0 && (
           <div className={styles.chips}>
+            <p>Is it met when the trouble hits…</p>
             {each.map((run) => (
               <button
                 key={run.about}
                 type="button"
                 data-missed={run.miss ? true : undefined}
-                title={`${figureWords(target, run.value)} with seed ${run.seed}. Watch this run.`}
+                title={`${figureWords(target, run.value)} in round ${run.seed}. Watch this run.`}
                 onClick={() => {
                   watch(run, run.miss?.opensAtSec ?? 1);
                 }}
               >
-                <Mark isMet={!run.miss} /> {run.about}
+                <Mark isMet={!run.miss} /> {run.about}: {run.miss ? 'no' : 'yes'}
               </button>
             ))}
           </div>
@@ -53,7 +59,9 @@ export function Targets({ challenge, verdict, watch }: Props & { watch: Watch })
         {miss && (
           <>
             <p>
-              <b>{verdict?.passes ? 'One seed may fail.' : miss.cause}</b> {runWords(challenge, worst)}.
+              <b>{verdict?.passes ? 'One round may fail.' : unbroken(miss.cause)}</b>{' '}
+              {challenge.trials.length > 1 &&
+                unbroken(`Trial: ${challenge.trials[worst.trial]?.title ?? ''}.`)}
             </p>
             <Button
               size="small"

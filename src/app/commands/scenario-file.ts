@@ -13,11 +13,11 @@ import {
 import { isRecording } from '../../scenario/recording';
 import { LIMITS } from '../../scenario/schema';
 import { readText } from '../../patterns/reading/text';
-import { OWN_LAB } from '../../scenario/types';
+import { OWN_LAB, type Scenario } from '../../scenario/types';
 import { addFiles } from '../guide/class/store';
 import { withGuides } from '../guide/with-guides';
 import { withCode } from '../loading/on-demand';
-import { openOwnFile } from '../own/file';
+import { openOwnFile, readInWorker } from '../own/file';
 import { isProgress, loadProgress } from '../progress/file';
 import type { Placed } from '../run/place';
 import { notify } from '../run/store';
@@ -77,6 +77,23 @@ export async function openAtClass(files: readonly File[]): Promise<void> {
   const bytes = files.length === 1 && files[0] ? await bytesOf(files[0]) : null;
   if (bytes?.ok && hasNodes(bytes.value)) await openFiles(files);
   else addFiles(files);
+}
+
+/** Takes files at a challenge: a scenario becomes its design, and all else opens as usual. */
+export async function openAtChallenge(
+  files: readonly File[],
+  take: (design: Scenario) => void,
+): Promise<void> {
+  const file = files.length === 1 ? files[0] : undefined;
+  const bytes = file && (await bytesOf(file));
+  if (!file || !bytes?.ok || !hasNodes(bytes.value)) return openFiles(files);
+  const read = await readInWorker(file.name, bytes.value);
+  if (!read.ok) notify(read.problem, 'bad', undefined, file.name);
+  else if (!read.value.scenario) await openFiles(files);
+  else {
+    take(read.value.scenario);
+    notify(`${file.name} is now your design. Undo brings the old one back.`);
+  }
 }
 
 async function haveResults(files: readonly File[]): Promise<boolean> {

@@ -42,11 +42,10 @@ export function Editor() {
       title={<TitleMenu />}
       actions={
         <>
-          {scenario.nodes.length > 0 && <ReportButton isInBar />}
+          {scenario.nodes.length > 0 && <ReportButton />}
           <ShareButton scenario={scenario} />
         </>
       }
-      ready={<ReportButton />}
       empty={<Starts />}
       banner={banner}
     />

@@ -23,7 +23,7 @@ export async function openOwnFile(name: string, bytes: Uint8Array): Promise<void
   openSystem(await withOriginal(scenario, labId), { from: { onOpen } });
 }
 
-async function readInWorker(name: string, bytes: Uint8Array): Promise<Checked<FileContent>> {
+export async function readInWorker(name: string, bytes: Uint8Array): Promise<Checked<FileContent>> {
   const client = new WorkerClient({ onFrame: () => undefined, onBroken: () => undefined });
   try {
     return await client.request('readFile', 0, { name, bytes });

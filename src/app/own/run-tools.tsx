@@ -41,7 +41,7 @@ export function RunTools() {
   const back = useOwn(({ from }) => from.back);
   return (
     <span className={styles.main}>
-      <ReportButton isInBar />
+      <ReportButton />
       {back ? (
         <Button
           onClick={() => {

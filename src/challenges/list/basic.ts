@@ -6,7 +6,7 @@ export const BASIC: readonly Challenge[] = [
   {
     id: 'hundred',
     title: 'A hundred a second',
-    brief: 'A shop has a hundred visitors a second, and one server does about eighty.',
+    brief: 'A shop has 100 visitors a second, and one server does about 75.',
     task: 'Put enough servers between the clients and the database.',
     given: { clients: { part: 'clients', params: { ratePerSec: 100 } }, db: { part: 'database' } },
     offers: COMMON,
@@ -19,7 +19,7 @@ export const BASIC: readonly Challenge[] = [
     budget: 320,
     untilSec: 25,
     hints: [
-      'The line below the picture says who would be full first.',
+      'The line below the picture says what is missing, or which part is full.',
       'Clients ask one part. What could stand before several servers?',
       'Add a Load balancer and a Service. Link clients to the balancer, the balancer to the service, and the service to db. Raise the count of the service to 3.',
     ],
@@ -35,7 +35,7 @@ export const BASIC: readonly Challenge[] = [
   {
     id: 'sale',
     title: 'Sale day',
-    brief: 'At noon five times as many come for ten seconds.',
+    brief: 'At noon five times as many come for ten seconds. 95 % of their requests are reads.',
     task: 'Build a shop that stays quick in the rush. The database does about 200 requests a second.',
     given: { clients: { part: 'clients', params: { ratePerSec: 60, keys: 500 } }, db: { part: 'database' } },
     offers: COMMON,
@@ -72,7 +72,9 @@ export const BASIC: readonly Challenge[] = [
     },
     offers: WITH_ALL_STORES,
     rules: ['stored', 'served'],
-    trials: [{ title: 'One machine of each part dies at 5 s, in turn', inputs: ['5s crash @each'] }],
+    trials: [
+      { title: 'One machine dies at 5 s. This is tried once for each part', inputs: ['5s crash @each'] },
+    ],
     targets: [{ says: '97 % answered', of: 'answered', atLeast: 97, between: [5, 15] }],
     budget: 400,
     untilSec: 15,
