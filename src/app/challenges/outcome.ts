@@ -4,7 +4,7 @@ import { euros, reasonsOf, verdictWords } from '../../challenges/words';
 import type { Outcome } from '../builder/line';
 import type { Judging } from './judge';
 
-export const THE_CHECK = `The check plays ${SEEDS} rounds with random traffic. ${SEEDS - SPARED_SEEDS} must meet all targets.`;
+export const THE_CHECK = `The check plays ${SEEDS} rounds with random traffic. ${SEEDS - SPARED_SEEDS} must pass.`;
 
 /** Keeps each number on one line with its unit. */
 export const unbroken = (text: string): string => text.replace(/(\d) (?=[%€]|m?s\b)/g, '$1\u00a0');
