@@ -7,12 +7,11 @@ const panel = (page: Page) => page.getByRole('complementary', { name: 'Challenge
 const line = (page: Page) => page.getByRole('region', { name: 'What the drawing needs' });
 
 async function copied(page: Page, name: string): Promise<string> {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await button(page, name).click();
   await expect(button(page, 'Copied')).toBeVisible();
   return page.evaluate(() => navigator.clipboard.readText());
 }
-
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 test('a design fails, is watched, mended, passed and handed in', async ({ page }) => {
   await page.goto('/#/challenges');
