@@ -24,7 +24,7 @@ export interface NodeSpec<P extends ParamSpecs, S, M extends Messages>
   state: (ctx: Context<P, M>, durable: Disk<NoInfer<S>>, isRestart: boolean) => S;
 }
 
-type AnySpec = NodeSpec<ParamSpecs, unknown, Messages>;
+type AnySpec = Omit<NodeSpec<ParamSpecs, unknown, Messages>, 'disk'> & { disk?: (ctx: Context) => Plain };
 type AnyTrait = Trait<Context, unknown>;
 type AnyBehaviour = Behaviour<Context, unknown>;
 

@@ -17,7 +17,7 @@ export type {
   Tone,
   Unaffected,
 } from './contract';
-export { defineNode, failEverything, failRequests, ignore, requestsFace, type NodeSpec } from './define-node';
+export { defineNode, failEverything, failRequests, ignore, requestsFace } from './define-node';
 export { definePromise } from './define-promise';
 export { sampleZipf, zipfTable, type Distribution, type DistributionName } from './distributions';
 export type { CallTimer } from './events';
@@ -80,6 +80,6 @@ export type { Task } from './tasks';
 export type { Absence, Acted, Answers, Harm, Tells, Trouble } from './tells';
 export { US_PER_MS, US_PER_S } from './time';
 export type { EntryKind, NoteFacts, TraceEntry } from './trace';
-export type { Behaviour, Handler, Handlers, Trait, WithParams } from './trait';
+export type { Handler, Handlers, Trait, WithParams } from './trait';
 export { nextArrivalUs, type Shape } from './workload';
 export { findCall, type LinkRule, type PolicyState } from './world';
