@@ -104,9 +104,9 @@ function sendAttempt(sim: Simulation, node: SimNode, call: Call, attempt: number
 const passing: string[] = [];
 const passingMemos: number[] = [];
 
-function keepPassed(attempt: Attempt): void {
-  attempt.passed = passing.slice();
-  attempt.memos = passingMemos.slice();
+function keepPassed(attempt: Attempt, count: number): void {
+  attempt.passed = passing.slice(0, count);
+  attempt.memos = passingMemos.slice(0, count);
 }
 
 function openAttempt(sim: Simulation, call: Call): Attempt {
@@ -129,10 +129,10 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
   const attempt = openAttempt(sim, call);
   let giveUpAtUs = Infinity;
   let hedgeAfterUs = Infinity;
-  passing.length = passingMemos.length = 0;
+  let passed = 0;
   for (const policy of policies) {
     const verdict = before(sim, node, call, attempt, policy);
-    if (verdict.do !== 'pass') keepPassed(attempt);
+    if (verdict.do !== 'pass') keepPassed(attempt, passed);
     if (verdict.do === 'refuse') {
       // The end is told in an event of its own, so that no handler runs inside the call that it has just made.
       attempt.giveUp = later(
@@ -153,8 +153,8 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
       call.next = later(sim, node, call, 'wait', Math.max(sim.world.nowUs, againUs), attempt.number);
       return;
     }
-    passing.push(policy.id);
-    passingMemos.push(verdict.memo ?? 0);
+    passing[passed] = policy.id;
+    passingMemos[passed++] = verdict.memo ?? 0;
     if (verdict.endsByUs !== undefined) call.endsByUs = verdict.endsByUs;
     const atUs = limitUs(sim, node, verdict);
     if (atUs < giveUpAtUs) {
@@ -164,7 +164,7 @@ function tryOnce(sim: Simulation, node: SimNode, call: Call, policies: readonly 
     if (verdict.tellsCallee === true) attempt.tellsCallee = true;
     if (verdict.hedgeAfterUs !== undefined) hedgeAfterUs = verdict.hedgeAfterUs;
   }
-  keepPassed(attempt);
+  keepPassed(attempt, passed);
   const limited = giveUpAtUs < Infinity;
   if (limited) attempt.giveUp = later(sim, node, call, 'giveUp', giveUpAtUs, attempt.number);
   if (hedgeAfterUs < Infinity)
@@ -180,7 +180,9 @@ function limitUs(sim: Simulation, node: SimNode, verdict: Extract<Before, { do: 
 
 /** Removes an attempt from the open attempts of its call. */
 function close({ open }: Call, attempt: Attempt): void {
-  open.splice(open.indexOf(attempt), 1);
+  // `splice` makes a new list, and most calls have one open attempt.
+  if (open.length === 1) open.pop();
+  else open.splice(open.indexOf(attempt), 1);
 }
 
 /** The open attempt with this number; undefined when there is none. */

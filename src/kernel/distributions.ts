@@ -97,18 +97,14 @@ export interface ZipfTable {
   start: Int32Array;
 }
 
-const zipfTables = new Map<string, ZipfTable>();
+const zipfTables: ZipfTable[] = [];
 const ZIPF_TABLES_KEPT = 16;
 
 /** The table of Zipf(α) over ranks 0 … n−1; rank k has weight (k + 1)^−α. α = 0 is uniform. */
 export function zipfTable(n: number, alpha: number): ZipfTable {
-  const key = `${n}/${alpha}`;
-  let table = zipfTables.get(key);
-  if (!table) {
-    table = buildZipf(n, alpha);
-    if (zipfTables.size >= ZIPF_TABLES_KEPT) zipfTables.clear();
-    zipfTables.set(key, table);
-  }
+  for (const known of zipfTables) if (known.n === n && known.alpha === alpha) return known;
+  const table = buildZipf(n, alpha);
+  if (zipfTables.push(table) > ZIPF_TABLES_KEPT) zipfTables.shift();
   return table;
 }
 

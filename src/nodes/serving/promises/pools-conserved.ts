@@ -37,7 +37,8 @@ function leakOf(node: SeenNode, { connections, dependencies, station }: ServiceS
     const key = dependencies.length > 1 ? to : 'downstream';
     const bulkhead = bulkheadOf(node, key);
     if (bulkhead === null) continue;
-    leak ||= compare(`permits for ${to}`, bulkhead.pool.taken, callsOut(node, key, bulkhead));
+    const out = callsOut(node, key, bulkhead);
+    if (bulkhead.pool.taken !== out) leak ||= compare(`permits for ${to}`, bulkhead.pool.taken, out);
   }
   return leak;
 }

@@ -56,7 +56,8 @@ function targetsOf({ lookup }: ServiceState, to: string): readonly string[] {
 export function closeCall({ calls, freeTickets, errands }: ServiceState, ticket: number): OpenCall {
   const closed = calls[ticket];
   const open = closed.isAwaited ? errands[closed.worker]?.open : undefined;
-  open?.splice(open.indexOf(ticket), 1);
+  if (open?.length === 1) open.pop();
+  else open?.splice(open.indexOf(ticket), 1);
   freeTickets.push(ticket);
   return closed;
 }

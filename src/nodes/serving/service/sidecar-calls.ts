@@ -58,7 +58,8 @@ export function throughSidecar(
   const usual = inTurn(route.instances, turn);
   return {
     type: question.type,
-    body: { ...clientFields(question), certificate },
+    // A spread with a further field takes several times as long.
+    body: Object.assign({}, clientFields(question), { certificate }),
     targets: isCanarys ? [route.canary, ...usual] : usual,
   };
 }

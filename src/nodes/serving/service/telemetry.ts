@@ -84,7 +84,7 @@ export function withContext<Q extends { body: Plain }>(
   if (ctx.params.exportsTo === '' || typeof body !== 'object' || Array.isArray(body)) return question;
   const context = { ...contextOf(ctx, served), parentId: spanId(served, step) };
   const traceparent = ctx.params.dropsContext ? '' : formatTraceparent(context);
-  return { ...question, body: { ...clientFields(question), traceparent } };
+  return { ...question, body: Object.assign({}, clientFields(question), { traceparent }) };
 }
 
 /** A past time as the clock of the service has it. */

@@ -21,12 +21,12 @@ interface Memo {
 }
 
 function isUnderWay({ flying }: Memo, world: SeenWorld, request: number): boolean {
-  if (flying.has(request)) return true;
+  if (flying.has(request) || world.nodes.some((node) => stateOf(node, TASK_CLIENT)?.jobs.has(request)))
+    return true;
   return world.nodes.some((node) => {
     const jobs = stateOf(node, STORE_FRONT)?.jobs.values() ?? [];
     const committed = diskOf(node, STORE_FRONT)?.committed.values() ?? [];
     return (
-      stateOf(node, TASK_CLIENT)?.jobs.has(request) === true ||
       [...jobs].some(({ message }) => message.request === request) ||
       [...committed].some((plan) => plan.request === request)
     );
