@@ -7,10 +7,10 @@ import { readSeed, readWorkers } from '../library/options';
 import { knobsOf, nameOf } from '../library/plan';
 import { breakInThreads } from '../library/threads';
 import { UsageError } from '../library/usage-error';
-import type { Report, Sample } from '../run/breaking/findings';
+import type { Sample } from '../run/breaking/findings';
 import type { BreakingPlan } from '../run/breaking/jobs';
 import { LIMIT_MS, makeReport } from '../run/breaking/report';
-import { calmWords, failureNote, loadWords, methodWords, percents } from '../run/breaking/report-words';
+import { reportText } from '../run/breaking/report-text';
 import { currentBranch } from '../run/history/log';
 import { quoted } from '../scenario/words';
 import { COMMAND } from './command';
@@ -47,7 +47,7 @@ export async function printReport(host: Host, subject: string, options: ReportWo
     // A run of a recording would have its inputs too.
     const again =
       hasInputs && nameOf(found) === subject ? '' : commandOf(nameOf(found), plan, report.failures[0].run);
-    process.stdout.write(`${asText(report)}\n${again}`);
+    process.stdout.write(`${reportText(report)}\n${again}`);
   }
 }
 
@@ -56,29 +56,6 @@ function readLimit(text: string | undefined): number | undefined {
   const ms = (parseDurationUs(text) ?? NaN) / US_PER_MS;
   if (ms >= LIMIT_MS.least && ms <= LIMIT_MS.most) return ms;
   throw new UsageError(`--limit must be a duration from 1ms to 60s, such as 500ms, not "${text}".`);
-}
-
-function asText(report: Report): string {
-  const { says, failures, slowness, load, limitMs } = report;
-  const row = (number: string, title: string, note = ''): string =>
-    `${number.padStart(10)}  ${title}. ${note}`.trimEnd();
-  const tipping = load && loadWords(load, report);
-  const blocks = [
-    [says, calmWords(report) ?? []].flat(),
-    [
-      `Single failures, and the requests without a good answer within ${limitMs} ms`,
-      ...failures.map((one) => row(percents(one.harmed), one.title, failureNote(one))),
-    ],
-    slowness.length > 0
-      ? [
-          'The least slowness that harms',
-          ...slowness.map(({ run, title }) => row(percents(run.share), title)),
-        ]
-      : [],
-    tipping ? [`${tipping.title}. ${tipping.note}`] : [],
-    [methodWords(report)],
-  ];
-  return blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
 }
 
 function commandOf(subject: string, { knobs }: BreakingPlan, { seed, toUs, inputs }: Sample): string {

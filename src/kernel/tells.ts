@@ -33,6 +33,8 @@ export interface Trouble<S, P> {
   it: string;
   /** `it` gives no answer at all. */
   isGone: boolean;
+  /** Clients send to this node themselves. */
+  facesClients: boolean;
   /** The time on the clock of this node. */
   clockUs: number;
   /** A counter of this node, since the fault. */
@@ -75,6 +77,8 @@ export interface Tells<S = unknown, P = unknown> {
   until?: Until;
   /** The node's own part in the harm, with `{me}` and `{it}`; null when it has none. It is asked only when there is harm. */
   explains?(trouble: Trouble<S, P>): string | null;
+  /** While requests queue because no worker is free: the nodes and groups that each worker waits for. Else empty. */
+  stalledBy?(state: S, params: P): string[][];
   /**
    * The state of the system while the node is gone, where that tells more than lost requests; else null. Ids in braces
    * become links: `{c1}`.

@@ -8,6 +8,7 @@ import { Dialog } from '../../ui/dialog';
 import { closeDialogs, useDialogs } from '../commands/dialogs';
 import { notify } from '../run/store';
 import styles from './breaking.module.css';
+import { CopyReport } from './copy-report';
 import { ReportRows } from './report-rows';
 import { openSample, subjectNow, type Subject } from './subject';
 import { useWork, type Work } from './use-work';
@@ -66,10 +67,12 @@ function Reporting({ subject, limitMs, onLimit }: Props) {
       />
       {report && (
         <>
+          {report.adds.length > 0 && <p className={styles.adds}>{report.adds.join(' ')}</p>}
           <ReportRows report={report} onOpen={open} />
           <footer className={styles.method}>
             <Limit ms={report.limitMs} onLimit={onLimit} />
             <p>{methodWords(report)}</p>
+            <CopyReport subject={subject} report={report} />
           </footer>
         </>
       )}

@@ -1,7 +1,14 @@
 import { Play } from 'lucide-react';
 import { useState } from 'react';
 import type { Range, Report, Sample } from '../../run/breaking/findings';
-import { amounts, calmWords, failureNote, loadWords, percents } from '../../run/breaking/report-words';
+import {
+  amounts,
+  calmWords,
+  failureNote,
+  loadWords,
+  percents,
+  SLOWNESS_HEADING,
+} from '../../run/breaking/report-words';
 import { Button } from '../../ui/button';
 import { cssPercent } from '../format';
 import styles from './breaking.module.css';
@@ -58,7 +65,7 @@ export function ReportRows({
       </section>
       {slowness.length > 0 && (
         <section>
-          <h3 className={styles.heading}>Least slowness that harms</h3>
+          <h3 className={styles.heading}>{SLOWNESS_HEADING}</h3>
           {slowness.slice(0, isWhole ? undefined : 1).map(({ title, run }) => (
             <Row key={title} title={title} harmed={[run.share, run.share]} onClick={opens(title, run)} />
           ))}
@@ -87,7 +94,7 @@ interface RowProps {
 
 function Row({ title, note = '', harmed, isMild, onClick }: RowProps) {
   return (
-    <button type="button" className={styles.row} data-mild={isMild} title="Open this run" onClick={onClick}>
+    <button type="button" className={styles.row} data-mild={isMild} title="Watch this run" onClick={onClick}>
       <span className={styles.what}>
         {title} {note !== '' && <small>{note}</small>}
       </span>

@@ -7,6 +7,7 @@ import { createLog } from '../../run/history/log';
 import { labAround } from '../../run/history/made-with';
 import { OWN_LAB } from '../../scenario/types';
 import { parseInput } from '../../scenario/words';
+import { prefersStillness } from '../canvas/stillness';
 import { runSystem, useOwn } from '../own/store';
 import { controller } from '../run/controller';
 import { knobsNow, partsOf, useLab, type LabState } from '../run/store';
@@ -47,7 +48,7 @@ export async function subjectNow(): Promise<Subject> {
   return { plan: { scenario, invariants, knobs, seed: scenario.seed, inputs: [] }, isDrawing: !spec };
 }
 
-/** Opens the run of a row, paused a second before it goes wrong. */
+/** Plays the run of a row from a second before it goes wrong. With reduced motion it waits there. */
 export async function openSample({ plan, isDrawing }: Subject, sample: Sample, text: string): Promise<void> {
   const { scenario, knobs, invariants } = plan;
   const { seed } = sample;
@@ -56,15 +57,16 @@ export async function openSample({ plan, isDrawing }: Subject, sample: Sample, t
     return read.ok ? read.value : [];
   });
   const atUs = Math.max(0, sample.wrongAtUs - US_PER_S);
+  const playing = !prefersStillness();
   const onOpen = (): void => {
     sayOfRun('report', text);
   };
   if (isDrawing) {
-    runSystem({ seed, knobs, inputs, atUs, playing: false, onOpen });
+    runSystem({ seed, knobs, inputs, atUs, playing, onOpen });
     return;
   }
   const log = createLog(inputs);
   const at = { branch: log.current, us: atUs, events: Number.MAX_SAFE_INTEGER };
-  const start = { spec: { scenario, knobs, invariants, seed, log }, at, playing: false };
+  const start = { spec: { scenario, knobs, invariants, seed, log }, at, playing };
   if (await controller.openInstead('open a run of the report', start)) onOpen();
 }

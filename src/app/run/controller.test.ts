@@ -29,6 +29,16 @@ describe('a lab that is opened', () => {
     expect(state()).toMatchObject({ opened: null, faces: {}, position: { us: 0 }, life: 'paused' });
   });
 
+  it('and left before it is there does not play unseen', async () => {
+    const { controller, state, done } = await openPage();
+    const { spec } = state();
+    const opening = controller.openLab('chain', lab, spec && { spec });
+    controller.leave();
+    await done(opening);
+    await animate(10);
+    expect([controller.playing, controller.frames.latest, state().spec]).toEqual([false, null, null]);
+  });
+
   it('that makes no sense leaves the one before where it was, and says why', async () => {
     const { controller, state, done, notices } = await openPage();
     await animate(10);

@@ -28,6 +28,8 @@ export class RunController {
   comeBack: (() => Promise<void>) | null = null;
   private client: WorkerClient | null = null;
   private runs = 0;
+  /** How often a run was left. */
+  private leavings = 0;
   private run: RunId = 0;
   private generation = 0;
   private readonly life = new RunLife((life) => {
@@ -78,8 +80,9 @@ export class RunController {
     useLab.setState({ labId, lab, speed: lab.scenario.pace });
     if (start) {
       const run = this.runs + 1;
+      const { leavings } = this;
       const opened = await this.open({ playing: false, ...start });
-      if (opened || this.runs > run) return opened;
+      if (opened || this.runs > run || this.leavings > leavings) return opened;
       useLab.setState({ failure: null });
     }
     await this.open(startOf(lab, knobs));
@@ -88,6 +91,7 @@ export class RunController {
 
   /** Ends the run on screen, so that nothing of it is visible while another lab is loading. */
   leave(): void {
+    this.leavings++;
     this.life.send({ type: 'pause' });
     rememberLeaving(this.place());
     this.stopOpening();

@@ -51,7 +51,7 @@ export function MomentBar() {
   );
 }
 
-/** The opened moment. It stands among the notices, so that the picture is as large as it was for the sender. */
+/** The opened moment. In a lab it stands among the notices, so that the picture is as large as it was for the sender. */
 export function ArrivalLine() {
   const arrival = useShare((state) => state.arrival);
   if (!arrival) return null;

@@ -44,22 +44,24 @@ export function ShareDialog() {
       <Files shared={shared} />
       <section className={styles.files} aria-label="For a class">
         <h3>Or with stops, tasks and predictions, for a class or a talk</h3>
-        <Button
-          onClick={() => {
-            closeShare();
-            openGuideMaker();
-          }}
-        >
-          Make a guide or a task…
-        </Button>{' '}
-        <Button
-          onClick={() => {
-            closeShare();
-            openChallengeMaker();
-          }}
-        >
-          Make a challenge of this…
-        </Button>
+        <div className={styles.buttons}>
+          <Button
+            onClick={() => {
+              closeShare();
+              openGuideMaker();
+            }}
+          >
+            Make a guide or a task…
+          </Button>
+          <Button
+            onClick={() => {
+              closeShare();
+              openChallengeMaker();
+            }}
+          >
+            Make a challenge of this…
+          </Button>
+        </div>
       </section>
     </Dialog>
   );

@@ -5,7 +5,7 @@ import { Guard } from '../loading/guard';
 import { part } from '../loading/part';
 import { useLab } from '../run/store';
 import { formOf } from '../share/address';
-import { MomentBar } from '../share/moment-bar';
+import { ArrivalLine, MomentBar } from '../share/moment-bar';
 import type { Entry } from '../share/open';
 import { labTitle } from '../share/title';
 import { useArrival } from '../share/use-arrival';
@@ -59,6 +59,7 @@ export function LabPage({ labId, own }: { labId: string; own?: OwnBar & { load: 
             <div>
               <Guard what="The bar at the top">
                 <TopBar labId={labId} own={own} />
+                {own && <ArrivalLine />}
                 <RunLines />
                 <MomentBar />
               </Guard>

@@ -47,7 +47,7 @@ export function TopBar({ labId, own }: { labId: string; own?: OwnBar }) {
       </Link>
       <h1 className={styles.name}>{own?.name ?? <LabsMenu title={labTitle(labId)} wide={wide} />}</h1>
       <Notices>
-        <ArrivalLine />
+        {!own && <ArrivalLine />}
         <Lacks />
         <PromiseBadge />
       </Notices>

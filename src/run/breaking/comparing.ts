@@ -6,6 +6,8 @@ import type { Part, Tally, Trial, Tried } from './jobs';
 
 /** A load or a slowness is too much when it harms this share of the requests that a calm run serves well. */
 export const TOO_MUCH = 0.05;
+/** The limit of a very fast system. */
+export const LEAST_DEFAULT_MS = 10;
 /** Fewer harmed requests than these may be chance. */
 const LEAST_HARMED = 2;
 

@@ -63,13 +63,15 @@ export interface Load {
 }
 
 export interface Report {
-  /** One sentence. It names the weakest part. */
+  /** One sentence. It names the weakest parts, and `weakest` is the first of them. */
   says: string;
   weakest: string | null;
+  /** The other parts whose loss stops everything, and what may help, in a sentence each. */
+  adds: string[];
   limitMs: number;
   seeds: number[];
   runs: number;
-  calm: { perSec: Range; harmed: Range };
+  calm: { perSec: Range; harmed: Range; p99Ms: number };
   /** The worst first. */
   failures: Failure[];
   /** The most sensitive part first. */

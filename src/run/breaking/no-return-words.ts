@@ -28,7 +28,7 @@ export function whenWords(found: NoReturn, curve: Curve): string {
   const isFromStart = first.atUs <= found.trouble.fromUs + US_PER_S / 10;
   const [from, until] = [momentWords(first.atUs), momentWords(last.atUs)];
   if (isNeverLate(found, curve))
-    return (isFromStart && gaps === '' ? 'at any time' : `from ${from} on`) + gaps;
+    return (isFromStart && gaps === '' ? `at every moment tried, up to ${until}` : `from ${from} on`) + gaps;
   if (first === last) return `only at ${from}`;
   return `${isFromStart ? '' : `from ${from} `}until ${until}${gaps}`;
 }
@@ -53,18 +53,19 @@ export function noReturnWords(found: NoReturn): { says: string; adds: string } {
     ...tell(open, 'ends the outage'),
   ];
   const none =
-    curves.length > 0 ? 'No act that was tried would have saved it.' : 'There was no fault to heal.';
+    curves.length > 0 ? 'No repair that was tried would have saved it.' : 'There was no fault to heal.';
   if (acts.length === 0) return { says: luckWords(found), adds: none };
   return {
     says: acts.join(' '),
-    adds: [...waitingWords(open.at(0)), luckWords(found, ' unless somebody acted')].join(' '),
+    adds: [...waitingWords(open.at(0)), luckWords(found)].join(' '),
   };
 }
 
-function luckWords({ luck, futures }: NoReturn, unless = ''): string {
+function luckWords({ luck, futures }: NoReturn): string {
   // The highest of many estimates would be too high.
   const first = luck.find(({ well }) => well > FLAT);
-  if (!first) return `It was bound to happen${unless}.`;
+  if (!first)
+    return 'It was bound to happen: without a repair, it also goes wrong with other random traffic.';
   const lost = luck.at(luck.findLastIndex(({ well }) => well > 0) + 1);
   const then = `at ${momentWords(first.atUs)}, ${Math.round(first.well * futures)} of ${futures} futures end well without help`;
   return `${saves(first) ? 'It was bad luck' : 'Luck played a part'}: ${then}.${lost ? ` From ${momentWords(lost.atUs)} on, none does.` : ''}`;
@@ -104,9 +105,9 @@ export function pointWords(title: string, { atUs, well }: Futures, futures: numb
 export function futuresWords({ trouble: { goal, endUs }, futures, untried }: NoReturn): string {
   const well = 'promise' in goal ? `“${goal.title}” still holds` : 'requests are answered as usual';
   return [
-    `From each moment, ${futures} futures were run with other random numbers.`,
-    `One ends well if ${well} at ${momentWords(endUs)}.`,
-    `An act counts if it saves ${100 * SAVES} % of them.`,
+    `From each moment, the run was continued ${futures} times with other random traffic and delays.`,
+    `Such a future ends well if ${well} at ${momentWords(endUs)}.`,
+    `A repair counts as working if at least ${Math.ceil(SAVES * futures)} of the ${futures} end well.`,
     ...(untried.length > 0 ? [`Not tried: ${untried.join(', ')}.`] : []),
   ].join(' ');
 }

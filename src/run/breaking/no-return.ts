@@ -58,7 +58,10 @@ export async function findNoReturn(
   const tryAt = (rescue: Rescue | null) => async (atUs: number) => {
     const changed = rescue ? rescued(inputs, rescue, atUs) : inputs;
     const futures = changed && (await ask({ does: 'futures', trouble, atUs, inputs: changed, count }));
-    onProgress?.(Math.min(0.99, ++done / jobs), rescue ? `Trying ${rescue.title}` : 'Trying other luck');
+    onProgress?.(
+      Math.min(0.99, ++done / jobs),
+      rescue ? `Trying ${rescue.title}` : 'Trying without any repair',
+    );
     return futures;
   };
   const [luck, ...scans] = await Promise.all([

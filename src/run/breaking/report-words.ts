@@ -1,7 +1,7 @@
 /** The sentences of a report, for the page and the command line. */
 import { US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
-import { TOO_MUCH } from './comparing';
+import { LEAST_DEFAULT_MS, TOO_MUCH } from './comparing';
 import type { Failure, Load, Range, Report, Sample } from './findings';
 import type { Fault, Part } from './jobs';
 
@@ -35,38 +35,6 @@ export function faultTitle({ name, isZone, members }: Part, fault: Fault, isLead
   return `${who} ${fault.action === 'crash' ? 'crashes silently' : 'refuses connections'}`;
 }
 
-export function headline(found: Omit<Report, 'says' | 'weakest'>): Pick<Report, 'says' | 'weakest'> {
-  const { failures, slowness, load, calm } = found;
-  const [{ part, title, harms, harmed, spreads, also }] = failures;
-  const named = (weakest: string, when: string, follows: string) => {
-    const what = when.startsWith(`${weakest} `)
-      ? `it${when.slice(weakest.length)}`
-      : when.replace(`the leader of ${weakest}`, 'its leader').replace(` in ${weakest} `, ' members ');
-    return { says: `The weakest part is ${weakest}: when ${what}, ${follows}.`, weakest };
-  };
-  if (spreads)
-    return named(
-      part,
-      title,
-      `${percents(spreads.harmed)} of ${spreads.to} are harmed, though they do not need it`,
-    );
-  if (harms)
-    return named(part, title, `${harmed[0] === 1 ? 'all' : `${percents(harmed)} of`} requests are harmed`);
-  if (calm.harmed[1] >= 1 - TOO_MUCH)
-    return {
-      says: 'Nearly all requests are harmed without any failure, so no part stands out.',
-      weakest: null,
-    };
-  if (also !== null) return named(part, title, also.replace(/^The /, 'the '));
-  const holds = 'No single failure does much harm';
-  const [full, slow] = [load?.full.at(0), slowness.at(0)];
-  if (full !== undefined)
-    return { says: `${holds}, and under load the weakest part is ${full}.`, weakest: full };
-  return slow
-    ? { says: `${holds}, until ${slow.title}.`, weakest: slow.part }
-    : { says: `${holds}.`, weakest: null };
-}
-
 /** The warning for a system that fails by itself; else null. */
 export function calmWords({ calm }: Report): string | null {
   if (calm.harmed[1] < TOO_MUCH / 2) return null;
@@ -84,7 +52,7 @@ export function loadWords(load: Load, { seeds }: Report): { title: string; note:
   const notes = [
     `That is ${amounts(times)} times the usual load.`,
     full.length > 0 && `The part that is full: ${full.join(' or ')}.`,
-    tips && load.seeds < seeds.length && `It tips over with only ${load.seeds} of ${seeds.length} seeds.`,
+    tips && load.seeds < seeds.length && `It tips over in only ${load.seeds} of ${seeds.length} tries.`,
     isClosedLoop && 'Users wait for their answers, which limits the load.',
     also !== null && `${also}.`,
   ];
@@ -95,16 +63,21 @@ export function loadWords(load: Load, { seeds }: Report): { title: string; note:
 }
 
 /** How the number of a row comes from its run. */
-export function sampleWords(
-  { seed, fromUs, toUs, asked, harmed, unsent, share }: Sample,
-  limitMs: number,
-): string {
+export function sampleWords({ fromUs, toUs, asked, harmed, unsent, share }: Sample, limitMs: number): string {
   const when = `From ${fromUs / US_PER_S} to ${toUs / US_PER_S} s`;
   const count = `${harmed.toLocaleString('en')} of ${counted(asked, 'request')}`;
   const more = unsent > 0 ? `, and waiting users send ${unsent.toLocaleString('en')} fewer` : '';
-  return `${percents(share)} harmed with seed ${seed}. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
+  return `${percents(share)} harmed in this run. ${when}, ${count} fail or take over ${limitMs} ms${more}.`;
 }
 
-export function methodWords({ runs, seeds, cuts }: Report): string {
-  return [`${counted(runs, 'run')}. Ranges are over ${seeds.length} seeds.`, ...cuts].join(' ');
+export const SLOWNESS_HEADING = 'How slow a part must get to do harm';
+
+export function methodWords({ runs, seeds, cuts, calm: { p99Ms } }: Report): string {
+  return [
+    `Without a failure, 99 % of answers come within ${amounts([p99Ms, p99Ms])} ms.`,
+    `The default limit is ${2 * p99Ms < LEAST_DEFAULT_MS ? `${LEAST_DEFAULT_MS} ms` : 'about twice that'}.`,
+    `Each failure was tried ${seeds.length} times with different random traffic, which gives the ranges.`,
+    `${counted(runs, 'run')} in all.`,
+    ...cuts,
+  ].join(' ');
 }

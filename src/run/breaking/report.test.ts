@@ -54,6 +54,12 @@ describe('a shop whose writes call a bank', () => {
     expect(row(report, 'api crashes silently')).toMatchObject({ harmed: [1, 1], spreads: null });
   });
 
+  it('says why a smaller number is first, what else stops everything, and what may help', () => {
+    expect(report.adds.join(' ')).toMatch(
+      /listed first.* Losing api harms all requests\. Nothing takes over from .*api.* A silent bank .* shorter timeout\.$/,
+    );
+  });
+
   it('tells silence from refusal', () => {
     expect(row(report, 'bank crashes silently').spreads?.to).toBe('reads');
     expect(row(report, 'bank refuses connections')).toMatchObject({ harms: true, spreads: null });
@@ -103,6 +109,17 @@ describe('other systems', BUSY, () => {
     expect(await ask(system, {}, 3)).toEqual(report);
   });
 
+  it('names all parts whose loss stops everything, in the order of their numbers', async () => {
+    const api = part('api', 'service', { ...work(4, 2), downstream: 'back' });
+    const { says, failures, adds } = resultOf(
+      await ask(systemOf(clients(), api, part('back', 'service', work(4, 2)))),
+    );
+    expect(says).toMatch(/^The weakest parts are (api and back|back and api): .* harms all requests\.$/);
+    const sizes = failures.filter(({ harms }) => harms).map(({ harmed: [low, high] }) => low + high);
+    expect(sizes).toEqual(sizes.toSorted((a, b) => b - a));
+    expect(adds.join(' ')).not.toContain('timeout');
+  });
+
   it('counts late answers, and what the waiting users of a closed loop cannot send', async () => {
     const users = clients({ mode: 'closed', users: 2, thinkTimeMs: 100, timeoutMs: 0 });
     const report = resultOf(await ask(systemOf(users, part('api', 'service', work(2, 100)))));
@@ -133,7 +150,7 @@ describe('other systems', BUSY, () => {
     const parts = Array.from({ length: 7 }, (_, i) => ({ ...one, name: `p${i}` }));
     const survey = { parts, hasClients: true, isWhole: true, asked: 1, p99Us: 1, eventsPerSec: 50_000 };
     expect(sizeOf(survey, 10, 1e6, 2e6).cuts.join(' ')).toMatch(
-      /3 s instead of 30 s.*Two seeds.*\(p5, p6\)\.$/,
+      /3 s instead of 30 s.*Two tries.*\(p5, p6\)\.$/,
     );
     expect(sizeOf({ ...survey, eventsPerSec: 500 }, 10, 1e6, 2e6).cuts).toEqual([]);
   });
@@ -160,7 +177,7 @@ it.each(testedLabs.map(({ id }) => id))('%s gets a report', BUSY, async (id) => 
   const report = resultOf(
     await makeReport(plan, asking, isLong ? {} : { limitMs: 2000, budgetEvents: 16 * eventsPerSec }),
   );
-  expect(report.says).toMatch(/^(The weakest part is|No single failure)/);
+  expect(report.says).toMatch(/^(The weakest part is|The weakest parts are|No single failure)/);
   expect(report.calm.harmed[0]).toBeLessThan(0.5);
   for (const { harmed, run } of report.failures) {
     expect(run.inputs).toHaveLength(1);

@@ -1,12 +1,22 @@
 /** *Break it for me*: decides which runs to make, and ranks what they show. It simulates nothing itself. */
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import { counted } from '../../scenario/wording';
-import { alsoOf, compare, rangeOf, shareOf, spreadOf, TOO_MUCH, type Compared } from './comparing';
+import {
+  alsoOf,
+  compare,
+  LEAST_DEFAULT_MS,
+  rangeOf,
+  shareOf,
+  spreadOf,
+  TOO_MUCH,
+  type Compared,
+} from './comparing';
 import type { Failure, Report, Slowness } from './findings';
 import type { Ask, BreakingPlan, Effort, Fault, Part, Trial } from './jobs';
-import { faultTitle, headline, NO_REPORT } from './report-words';
+import { faultTitle, NO_REPORT } from './report-words';
 import { BUDGET_EVENTS, FAULT_SEC, sizeOf, WARM_SEC, type Size } from './sizing';
 import { findEdge, loadOf, perSecOf } from './tipping';
+import { verdictOf } from './verdict';
 
 export interface ReportOptions extends Effort {
   /** A later answer is a harm. Twice the calm p99 when left out. */
@@ -23,8 +33,6 @@ const HARSHER = [10, 20, 50];
 const NOTICED = 0.02;
 /** Harm to this share of the requests that do not need a part comes before all other harm. */
 const WIDE_SPREAD = 0.2;
-/** A failure with this much of the worst harm is as bad. */
-const AS_BAD = 0.95;
 /** For the progress: the usual runs of a seed's search for the load, and the work of each. */
 const LOAD_RUNS = 7;
 const LOAD_WORK = 3;
@@ -47,7 +55,8 @@ export async function makeReport(
   if (survey.asked === 0) return survey.hasClients ? NO_REPORT.noRequests : NO_REPORT.noClients;
   if (survey.parts.length === 0) return NO_REPORT.noParts;
   if (survey.p99Us === null) return survey.isWhole ? NO_REPORT.noAnswers : NO_REPORT.tooHeavy;
-  const limitMs = options.limitMs ?? Math.max(10, Number(((2 * survey.p99Us) / US_PER_MS).toPrecision(2)));
+  const limitMs =
+    options.limitMs ?? Math.max(LEAST_DEFAULT_MS, Number(((2 * survey.p99Us) / US_PER_MS).toPrecision(2)));
   const limitUs = limitMs * US_PER_MS;
   const size = sizeOf(survey, warmSec, limitUs, options.budgetEvents ?? BUDGET_EVENTS);
   if (size.parts.length === 0) return NO_REPORT.tooHeavy;
@@ -89,6 +98,7 @@ export async function makeReport(
   const calm = {
     perSec: rangeOf(calms.map((one) => perSecOf(one, fromUs))),
     harmed: rangeOf(calms.map(shareOf)),
+    p99Ms: survey.p99Us / US_PER_MS,
   };
   const found = {
     limitMs,
@@ -100,7 +110,7 @@ export async function makeReport(
     load: loadOf(edges, survey.parts),
     cuts,
   };
-  return { ...headline(found), ...found };
+  return { ...verdictOf(found, size.parts), ...found };
 }
 
 function workOf({ parts, seeds, seeksSlowness }: Size): number {
@@ -159,17 +169,11 @@ async function leastSlowness(part: Part, known: Compared, nth: number, run: Run)
 /** That all requests need the entrance is no news. So harm that spreads is first, and of equals the most sensitive. */
 function ranked(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
   const spreads = (one: Failure): number => Number((one.spreads?.harmed[0] ?? 0) >= WIDE_SPREAD);
-  const harm = ({ harms, harmed: [low, high] }: Failure): number =>
-    harms ? Math.round(50 * (low + high)) : 0;
+  const harm = ({ harms, harmed: [low, high] }: Failure): number => (harms ? low + high : 0);
   const bears = (one: Failure): number =>
     slowness.find(({ part }) => part === one.part)?.factor ?? Number.MAX_VALUE;
   const other = ({ harms, also }: Failure): number => Number(!harms && also !== null);
-  const [worst] = failures.sort(
+  return failures.sort(
     (a, b) => spreads(b) - spreads(a) || harm(b) - harm(a) || other(b) - other(a) || bears(a) - bears(b),
   );
-  const equals = failures.filter(
-    (one) => one.harms && spreads(one) === spreads(worst) && harm(one) >= AS_BAD * harm(worst),
-  );
-  const first = equals.reduce((a, b) => (bears(b) < bears(a) ? b : a), worst);
-  return [first, ...failures.filter((one) => one !== first)];
 }

@@ -41,7 +41,7 @@ export function sizeOf(
   const cuts = [
     sec < FAULT_SEC && `To save time, each failure ran for ${sec} s instead of ${FAULT_SEC} s.`,
     fromSec < warmSec && `The system warmed up for ${fromSec} s instead of ${warmSec} s.`,
-    isLight && 'Two seeds were used instead of three, and the least slowness was not searched.',
+    isLight && 'Two tries were made instead of three, and only one slowness was tried.',
     left.length > 0 &&
       `Left out: the ${counted(left.length, 'part')} with the least traffic (${left.join(', ')}).`,
   ];

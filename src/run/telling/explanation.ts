@@ -1,8 +1,10 @@
 /** The reason for the harm of a deed, as the kind of a node that takes part in it explains it. */
 import { parseLinkTarget } from '../../kernel/input';
 import { localTimeUs } from '../../kernel/lifecycle';
+import type { SimNode } from '../../kernel/world';
 import type { Look } from './look';
-import { fill } from './parts';
+import { fill, node, say } from './parts';
+import { sourcesOf } from './requests';
 import type { ToldPart } from './told';
 
 /** The words of the first node that has some; null when none has. */
@@ -10,6 +12,7 @@ export function explanation(look: Look): ToldPart[] | null {
   const { target, action } = look.deed.input;
   const ends = parseLinkTarget(target);
   const isGone = look.isVictimGone || action === 'cut';
+  const sources = sourcesOf(look);
   for (const one of look.world.nodes) {
     const { id: me, params, present, up } = one;
     if (!present) continue;
@@ -18,10 +21,47 @@ export function explanation(look: Look): ToldPart[] | null {
     const count = (metric: string): number => Math.round(look.count(`${me}.${metric}`, look.atUs));
     const clockUs = localTimeUs(one, look.nowUs);
     const state = up ? one.state : null;
+    const facesClients = sources.some((source) => sendsTo(look, source, one));
     const says = look
       .kindOf(one)
-      .tells?.explains?.({ me, state, params, it, isGone: isGone && it !== '', clockUs, count });
-    if (says) return fill(says, { me, it });
+      .tells?.explains?.({
+        me,
+        state,
+        params,
+        it,
+        isGone: isGone && it !== '',
+        facesClients,
+        clockUs,
+        count,
+      });
+    if (says) return stalledCaller(look, one) ?? fill(says, { me, it });
   }
   return null;
+}
+
+function sendsTo({ world, session }: Look, from: SimNode, to: SimNode): boolean {
+  const link = session.model.linkMatrix[from.index * world.nodes.length + to.index];
+  return link >= 0 && world.links[link].sent > 0;
+}
+
+/** What a part can still do without the victim helps nobody while the workers of its caller are used up. */
+function stalledCaller(look: Look, part: SimNode): ToldPart[] | null {
+  const { victim, deed, world, session } = look;
+  // Nobody waits for a process that refuses.
+  if (!victim || !look.isVictimGone || deed.input.action === 'kill' || !sendsTo(look, part, victim))
+    return null;
+  const isPeer = session.model.nodes[part.index].group === session.model.nodes[victim.index].group;
+  const awaited = isPeer ? victim : part;
+  const isAwaited = (name: string): boolean =>
+    session.model.groups.get(name)?.includes(awaited.index) === true;
+  const caller = world.nodes.find((one) => {
+    if (!one.present || !one.up || one.kind === part.kind) return false;
+    const workers = look.kindOf(one).tells?.stalledBy?.(one.state, one.params) ?? [];
+    return (
+      workers.length > 0 && 2 * workers.filter((names) => names.some(isAwaited)).length >= workers.length
+    );
+  });
+  if (!caller) return null;
+  const behind = isPeer ? [] : say`, which waits for ${node(victim.id)}`;
+  return say`${node(caller.id)} has no free worker: they wait for ${node(awaited.id)}${behind}`;
 }

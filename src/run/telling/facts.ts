@@ -2,7 +2,7 @@
 import type { World } from '../../kernel/world';
 import { answersOf, type Answered } from './answers';
 import { Look } from './look';
-import { fateOfRequests, lostByDeed, type Fate } from './requests';
+import { failsAnyway, fateOfRequests, lostByDeed, type Fate } from './requests';
 import type { ToldPart, ToldRule, ToldTone } from './told';
 
 /** The words of a rule: a clause, and at most one more. */
@@ -29,7 +29,8 @@ export interface Facts {
 /** @param without gives the same run without the deed; null while it is not known */
 export function factsOf(look: Look, without: () => Readonly<World> | null): Facts {
   const fate = fateOfRequests(look);
-  const isMixed = fate.since.without > 0 && (!fate.wasCalm || look.deed.alsoOpen.length > 0);
+  const isMixed =
+    fate.since.without > 0 && (!fate.wasCalm || failsAnyway(fate) || look.deed.alsoOpen.length > 0);
   let known: Look | null | undefined;
   const there = (): Look | null => {
     if (known !== undefined) return known;

@@ -10,7 +10,7 @@ import { harmOf, newestBreak } from './harm';
 import { link, node, nodes, say } from './parts';
 import { countWords, shareWords } from './quantities';
 import { refuser } from './refuser';
-import { sourcesOf, type Fate } from './requests';
+import { failsAnyway, sourcesOf, type Fate } from './requests';
 import { slowness } from './slowness';
 import type { ToldPart } from './told';
 
@@ -18,6 +18,8 @@ import type { ToldPart } from './told';
 const ENDED_US = 5 * US_PER_S;
 /** A new leader may need so long for its first answers. */
 const TAKING_OVER_US = US_PER_S;
+/** A share of failed requests that is this far above the usual one is no chance. */
+const STILL_FAILING = 0.015;
 /** Requests are said to have ended in one way when this share of them did. */
 const MOST = 0.97;
 
@@ -68,11 +70,24 @@ export function whose(from: Fate['from']): ToldPart[] {
 }
 
 /** The system's answer, or its part in the harm. Another open fault comes first: the two may harm only together. */
-function cause({ look, answers }: Facts): ToldPart[] | null {
+function cause(facts: Facts): ToldPart[] | null {
+  const { look, answers } = facts;
   const { alsoOpen } = look.deed;
   return alsoOpen.length > 0
     ? alsoWords(alsoOpen)
-    : (explanation(look) ?? answers.at(0)?.parts ?? harmOf(look));
+    : (explanation(look) ?? notEnough(facts) ?? answers.at(0)?.parts ?? harmOf(look));
+}
+
+/** A new leader sounds like the end of the trouble. Long after it, clearly more requests fail than before the deed. */
+function notEnough({ look, fate }: Facts): ToldPart[] | null {
+  const led = newLeader(look, look.atUs);
+  const fromUs = look.dueUs - TALLY_US;
+  if (!led || fromUs < led.atUs + ENDED_US || fate.silent || fate.from.length > 0) return null;
+  const { answered, givenUp } = look.asked(fromUs, look.dueUs);
+  const share = givenUp / Math.max(1, answered + givenUp);
+  return share > fate.usualShare + STILL_FAILING
+    ? say`${led.parts}, but ${Math.round(100 * share)} % of requests still fail`
+    : null;
 }
 
 /** The share of requests that fail now, beside the share that needed the node: a plain loss, or a cascade. */
@@ -135,7 +150,12 @@ export function ended(facts: Facts): Said | null {
     newestBreak(look)?.parts ?? keptPromise(look) ?? harmOf(look) ?? why ?? say`since then all are answered`;
   return by
     ? { rule: 'until', tone: 'warn', parts: say`${lost} until ${by.parts}`, addition }
-    : { rule: 'over', tone: 'warn', parts: lost, addition };
+    : {
+        rule: 'over',
+        tone: 'warn',
+        parts: failsAnyway(fate) ? say`${lost} ${blame(facts)}` : lost,
+        addition,
+      };
 }
 
 /** What follows the number of failed requests: since when they count, and how many are the work of the deed. */

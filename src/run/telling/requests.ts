@@ -34,6 +34,8 @@ const STUCK_AFTER = 3;
 /** Fewer say nothing of a share. */
 const FEWEST_JUDGED = 3;
 
+const NOTABLE = { count: 5, share: 0.1 };
+
 /** More clients than these are not called by name. */
 const MOST_NAMED = 3;
 
@@ -49,6 +51,8 @@ export interface Fate {
   share: number | null;
   /** Nearly all requests got a good answer before the deed. */
   wasCalm: boolean;
+  /** The share that failed before the deed. */
+  usualShare: number;
   /** Good answers come in again, whatever becomes of those that were asked before. */
   coming: boolean;
   /** Nobody has had a good answer for much longer than there usually is none. */
@@ -109,6 +113,7 @@ function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[
     isStuck: longAgo.without > longAgo.givenUp,
     share: lately.due < FEWEST_JUDGED ? null : lately.without / lately.due,
     wasCalm,
+    usualShare: usual.givenUp / Math.max(1, usual.due),
     coming: answers(nowUs - US_PER_S) > 0.5 * usualPerSec,
     silent: isSilent(look, sources),
   };
@@ -126,6 +131,11 @@ function isSilent(look: Look, sources: readonly SimNode[]): boolean {
     lastUs = toUs;
   }
   return nowUs - Math.max(lastUs, atUs) > Math.max(500 * US_PER_MS, 3 * longestUs);
+}
+
+/** The rare failures of a calm system have added up to a notable part of all since the deed. */
+export function failsAnyway({ wasCalm, usualShare, since }: Fate): boolean {
+  return wasCalm && usualShare * since.due >= Math.max(NOTABLE.count, NOTABLE.share * since.givenUp);
 }
 
 /** Clients that are hit while others are not: only those are spoken of. */

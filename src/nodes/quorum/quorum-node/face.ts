@@ -119,6 +119,7 @@ export function explains({
   params,
   it,
   isGone,
+  facesClients,
 }: Trouble<QuorumNodeState, QuorumParams>): string | null {
   if (state?.split?.side.length === 1 && takenNow(state, params) === 'all')
     return '{me} answers alone, with old data';
@@ -127,6 +128,6 @@ export function explains({
   const { read, write } = needsOf(params, n);
   const needed = Math.max(read, write);
   return needed < n
-    ? `clients still try {it} now and then; all other servers answer, since ${needed} of ${counted(n, 'copy is', 'copies are')} enough`
+    ? `${facesClients ? 'clients' : 'callers'} still try {it} now and then; all other servers answer, since ${needed} of ${counted(n, 'copy is', 'copies are')} enough`
     : null;
 }

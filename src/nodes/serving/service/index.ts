@@ -13,7 +13,7 @@ import { isClosing } from '../subscribing';
 import { SERVICE } from '../kinds';
 import { ownPool } from '../traits/worker-pool';
 import { registering } from '../traits/registering';
-import { createState, limitSettings, type ServiceState, type ServiceTrait } from './state';
+import { awaitedBy, createState, limitSettings, type ServiceState, type ServiceTrait } from './state';
 import type { ServiceContext } from './context';
 import { serviceActions, shutDown, STOP } from './actions';
 import { busyUsOf, handOutCores } from './cores';
@@ -155,6 +155,10 @@ export const kind = defineNode({
       state?.dependencies.includes(it) && state.station.busy >= params.workers
         ? '{me} has no free thread for anybody: its threads wait for {it}'
         : (staleCopy(state?.lookup ?? null, it, isGone) ?? sidecarHarm(state?.sidecar ?? null)),
+    stalledBy: (state, { workers }) =>
+      state.station.busy >= workers && waitingCount(state.station) > 0
+        ? state.station.workers.map((_, worker) => awaitedBy(state, worker))
+        : [],
     answers: LOOKUP_ANSWERS,
     harm: [QUEUED, ...SIDECAR_HARMS],
   },

@@ -1,0 +1,45 @@
+import { Copy } from 'lucide-react';
+import { useState } from 'react';
+import type { Report } from '../../run/breaking/findings';
+import { reportText } from '../../run/breaking/report-text';
+import { OWN_LAB } from '../../scenario/types';
+import { Button } from '../../ui/button';
+import { systemLink } from '../own/link';
+import { controller } from '../run/controller';
+import { useLab } from '../run/store';
+import { copyText } from '../share/actions';
+import { LINK_CHARS } from '../share/link';
+import styles from './breaking.module.css';
+import type { Subject } from './subject';
+
+/** A link to the system as it was tried; null when it would be too long. */
+async function linkLine({ plan: { scenario, knobs }, isDrawing }: Subject): Promise<string | null> {
+  const turned = isDrawing ? null : await controller.ask('scenario', { knobs });
+  const { labId } = useLab.getState();
+  const origin = isDrawing || labId === OWN_LAB ? {} : { copyOf: labId };
+  const link = await systemLink({ ...(turned ?? scenario), ...origin }, location.href);
+  const settings = Object.entries(turned ? {} : knobs).map(([knob, value]) => `${knob}=${String(value)}`);
+  const tried = settings.length > 0 ? ` (tried with ${settings.join(', ')})` : '';
+  return link.length <= LINK_CHARS ? `The system${tried}: ${link}` : null;
+}
+
+/** Copies the findings as text. */
+export function CopyReport({ subject, report }: { subject: Subject; report: Report }) {
+  const [said, setSaid] = useState('');
+  const copy = async (): Promise<string> => {
+    const link = await linkLine(subject);
+    const text = [subject.plan.scenario.title, reportText(report), link ?? []].flat().join('\n\n');
+    if (!(await copyText(text))) return 'The browser does not allow copying here.';
+    return link === null
+      ? 'Copied. The system is too large for a link.'
+      : 'Copied, with a link to the system.';
+  };
+  return (
+    <div className={styles.copy}>
+      <Button size="small" onClick={() => void copy().then(setSaid)}>
+        <Copy size={14} aria-hidden="true" /> Copy the findings
+      </Button>
+      <span aria-live="polite">{said}</span>
+    </div>
+  );
+}

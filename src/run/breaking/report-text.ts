@@ -1,0 +1,23 @@
+/** A report as plain text, for the command line and the clipboard. */
+import type { Report } from './findings';
+import { calmWords, failureNote, loadWords, methodWords, percents, SLOWNESS_HEADING } from './report-words';
+
+export function reportText(report: Report): string {
+  const { says, adds, failures, slowness, load, limitMs } = report;
+  const row = (number: string, title: string, note = ''): string =>
+    `${number.padStart(10)}  ${title}. ${note}`.trimEnd();
+  const tipping = load && loadWords(load, report);
+  const blocks = [
+    [says, adds, calmWords(report) ?? []].flat(),
+    [
+      `Single failures, and the requests without a good answer within ${limitMs} ms`,
+      ...failures.map((one) => row(percents(one.harmed), one.title, failureNote(one))),
+    ],
+    slowness.length > 0
+      ? [SLOWNESS_HEADING, ...slowness.map(({ run, title }) => row(percents(run.share), title))]
+      : [],
+    tipping ? [`${tipping.title}. ${tipping.note}`] : [],
+    [methodWords(report)],
+  ];
+  return blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');
+}

@@ -1,0 +1,62 @@
+/** The line in systems that no lab has. */
+import { beforeAll, expect, it, vi } from 'vitest';
+import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
+import { loadAllParts } from '../../scenario/parts';
+import type { Scenario } from '../../scenario/types';
+import { tell, Without } from './index';
+import { textOf } from './parts';
+
+vi.setConfig({ testTimeout: 60_000 });
+beforeAll(loadAllParts);
+
+function lineOf(system: Scenario, fault: string, seconds: number): string {
+  const { session } = runSystem(system, seconds, [`10s ${fault}`]);
+  return textOf(tell(session, new Without(Infinity))?.parts ?? []);
+}
+
+const clients = part('clients', 'traffic-source', { to: 'api', ratePerSec: 60, writeRatio: 0.2, keys: 200 });
+const api = (data: string, workers: number) => ({
+  ...part('api', 'service', { data, workers, serviceTimeMs: 5 }),
+  callSettings: { [data]: { timeoutMs: 1000 } },
+});
+const store = team('store', 3, 'quorum-node', { replicaTimeoutMs: 100 });
+
+it('blames the workers that wait for a member of a group, and only when none is free', () => {
+  expect(lineOf(systemOf(clients, store, api('store', 4)), 'crash store1', 18)).toMatch(
+    /api has no free worker: they wait for store1\.$/,
+  );
+  expect(lineOf(systemOf(clients, store, api('store', 100)), 'crash store1', 18)).toContain(
+    'Callers still try store1',
+  );
+});
+
+it('blames the workers that wait for a part behind a cache, but not when it refuses', () => {
+  const system = systemOf(
+    clients,
+    api('cache', 4),
+    part('cache', 'cache', { database: 'db' }),
+    part('db', 'database'),
+  );
+  expect(lineOf(system, 'crash db', 18)).toMatch(/they wait for cache, which waits for db\.$/);
+  expect(lineOf(system, 'kill db', 18)).toContain('only the keys that it still holds');
+});
+
+const replicas = [
+  part('db', 'replica-router', { replicas: 'pg' }),
+  ...team('pg', 3, 'replica', { witness: 'witness' }),
+  part('witness', 'failover-witness', { replicas: 'pg' }),
+];
+
+it('says that requests still fail long after a failover', () => {
+  expect(lineOf(systemOf(clients, api('db', 100), replicas), 'crash pg1', 40)).toMatch(
+    /takes the writes, but \d+ % of requests still fail\.$/,
+  );
+});
+
+it('does not blame a fault for the rare failures that the system has anyway', () => {
+  const hasty = part('clients', 'traffic-source', { to: 'api', ratePerSec: 100, timeoutMs: 450 });
+  const slow = part('api', 'service', { workers: 100, serviceTimeMs: 100, serviceShape: 'exponential' });
+  expect(lineOf(systemOf(hasty, slow, part('idle', 'service')), 'kill idle', 30)).toContain(
+    'as many as without',
+  );
+});
