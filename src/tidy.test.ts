@@ -106,6 +106,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     // Which runs a report and a search for rescues need, and their words. Workers make the runs.
     'run/breaking/jobs',
     'run/breaking/report',
+    'run/breaking/report-text',
     'run/breaking/report-words',
     'run/breaking/no-return',
     'run/breaking/no-return-words',

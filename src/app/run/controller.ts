@@ -28,7 +28,6 @@ export class RunController {
   comeBack: (() => Promise<void>) | null = null;
   private client: WorkerClient | null = null;
   private runs = 0;
-  /** How often a run was left. */
   private leavings = 0;
   private run: RunId = 0;
   private generation = 0;
@@ -79,10 +78,9 @@ export class RunController {
     this.leave();
     useLab.setState({ labId, lab, speed: lab.scenario.pace });
     if (start) {
-      const run = this.runs + 1;
-      const { leavings } = this;
+      const { runs, leavings } = this;
       const opened = await this.open({ playing: false, ...start });
-      if (opened || this.runs > run || this.leavings > leavings) return opened;
+      if (opened || this.runs > runs + 1 || this.leavings > leavings) return opened;
       useLab.setState({ failure: null });
     }
     await this.open(startOf(lab, knobs));

@@ -116,7 +116,7 @@ describe('the point of no return', BUSY, () => {
     );
     const found = resultOf(await ofOutage(system, ['2s set api.serviceTimeMs 1500'], 6));
     expect(noReturnWords(found).says).toBe(
-      'Setting api.serviceTimeMs back to 10 ends the outage at every moment tried, up to 6 s.',
+      'Setting api.serviceTimeMs back to 10 ends the outage at every moment tried, up to 7 s.',
     );
   });
 

@@ -18,9 +18,13 @@ function span(range: Range, show: (value: number) => string): string {
   return [...new Set(range.map(show))].join('–');
 }
 
-/** `28–37 %`. It says 100 only for all. */
+/** It is 100 only for all. */
+export const wholePercent = (share: number): number =>
+  share < 1 ? Math.min(99, Math.round(100 * share)) : 100;
+
+/** `28–37 %` */
 export function percents(range: Range | number): string {
-  const show = (share: number): string => String(share < 1 ? Math.min(99, Math.round(100 * share)) : 100);
+  const show = (share: number): string => String(wholePercent(share));
   return `${typeof range === 'number' ? show(range) : span(range, show)} %`;
 }
 

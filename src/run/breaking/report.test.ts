@@ -49,14 +49,15 @@ describe('a shop whose writes call a bank', () => {
 
   it('leads with harm to requests that do not need the part', () => {
     expect(report.says).toMatch(
-      /^The weakest part is bank: when it .* of reads are harmed, though they do not need it\.$/,
+      /^The weakest part is mails: when it .* of reads are harmed, though they do not need it\.$/,
     );
+    expect(report.failures[0].harmed[0]).toBeGreaterThan(row(report, 'bank crashes silently').harmed[0]);
     expect(row(report, 'api crashes silently')).toMatchObject({ harmed: [1, 1], spreads: null });
   });
 
   it('says why a smaller number is first, what else stops everything, and what may help', () => {
     expect(report.adds.join(' ')).toMatch(
-      /listed first.* Losing api harms all requests\. Nothing takes over from .*api.* A silent bank .* shorter timeout\.$/,
+      /listed first.* Losing api harms all requests\. Nothing takes over from .*api.* A silent mails .* shorter timeout\.$/,
     );
   });
 

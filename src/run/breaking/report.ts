@@ -13,7 +13,7 @@ import {
 } from './comparing';
 import type { Failure, Report, Slowness } from './findings';
 import type { Ask, BreakingPlan, Effort, Fault, Part, Trial } from './jobs';
-import { faultTitle, NO_REPORT } from './report-words';
+import { faultTitle, NO_REPORT, wholePercent } from './report-words';
 import { BUDGET_EVENTS, FAULT_SEC, sizeOf, WARM_SEC, type Size } from './sizing';
 import { findEdge, loadOf, perSecOf } from './tipping';
 import { verdictOf } from './verdict';
@@ -100,16 +100,8 @@ export async function makeReport(
     harmed: rangeOf(calms.map(shareOf)),
     p99Ms: survey.p99Us / US_PER_MS,
   };
-  const found = {
-    limitMs,
-    seeds,
-    runs: made.runs,
-    calm,
-    failures,
-    slowness,
-    load: loadOf(edges, survey.parts),
-    cuts,
-  };
+  const load = loadOf(edges, survey.parts);
+  const found = { limitMs, seeds, runs: made.runs, calm, failures, slowness, load, cuts };
   return { ...verdictOf(found, size.parts), ...found };
 }
 
@@ -169,7 +161,8 @@ async function leastSlowness(part: Part, known: Compared, nth: number, run: Run)
 /** That all requests need the entrance is no news. So harm that spreads is first, and of equals the most sensitive. */
 function ranked(failures: Failure[], slowness: readonly Slowness[]): Failure[] {
   const spreads = (one: Failure): number => Number((one.spreads?.harmed[0] ?? 0) >= WIDE_SPREAD);
-  const harm = ({ harms, harmed: [low, high] }: Failure): number => (harms ? low + high : 0);
+  const harm = ({ harms, harmed: [low, high] }: Failure): number =>
+    harms ? wholePercent(low) + wholePercent(high) : 0;
   const bears = (one: Failure): number =>
     slowness.find(({ part }) => part === one.part)?.factor ?? Number.MAX_VALUE;
   const other = ({ harms, also }: Failure): number => Number(!harms && also !== null);

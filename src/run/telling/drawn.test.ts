@@ -1,8 +1,11 @@
 /** The line in systems that no lab has. */
 import { beforeAll, expect, it, vi } from 'vitest';
-import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
-import { loadAllParts } from '../../scenario/parts';
+import { part, systemOf, team } from '../../labs/testing/own-system';
+import { inputsOf } from '../../labs/testing/runs';
+import { builtIn, loadAllParts } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
+import { createLog } from '../history/log';
+import { Session } from '../session';
 import { tell, Without } from './index';
 import { textOf } from './parts';
 
@@ -10,7 +13,10 @@ vi.setConfig({ testTimeout: 60_000 });
 beforeAll(loadAllParts);
 
 function lineOf(system: Scenario, fault: string, seconds: number): string {
-  const { session } = runSystem(system, seconds, [`10s ${fault}`]);
+  const log = createLog(inputsOf([`10s ${fault}`]));
+  const spec = { scenario: system, knobs: {}, seed: system.seed, invariants: [], log };
+  const session = new Session(builtIn, spec, { clockMs: () => 0 });
+  session.advance(seconds * 1e6);
   return textOf(tell(session, new Without(Infinity))?.parts ?? []);
 }
 
