@@ -31,7 +31,8 @@ it('blames the workers that wait for a member of a group, and only when none is 
   expect(lineOf(systemOf(clients, store, api('store', 4)), 'crash store1', 18)).toMatch(
     /api has no free worker: they wait for store1\.$/,
   );
-  expect(lineOf(systemOf(clients, store, api('store', 100)), 'crash store1', 18)).toContain(
+  const hasty = { ...clients, params: { ...clients.params, timeoutMs: 500 } };
+  expect(lineOf(systemOf(hasty, store, api('store', 100)), 'crash store1', 18)).toContain(
     'Callers still try store1',
   );
 });
