@@ -256,8 +256,11 @@ interface Import {
   loads: boolean;
 }
 
+const imports = new Map(sources.map((source) => [source, readImports(source)]));
+const importsOf = (source: Source): Import[] => imports.get(source) ?? [];
+
 /** Imports of our own files, as paths from `src` without their ending. */
-function importsOf(source: Source): Import[] {
+function readImports(source: Source): Import[] {
   const found: Import[] = [];
   const add = (specifier: string, typesOnly: boolean, loads = !typesOnly): void => {
     if (!specifier.startsWith('.')) return;

@@ -97,7 +97,7 @@ describe('run', () => {
       'lost.json',
       JSON.stringify({ version: 1, title: '', seed: 1, pace: 1, nodes, links: [] }),
     );
-    const err = `${lost} was not opened: clients.to names api, which is no node or group (line 1, column 113).\n`;
+    const err = `${lost} was not opened: clients.to names api, which is no node or group (line 1, column 113). Add a node with this id.\n`;
     expect(sim('run', lost)).toEqual({ code: 2, out: '', err });
   });
 

@@ -71,7 +71,9 @@ function paramMistakes(
         right: () =>
           /\S[\s,]+\S/.test(one)
             ? 'It takes one name: give the nodes one group, and name that.'
-            : rightName(one, names),
+            : names.length > 1
+              ? rightName(one, names)
+              : 'Add a node with this id.',
       }));
   });
   const clash = combinationProblem(kind.params, values);
