@@ -14,6 +14,7 @@ import {
   Search,
   type LucideIcon,
 } from 'lucide-react';
+import { memo } from 'react';
 import type { Part } from '../../drawing/palette';
 import { GlyphMark } from '../../ui/glyph';
 import { kinds } from './kinds';
@@ -35,11 +36,16 @@ const ICONS: Readonly<Record<string, LucideIcon>> = {
   topic: Radio,
 };
 
-export function PartIcon({ part, kind = part?.kind ?? '' }: { part: Part | undefined; kind?: string }) {
+interface Props {
+  part: Part | undefined;
+  kind?: string;
+}
+
+export const PartIcon = memo(function PartIcon({ part, kind = part?.kind ?? '' }: Props) {
   const Icon = ICONS[part?.id ?? ''];
   return Icon ? (
     <Icon size={16} aria-hidden="true" />
   ) : (
     <GlyphMark glyph={kinds.kind(kind)?.glyph ?? 'server'} />
   );
-}
+});

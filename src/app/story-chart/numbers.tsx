@@ -161,14 +161,15 @@ function TimeNumbers({
 
 function FigureNumber({ lane, spec, atUs, foot }: LaneProps & { spec: ChartSpec }) {
   const point = laneAt(lane.line, atUs / 1e6);
+  const reading = point && formatNumber(Number(point.value.toFixed(point.value < 10 ? 1 : 0)));
   return (
     <div className={styles.lane} style={{ top: foot - TEXT_ABOVE_FOOT }} title={spec.help}>
       <span className={styles.title}>{spec.title}</span>
-      {point ? (
+      {reading ? (
         <>
-          <b>{formatNumber(Number(point.value.toFixed(point.value < 10 ? 1 : 0)))}</b>
+          <b>{reading}</b>
           <span className={styles.unit} data-long={lane.unit.length > 2}>
-            {lane.unit}
+            {afterNumber(reading, lane.unit)}
           </span>
         </>
       ) : (

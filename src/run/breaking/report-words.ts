@@ -34,7 +34,7 @@ export function amounts(range: Range): string {
 
 export function faultTitle({ name, isZone, members }: Part, fault: Fault, isLeader: boolean): string {
   if (isZone) return `zone ${name} goes down`;
-  const who = members === 1 ? name : isLeader ? `the leader of ${name}` : `1 of ${members} in ${name}`;
+  const who = members === 1 ? name : isLeader ? `the leader of ${name}` : `1 of ${members} ${name} nodes`;
   if (fault.action === 'slow') return `${who} is ${fault.factor} times slower`;
   return `${who} ${fault.action === 'crash' ? 'crashes silently' : 'refuses connections'}`;
 }

@@ -106,7 +106,7 @@ describe('other systems', BUSY, () => {
     const report = resultOf(await ask(system));
     expect(report.weakest).toBe('east');
     expect(row(report, 'zone east goes down').run.inputs).toEqual(['10s crash api1', '10s crash api2']);
-    expect(row(report, '1 of 3 in api crashes silently').run.inputs).toHaveLength(1);
+    expect(row(report, '1 of 3 api nodes crashes silently').run.inputs).toHaveLength(1);
     expect(await ask(system, {}, 3)).toEqual(report);
   });
 

@@ -84,7 +84,10 @@ export async function makeReport(
   const edges = await Promise.all(
     loaded.map((_, nth) => findEdge((factor) => run({ action: 'spike', factor }, nth))),
   );
-  if (made.short > 0) cuts.push(`${counted(made.short, 'run')} with very much traffic ended early.`);
+  if (made.short > 0)
+    cuts.push(
+      `${counted(made.short, 'run')} under high load ended early, so the system may tip over sooner.`,
+    );
   if (edges.some(({ isCut, tipped }) => isCut && !tipped))
     cuts.push('A higher load would take too long to run.');
 

@@ -73,7 +73,7 @@ function headline(found: Found): Pick<Report, 'says' | 'weakest'> {
   const named = (weakest: string, when: string, follows: string) => {
     const what = when.startsWith(`${weakest} `)
       ? `it${when.slice(weakest.length)}`
-      : when.replace(`the leader of ${weakest}`, 'its leader').replace(` in ${weakest} `, ' members ');
+      : when.replace(`the leader of ${weakest}`, 'its leader');
     return { says: `The weakest part is ${weakest}: when ${what}, ${follows}.`, weakest };
   };
   if (spreads)
