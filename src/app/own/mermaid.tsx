@@ -23,10 +23,24 @@ export function FromMermaid({ onClose }: { onClose: () => void }) {
           if (refusal === null) onClose();
         }}
       >
-        <p>Words such as <i>cache</i>, <i>queue</i> or <i>Postgres</i> say which part a box is.</p>
-        <textarea aria-label="Flowchart" rows={10} wrap="off" spellCheck={false} placeholder={EXAMPLE} value={text} onChange={({ target }) => { setText(target.value); }} />
+        <p>
+          Words such as <i>cache</i>, <i>queue</i> or <i>Postgres</i> say which part a box is.
+        </p>
+        <textarea
+          aria-label="Flowchart"
+          rows={10}
+          wrap="off"
+          spellCheck={false}
+          placeholder={EXAMPLE}
+          value={text}
+          onChange={({ target }) => {
+            setText(target.value);
+          }}
+        />
         {problem !== null && <p role="alert">{problem}</p>}
-        <Button look="primary" type="submit">{text.trim() === '' ? 'Draw this example' : 'Draw it'}</Button>
+        <Button look="primary" type="submit">
+          {text.trim() === '' ? 'Draw this example' : 'Draw it'}
+        </Button>
       </form>
     </Dialog>
   );

@@ -7,12 +7,24 @@ const WHAT = 'The code for Mermaid';
 const load = () => import('./mermaid-files');
 
 export function openFlowchart(name: string, text: string): Promise<void> {
-  return withCode(WHAT, load, ({ openMermaid }) => {
-    const problem = openMermaid(text);
-    if (problem !== null) notify(`${name} was not opened: ${problem}`, 'bad');
-  }, `${name} was not opened.`);
+  return withCode(
+    WHAT,
+    load,
+    ({ openMermaid }) => {
+      const problem = openMermaid(text);
+      if (problem !== null) notify(`${name} was not opened: ${problem}`, 'bad');
+    },
+    `${name} was not opened.`,
+  );
 }
 
 export function saveFlowchart(scenario: Scenario): Promise<void> {
-  return withCode(WHAT, load, ({ saveMermaid }) => { saveMermaid(scenario); }, 'The flowchart was not saved.');
+  return withCode(
+    WHAT,
+    load,
+    ({ saveMermaid }) => {
+      saveMermaid(scenario);
+    },
+    'The flowchart was not saved.',
+  );
 }

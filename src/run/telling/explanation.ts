@@ -22,18 +22,16 @@ export function explanation(look: Look): ToldPart[] | null {
     const clockUs = localTimeUs(one, look.nowUs);
     const state = up ? one.state : null;
     const facesClients = sources.some((source) => sendsTo(look, source, one));
-    const says = look
-      .kindOf(one)
-      .tells?.explains?.({
-        me,
-        state,
-        params,
-        it,
-        isGone: isGone && it !== '',
-        facesClients,
-        clockUs,
-        count,
-      });
+    const says = look.kindOf(one).tells?.explains?.({
+      me,
+      state,
+      params,
+      it,
+      isGone: isGone && it !== '',
+      facesClients,
+      clockUs,
+      count,
+    });
     if (says) return stalledCaller(look, one) ?? fill(says, { me, it });
   }
   return null;
