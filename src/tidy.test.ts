@@ -33,12 +33,45 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   run: ['drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs'],
   // Challenges as data, the checks of a design, and its verdict.
   challenges: ['nodes/serving/operations', 'drawing', 'kernel', 'scenario', 'run', 'patterns/reading/*'],
-  protocol: ['types:challenges', 'types:kernel', 'types:run', 'types:scenario'],
-  worker: ['challenges', 'run', 'protocol', 'labs', 'scenario', 'kernel', 'nodes/tasks'],
+  // Exercises for own code as data, and the check of a solution.
+  exercises: ['kernel', 'nodes', 'scenario', 'run', 'patterns/reading/*'],
+  protocol: ['types:exercises', 'types:challenges', 'types:kernel', 'types:run', 'types:scenario'],
+  worker: [
+    'exercises',
+    'nodes/own-code/guest/watchdog',
+    'challenges',
+    'run',
+    'protocol',
+    'labs',
+    'scenario',
+    'kernel',
+    'nodes/tasks',
+  ],
   // Runs, searches and sweeps in Node: for programs, and for the command line.
-  library: ['challenges', 'run', 'labs', 'scenario', 'kernel'],
-  cli: ['challenges', 'drawing', 'library', 'run', 'labs', 'scenario', 'kernel', 'patterns/reading/*'],
-  bench: ['challenges', 'drawing', 'run', 'labs', 'scenario', 'kernel', 'nodes', 'patterns', 'protocol'],
+  library: ['exercises', 'nodes/own-code/guest/*', 'challenges', 'run', 'labs', 'scenario', 'kernel'],
+  cli: [
+    'exercises',
+    'challenges',
+    'drawing',
+    'library',
+    'run',
+    'labs',
+    'scenario',
+    'kernel',
+    'patterns/reading/*',
+  ],
+  bench: [
+    'exercises',
+    'challenges',
+    'drawing',
+    'run',
+    'labs',
+    'scenario',
+    'kernel',
+    'nodes',
+    'patterns',
+    'protocol',
+  ],
   tools: [],
   // Plugins of the build.
   build: ['nodes/index', 'types:drawing', 'scenario/story', 'types:scenario'],
@@ -149,7 +182,18 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Layers that must give the same bits everywhere: no clock, no ambient random numbers, no approximate arithmetic. */
-const PURE = ['challenges', 'drawing', 'kernel', 'patterns', 'nodes', 'scenario', 'labs', 'run', 'protocol'];
+const PURE = [
+  'exercises',
+  'challenges',
+  'drawing',
+  'kernel',
+  'patterns',
+  'nodes',
+  'scenario',
+  'labs',
+  'run',
+  'protocol',
+];
 const BANNED_NAMES: Readonly<Record<string, string>> = {
   Date: 'take the time of the simulation',
   performance: 'take a clock that is handed in',

@@ -2,10 +2,13 @@
 import type { Shown } from '../kernel/contract';
 import type { DistributionName } from '../kernel/distributions';
 import type { ParamValue } from '../kernel/params';
+import type { Program } from '../nodes/own-code/guest/program';
 import type { Names } from '../nodes/serving/insides/contract';
 import type { ServiceTables } from '../nodes/serving/operations';
 import type { Capacity } from './capacity';
 import type { Outcome } from './outcome';
+
+export type { Program };
 
 /** A node of a scenario. `at` is the top left corner of its card, in units of the canvas. */
 export interface ScenarioNode extends ServiceTables {
@@ -20,6 +23,8 @@ export interface ScenarioNode extends ServiceTables {
   memoryLimitBytes?: number;
   /** Its place, such as a data centre. Inputs can name a zone in place of its nodes. */
   zone?: string;
+  /** For a kind that runs code: the name of its program, `main` when left out. */
+  program?: string;
   /** Its entry in the builder's palette, and a note on its card. Neither changes a run. */
   part?: string;
   note?: string;
@@ -59,6 +64,8 @@ export interface Scenario {
   prices?: Readonly<Record<string, number>>;
   /** The lab whose knobs, charts and promises it has, as far as they fit. It changes no run. */
   copyOf?: string;
+  /** The code of own nodes, by name. */
+  programs?: Readonly<Record<string, Program>>;
   nodes: readonly ScenarioNode[];
   links: readonly ScenarioLink[];
 }

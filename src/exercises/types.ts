@@ -1,0 +1,73 @@
+/** A check of a learner's code, as its hosts see it. */
+import type { Input } from '../kernel/input';
+import type { Program } from '../scenario/types';
+
+/** What every thread of a check needs. */
+export interface CheckPlan {
+  exercise: string;
+  program: Program;
+}
+
+/** With the scenario of the exercise, this is a whole run. */
+export interface Trial {
+  seed: number;
+  inputs: readonly Input[];
+}
+
+export interface Failure extends Trial {
+  /** `answer`: a rule is broken. `error`: the code stopped. `limit`: a figure is past its limit. */
+  kind: 'answer' | 'error' | 'limit';
+  /** Plain text that names nodes and values. */
+  says: string;
+  /** The moment of the failure, and the trace hash there. */
+  atUs: number;
+  events: number;
+  hash: string;
+  /** The nodes that the sentence names. */
+  nodes: readonly string[];
+  /** The line of an exception or of a claim; else 0. */
+  line: number;
+  /** The earlier event that led to it, where the run shows one: `n2 sent 7 to n4 here, once. It never arrived.` */
+  cause?: { says: string; atUs: number; events: number; line: number };
+}
+
+/** A figure of the run without faults, beside its limit. */
+export interface Figure {
+  id: string;
+  title: string;
+  unit: string;
+  value: number;
+  limit: number;
+  isMinimum: boolean;
+}
+
+/** A check at one moment. The last one is its result. */
+export interface Checking {
+  phase: 'calm' | 'kept' | 'seeds' | 'shrinking' | 'done';
+  /** `unsure`: no failure, but the check of some run gave up. `open` until it is known, and after a stop. */
+  verdict: 'open' | 'passed' | 'failed' | 'unsure';
+  /** The verdict or the progress in a sentence: `No failure in 100 runs.` */
+  says: string;
+  firstSeed: number;
+  /** One for each seed, from the first. */
+  seeds: readonly ('waits' | 'held' | 'failed' | 'unsure')[];
+  figures: readonly Figure[];
+  /** It is there as soon as it is found, and has fewer faults as shrinking goes on. */
+  failure: Failure | null;
+  /** The faults that the failure had before shrinking. */
+  drawnFaults: number;
+  /** The kept failures that this code does not have. */
+  gone: number;
+}
+
+export interface CheckOptions {
+  /** By default 1, and the number that the exercise has. */
+  firstSeed?: number;
+  seeds?: number;
+  /** Failures of earlier checks, which are tried first. */
+  kept?: readonly Trial[];
+  /** After shrinking, the remaining seeds are run too. */
+  runsAll?: boolean;
+  onChange?: (now: Checking) => void;
+  isStopped?: () => boolean;
+}

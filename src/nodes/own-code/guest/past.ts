@@ -1,0 +1,1 @@
+export type Past = { readonly $shared: true };

@@ -1,0 +1,23 @@
+/** The place for a host's watchdog. Some loops of built-in functions count no steps, so only a real clock ends them. */
+
+export const WATCHDOG_MS = 5_000;
+export const KEPT_BUSY = 'Your code kept the simulator busy for 5 s. It was stopped; your text is kept.';
+
+/** A guard that can end an event by itself throws this. */
+export class KeptBusy extends Error {
+  constructor() {
+    super(KEPT_BUSY);
+  }
+}
+
+/** Carries out one event of a guest. It sets a time limit, or gives another thread a sign of life. */
+export type Guard = <T>(event: () => T) => T;
+
+let guard: Guard = (event) => event();
+
+/** Sets the guard of all guests in this thread. */
+export function guardGuests(own: Guard): void {
+  guard = own;
+}
+
+export const guarded: Guard = (event) => guard(event);

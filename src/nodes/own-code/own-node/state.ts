@@ -1,0 +1,36 @@
+import { kindName, type EventHandle, type Shared } from '../../../kernel/index';
+import type { Past } from '../guest/past';
+
+/** Why the code of a node has stopped: a whole sentence, and the line of the code, or 0. */
+export type Bug = { says: string; line: number };
+
+/** A line of `console.log`. */
+export type Printed = Shared & { readonly atUs: number; readonly text: string };
+
+export type OwnState = {
+  /** All that its guest has been told since its start. */
+  past: Past;
+  /** The pending timers, by the guest's numbers. */
+  timers: Map<number, EventHandle>;
+  role: string;
+  /** Messages and timers since its start. */
+  handled: number;
+  /** What `node.agree` has said in the last event. Values are JSON with sorted keys. */
+  claims: { about: string; value: string; line: number }[];
+  bug: Bug | null;
+  durable: {
+    starts: number;
+    /** JSON by key. */
+    disk: Map<string, string>;
+    /** The last lines. */
+    printed: Printed[];
+    /** The last message `topology` of a client, which every later start gets again; else empty. */
+    topology: string;
+    /** Messages to nodes in the whole run, also to itself. */
+    sent: number;
+    /** Bytes of all its effects in the whole run. */
+    effectBytes: number;
+  };
+};
+
+export const OWN_NODE = kindName<OwnState>('own-node');
