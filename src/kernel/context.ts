@@ -66,6 +66,9 @@ export class NodeContext implements Context {
   get isHeard(): boolean {
     return this.sim.heard !== null;
   }
+  get isRecorded(): boolean {
+    return this.sim.recorder !== null;
+  }
   clockUs(): number {
     return localTimeUs(this.node, this.sim.world.nowUs);
   }

@@ -70,7 +70,8 @@ export type {
   ParamValues,
   SwitchSpec,
 } from './params';
-export { appendToLog, copyPlain, createLog, logItem, type AppendLog, type Plain, type Shared } from './plain';
+export { appendToLog, copyPlain, createLog, logItem } from './plain';
+export type { AppendLog, Paged, Plain, Shared } from './plain';
 export { definePolicy, PASS, REFUSE, type AnyPolicyKind, type Before, type PolicyContext } from './policy';
 export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
 export { forEachPending, NO_EVENT, type EventHandle } from './queue';

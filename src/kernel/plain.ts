@@ -25,6 +25,9 @@ export type Shared = {
   readonly $shared: true;
 };
 
+/** A large shared value. Several may share a page, and the budget of checkpoints counts it once. */
+export type Paged = Shared & { readonly $pages: readonly Int32Array[] };
+
 /** An append-only list: checkpoints share `items` and keep their own `length`. */
 export type AppendLog<T> = {
   readonly $log: true;

@@ -6,6 +6,7 @@ import type { AnyNodeKind } from '../kernel/contract';
 import type { AnyInvariant } from '../kernel/invariant';
 import { asReleased, revisionName } from '../labs/index';
 import type { ReleasedLab } from '../labs/released';
+import { loadTools } from '../nodes/own-code/guest/tools-in-node';
 import type { Catalogue } from '../scenario/catalogue';
 import { ownLab } from '../scenario/own-lab';
 import type { Lab, Scenario } from '../scenario/types';
@@ -21,6 +22,8 @@ const released = import.meta.glob<ReleasedLab | undefined>('../labs/*/released/*
   eager: true,
   import: 'default',
 });
+
+loadTools();
 
 const kindsByName = new Map(Object.values(kinds).map((kind) => [kind.kind, kind]));
 const promisesById = new Map(Object.values(promises).map((promise) => [promise.id, promise]));

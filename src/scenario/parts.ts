@@ -2,7 +2,9 @@
 import { kindInsides } from '../nodes/insides';
 import { invariantIds, invariants, loadInvariants } from '../nodes/promises';
 import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
+import { loadLanguages } from '../nodes/languages';
 import type { Catalogue } from './catalogue';
+import type { Scenario } from './types';
 
 export { hasInside, loadInsides } from '../nodes/insides';
 
@@ -23,19 +25,23 @@ function lookUp<T>(what: string, names: readonly string[], loaded: ReadonlyMap<s
 }
 
 /**
- * Loads the parts that a scenario names: the kinds of its nodes, with their policies, and the promises to check.
+ * Loads the parts that a scenario names: its kinds with their policies, the promises to check, and its languages.
  * Unknown names are ignored here, and `buildModel` reports them. @returns null when everything is already loaded
  */
 export function loadParts(
-  { nodes }: { nodes: readonly { kind: string }[] },
+  { nodes, programs = {} }: { nodes: readonly { kind: string }[] } & Pick<Scenario, 'programs'>,
   promises: readonly string[],
 ): Promise<unknown> | null {
-  return together(loadKinds(nodes.map(({ kind }) => kind)), loadInvariants(promises));
+  return together(
+    loadKinds(nodes.map(({ kind }) => kind)),
+    loadInvariants(promises),
+    loadLanguages(Object.values(programs).map(({ language }) => language)),
+  );
 }
 
 /** Loads everything, for programs in which the loading time does not matter. */
 export async function loadAllParts(): Promise<void> {
-  await together(loadKinds(kindNames), loadInvariants(invariantIds));
+  await together(loadKinds(kindNames), loadInvariants(invariantIds), loadLanguages(['js', 'ts']));
 }
 
 /** Waits for several loads; null when there is none. */

@@ -1,5 +1,6 @@
 /** Revisions, which distinguish moments of this version from those of other versions. */
 import { murmur3 } from '../kernel/hash';
+import { GUEST_REVISION } from '../nodes/own-code/guest/program';
 import type { Guide } from './guide';
 import type { Lab } from './types';
 
@@ -13,9 +14,15 @@ export const ENGINE_REVISION = 3;
  * titles and the pace are not included, and neither is the seed, because a moment has its own seed.
  */
 export function labRevision({ scenario, invariants }: Pick<Lab, 'scenario' | 'invariants'>): string {
-  const { nodes, links, warmUpSec, zoneLatencyMs } = scenario;
+  const { nodes, links, warmUpSec, zoneLatencyMs, programs } = scenario;
   const parts = nodes.map(({ at: _, part: _part, note: _note, ...node }) => node);
-  return digitsOf([parts, links, warmUpSec, invariants, ...(zoneLatencyMs ? [zoneLatencyMs] : [])]);
+  const code = Object.entries(programs ?? {}).map(([name, one]) => [
+    name,
+    one.language,
+    one.source,
+    GUEST_REVISION,
+  ]);
+  return digitsOf([parts, links, warmUpSec, invariants, ...(zoneLatencyMs ? [zoneLatencyMs] : []), ...code]);
 }
 
 /**

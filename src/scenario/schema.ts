@@ -38,6 +38,7 @@ export const nodeForm = v.strictObject({
   params: v.optional(v.record(idText, paramValue)),
   memoryLimitBytes: v.optional(between(1, 1e15)),
   zone: v.optional(idText),
+  program: v.optional(idText),
   part: v.optional(idText),
   note: v.optional(v.pipe(v.string('must be a text'), v.maxLength(200, 'must have at most 200 characters'))),
   ...serviceTables,
@@ -57,6 +58,11 @@ export const linkForm = v.strictObject({
   unordered: v.optional(v.boolean('must be true or false')),
 });
 
+export const programForm = v.strictObject({
+  language: v.picklist(['js', 'ts'], 'must be js or ts'),
+  source: v.string('must be a text'),
+});
+
 export const scenarioForm = v.strictObject({
   version: v.literal(SCENARIO_VERSION, `must be ${SCENARIO_VERSION}, the only version there is`),
   title: v.pipe(v.string('must be a text'), v.maxLength(LIMITS.titleLength, 'is too long')),
@@ -66,6 +72,7 @@ export const scenarioForm = v.strictObject({
   prices: v.optional(v.record(idText, between(0, 1_000_000))),
   zoneLatencyMs: v.optional(between(0, 600_000)),
   copyOf: v.optional(idText),
+  programs: v.optional(v.record(idText, programForm)),
   nodes: v.pipe(
     v.array(nodeForm, 'must be a list'),
     v.minLength(1, 'must hold at least one node'),

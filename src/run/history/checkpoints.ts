@@ -3,6 +3,7 @@
  * time that a replay takes. When they exceed the memory budget, some are removed.
  */
 import type { Metrics } from '../../kernel/metrics';
+import type { Paged } from '../../kernel/plain';
 import { firstWindowAfter } from '../../kernel/readings';
 import { copyWorld, type World } from '../../kernel/world';
 
@@ -18,6 +19,8 @@ export interface Checkpoint {
   readonly bytes: number;
   /** The memory of a closed window, of counters and gauges and of histograms. */
   readonly windowBytes: readonly [fast: number, slow: number];
+  /** Its large shared values, which `bytes` leaves out. */
+  readonly paged: readonly Paged[];
 }
 
 /** Longest replay between two checkpoints, in milliseconds of computing. */
@@ -52,11 +55,13 @@ const KEPT_AROUND = 8;
 /** Takes a checkpoint. @param reachedUs the time up to which all events have been handled */
 export function takeCheckpoint(world: World, reachedUs = world.nowUs): Checkpoint {
   const copy = copyWorld(world);
+  const paged: Paged[] = [];
   return {
     events: copy.events,
     nowUs: reachedUs,
     world: copy,
-    bytes: worldBytes(copy),
+    bytes: worldBytes(copy, paged),
+    paged,
     windowBytes: windowBytes(copy.metrics),
   };
 }
@@ -65,13 +70,38 @@ export function takeCheckpoint(world: World, reachedUs = world.nowUs): Checkpoin
  * The memory that a checkpoint adds to the one before it. Both share the windows that were closed before the earlier
  * one.
  */
-export function addedBytes(
-  { bytes, windowBytes: [fast, slow], world }: Checkpoint,
-  before: Checkpoint,
-): number {
+export function addedBytes(checkpoint: Checkpoint, before: Checkpoint): number {
+  const {
+    bytes,
+    windowBytes: [fast, slow],
+    world,
+  } = checkpoint;
   const since = (windows: readonly { toUs: number }[]): number =>
     windows.length - firstWindowAfter(windows, before.nowUs);
-  return bytes + fast * since(world.metrics.fast) + slow * since(world.metrics.slow);
+  return (
+    bytes +
+    fast * since(world.metrics.fast) +
+    slow * since(world.metrics.slow) +
+    pageBytes(checkpoint, before)
+  );
+}
+
+/** What a typed array takes beside its content. */
+const ARRAY_BYTES = 208;
+/** By checkpoint, and by the one before it. */
+const weighed = new WeakMap<Checkpoint, WeakMap<Checkpoint, number>>();
+
+/** The memory of the pages that the checkpoint before does not have. The first of a list stands before itself. */
+function pageBytes(checkpoint: Checkpoint, before: Checkpoint): number {
+  if (checkpoint.paged.length === 0) return 0;
+  const known = weighed.get(checkpoint)?.get(before);
+  if (known !== undefined) return known;
+  const added = new Set(checkpoint.paged.flatMap(({ $pages }) => $pages));
+  if (before !== checkpoint)
+    for (const { $pages } of before.paged) for (const page of $pages) added.delete(page);
+  const bytes = [...added].reduce((sum, page) => sum + page.byteLength + ARRAY_BYTES, 0);
+  weighed.set(checkpoint, new WeakMap([[before, bytes]]));
+  return bytes;
 }
 
 /** The memory of all checkpoints of a list, which are in order. */
@@ -79,8 +109,8 @@ export function bytesOf(list: readonly Checkpoint[]): number {
   return list.reduce((sum, checkpoint, i) => sum + addedBytes(checkpoint, list[Math.max(0, i - 1)]), 0);
 }
 
-/** An estimate of the memory of one world, without the data that checkpoints share. */
-function worldBytes(world: World): number {
+/** An estimate of the memory of one world, without the data that checkpoints share. @param paged gets its large shared values */
+function worldBytes(world: World, paged: Paged[]): number {
   const { queue, metrics, random } = world;
   const arrays =
     queue.records.byteLength +
@@ -94,7 +124,12 @@ function worldBytes(world: World): number {
   const windows = (metrics.fast.length + metrics.slow.length) * 8 + metrics.counters.byteLength * 4;
   const asked = metrics.asked.reduce((sum, counts) => sum + (counts?.byteLength ?? 0), 0);
   return (
-    arrays + histograms + windows + asked + 8 * wordsOf([world.nodes, world.links, world.invariants]) + 2_000
+    arrays +
+    histograms +
+    windows +
+    asked +
+    8 * wordsOf([world.nodes, world.links, world.invariants], paged) +
+    2_000
   );
 }
 
@@ -116,33 +151,36 @@ function windowBytes({ fast, slow }: Metrics): Checkpoint['windowBytes'] {
  * The number of eight-byte words that plain data takes in V8. Numbers that are large or have a fraction take extra
  * words.
  */
-function wordsOf(value: unknown): number {
+function wordsOf(value: unknown, paged: Paged[]): number {
   if (typeof value === 'number') return (value | 0) === value ? 1 : 3;
   if (typeof value !== 'object' || value === null) return 1;
-  if (ArrayBuffer.isView(value)) return 26 + value.byteLength / 8;
-  if (Array.isArray(value)) return 7 + wordsOfAll(value, value.length);
+  if (ArrayBuffer.isView(value)) return (ARRAY_BYTES + value.byteLength) / 8;
+  if (Array.isArray(value)) return 7 + wordsOfAll(value, value.length, paged);
   if (value instanceof Set) return 16 + 4 * value.size;
   if (value instanceof Map) {
     const { size } = value;
-    return 16 + 4 * size + wordsOfAll(value.keys(), size) + wordsOfAll(value.values(), size);
+    return 16 + 4 * size + wordsOfAll(value.keys(), size, paged) + wordsOfAll(value.values(), size, paged);
   }
-  return wordsOfObject(value as Record<string, unknown>);
+  return wordsOfObject(value as Record<string, unknown>, paged);
 }
 
 /** Data shared between checkpoints is not counted again. */
-function wordsOfObject(value: Record<string, unknown>): number {
-  if (value.$shared === true) return 1;
+function wordsOfObject(value: Record<string, unknown>, paged: Paged[]): number {
+  if (value.$shared === true) {
+    if (value.$pages) paged.push(value as Paged);
+    return 1;
+  }
   let words = 5;
-  if (value.$log !== true) for (const field in value) words += wordsOf(value[field]);
+  if (value.$log !== true) for (const field in value) words += wordsOf(value[field], paged);
   return words;
 }
 
 /** Of a long list only some items are measured, evenly spread, since the others are similar. */
-function wordsOfAll(items: Iterable<unknown>, size: number): number {
+function wordsOfAll(items: Iterable<unknown>, size: number, paged: Paged[]): number {
   const every = Math.ceil(size / ITEMS_WEIGHED);
   let words = 0;
   let place = 0;
-  for (const item of items) if (place++ % every === 0) words += wordsOf(item);
+  for (const item of items) if (place++ % every === 0) words += wordsOf(item, paged);
   return size === 0 ? 0 : words * (size / Math.ceil(size / every));
 }
 

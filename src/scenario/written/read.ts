@@ -71,7 +71,7 @@ export function readScenario(
     return checkScenario(scenario);
   } catch (error) {
     if (!(error instanceof ScenarioProblem)) throw error;
-    return refuse([{ says: error.message, path: ['nodes'] }]);
+    return refuse([{ says: error.message, path: error.path[0] === 'programs' ? error.path : ['nodes'] }]);
   }
 }
 

@@ -1,2 +1,23 @@
 /** The code of a node, as a scenario has it. */
 export type Program = { readonly language: 'js' | 'ts'; readonly source: string };
+
+/** The program of a node that names none. */
+export const MAIN = 'main';
+
+/** What runs depend on beside the source: the version of the API, and the start of the SHA-256 of `quickjs.wasm`. */
+export const GUEST_REVISION = [1, '4dc2ff0d'] as const;
+
+export const MOST_CODE_BYTES = 64 << 10;
+/** Each has its own memory of WebAssembly, and a browser gives a page only so many. */
+export const MOST_GUESTS = 32;
+
+/** Tells whether a text has more bytes in UTF-8. */
+export function isLongerThan(text: string, bytes: number): boolean {
+  if (text.length * 3 <= bytes) return false;
+  let sum = text.length;
+  for (let i = 0; i < text.length && sum <= bytes; i++) {
+    const unit = text.charCodeAt(i);
+    if (unit >= 0x80) sum += unit < 0x800 || (unit & 0xf800) === 0xd800 ? 1 : 2;
+  }
+  return sum > bytes;
+}

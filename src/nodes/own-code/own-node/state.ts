@@ -7,6 +7,12 @@ export type Bug = { says: string; line: number };
 /** A line of `console.log`. */
 export type Printed = Shared & { readonly atUs: number; readonly text: string };
 
+/** The data of a timer of the code, with the line that set it. */
+export type OwnTimer = Shared & { readonly id: number; readonly ms: number; readonly line: number };
+
+/** The timer that brings a node its message to itself. Its data is an `Envelope`. */
+export const TO_ITSELF = 'to itself';
+
 export type OwnState = {
   /** All that its guest has been told since its start. */
   past: Past;
@@ -28,8 +34,6 @@ export type OwnState = {
     topology: string;
     /** Messages to nodes in the whole run, also to itself. */
     sent: number;
-    /** Bytes of all its effects in the whole run. */
-    effectBytes: number;
   };
 };
 

@@ -1,0 +1,21 @@
+/** Loads what runs the programs of a scenario. */
+import type { Program } from './own-code/guest/program';
+
+type Language = Program['language'];
+const loaded = new Set<Language>();
+
+/** Returns null when all is already loaded. */
+export function loadLanguages(languages: readonly Language[]): Promise<void> | null {
+  const missing = languages.filter((language) => !loaded.has(language));
+  return missing.length > 0 ? fetchLanguages(missing) : null;
+}
+
+async function fetchLanguages(missing: readonly Language[]): Promise<void> {
+  const { loadTools } = await (import.meta.env.SSR
+    ? import('./own-code/guest/tools-in-node')
+    : import('./own-code/guest/tools-in-page'));
+  for (const language of missing) {
+    await loadTools(language);
+    loaded.add(language);
+  }
+}

@@ -1,0 +1,47 @@
+/** From the source of a program to the image from which its nodes start. */
+import type { Paged } from '../../../kernel/index';
+import type { Guest } from './guest';
+import { GuestStopped, stoppedBy } from './limits';
+import type { Program } from './program';
+import { tools } from './tools';
+import { guarded } from './watchdog';
+
+const KEPT = 8;
+const compiled: (Program & { image: Paged })[] = [];
+
+/** @param guest does the work if the program is new, and loses its state @throws GuestStopped for a syntax error */
+export function firstImage({ language, source }: Program, guest: Guest): Paged {
+  const known = compiled.find((one) => one.language === language && one.source === source);
+  if (known) return known.image;
+  try {
+    const image = guarded(() => guest.compile(asFunction(language === 'ts' ? withoutTypes(source) : source)));
+    if (compiled.unshift({ language, source, image }) > KEPT) compiled.pop();
+    return image;
+  } catch (error) {
+    throw error instanceof GuestStopped ? plainer(error, source.split('\n')) : error;
+  }
+}
+
+function withoutTypes(source: string): string {
+  if (!tools.withoutTypes) throw new Error('TypeScript has not been loaded.');
+  return tools.withoutTypes(source);
+}
+
+/** The numbers of lines stay. Programs that read Maelstrom's lines themselves are scripts of Node, and not strict. */
+function asFunction(code: string): string {
+  const isStrict = !/require\((['"])(node:)?readline\1\)/.test(code);
+  const body = code.replace(/^\uFEFF?#!/, '//').replace(/^export ?\{ ?\};?/m, ';');
+  return `(async () => { ${isStrict ? "'use strict';" : ''}${body}\n})`;
+}
+
+/** Some syntax errors speak of the function around the code. */
+function plainer(error: GuestStopped, lines: readonly string[]): GuestStopped {
+  if (error.line > lines.length)
+    return stoppedBy(
+      'SyntaxError: the brackets do not match at the end of the code. Is one missing, or one too many?',
+      lines.length,
+    );
+  if (/^\s*(import|export)\b/.test(lines[error.line - 1] ?? ''))
+    return stoppedBy('SyntaxError: a node is one file without import and export. Remove them', error.line);
+  return error;
+}

@@ -1,0 +1,8 @@
+/** What guests need from their host. It is large, so the page fetches it only for a scenario with programs. */
+
+export const tools: {
+  /** The bytes of `quickjs.wasm`. */
+  wasm?: () => Uint8Array;
+  /** Makes JavaScript of TypeScript, line for line. */
+  withoutTypes?: (source: string) => string;
+} = {};

@@ -1,0 +1,75 @@
+/** Carries out in the engine what a guest has done. */
+import { CANCEL, US_PER_MS, type Context } from '../../../kernel/index';
+import type { Effect } from '../guest/effects';
+import { GuestStopped, LIMITS, pastLimit, shortened, stoppedBy } from '../guest/limits';
+import { isLongerThan } from '../guest/program';
+import { CLIENTS, envelope } from '../messages';
+import { TO_ITSELF, type OwnState, type OwnTimer } from './state';
+
+type Ctx = Omit<Context, 'params'>;
+const PRINTED_KEPT = 50;
+
+/** @throws GuestStopped */
+export function carryOut(ctx: Ctx, state: OwnState, effect: Effect): void {
+  const { timers, durable } = state;
+  const { line } = effect;
+  switch (effect.does) {
+    case 'send':
+      send(ctx, state, effect);
+      break;
+    case 'set timer': {
+      const { id, ms, name } = effect;
+      timers.set(id, ctx.setTimer(name, ms * US_PER_MS, { $shared: true, id, ms, line } satisfies OwnTimer));
+      break;
+    }
+    case 'clear timer': {
+      const handle = timers.get(effect.id);
+      if (handle !== undefined) ctx.cancelTimer(handle);
+      timers.delete(effect.id);
+      break;
+    }
+    case 'store':
+      if (effect.value === '') durable.disk.delete(effect.key);
+      else durable.disk.set(effect.key, effect.value);
+      break;
+    case 'claim':
+      state.claims.push({ about: effect.about, value: effect.value, line });
+      ctx.stateChanged();
+      break;
+    case 'print':
+      ctx.log(effect.text);
+      if (durable.printed.push({ $shared: true, atUs: ctx.nowUs, text: effect.text }) > PRINTED_KEPT)
+        durable.printed.shift();
+      break;
+    case 'take role':
+      if (effect.text === state.role) break;
+      ctx.changeMode({ event: 'role', from: state.role, to: effect.text, guard: '', refused: [] });
+      state.role = effect.text;
+      break;
+    case 'fail':
+      throw stoppedBy(effect.text, line);
+  }
+}
+
+function send(ctx: Ctx, state: OwnState, { to, type, body, line }: Effect & { does: 'send' }): void {
+  if (isLongerThan(body, LIMITS.messageBytes)) throw pastLimit('messageBytes', line);
+  const isNode = to !== CLIENTS && ctx.places(to)[0] === to;
+  if (!isNode && !(/^c\d{1,9}$/.test(to) && ctx.kindOf(CLIENTS) !== '')) {
+    const name = JSON.stringify(shortened(to, LIMITS.nameLength));
+    throw new GuestStopped(
+      `sent a message to ${name}, and there is no such node. node.ids has all names.`,
+      line,
+    );
+  }
+  const note = envelope(`{"src":"${ctx.id}","dest":"${to}","body":${body}}`, line);
+  if (to === ctx.id) ctx.setTimer(TO_ITSELF, 1, note);
+  else ctx.send(isNode ? to : CLIENTS, typeOnWire(type), note, note.json.length);
+  if (!isNode) return;
+  state.durable.sent++;
+  ctx.count('messages');
+}
+
+/** The kernel has messages of its own by two names. The receiver's code reads the type from the JSON. */
+function typeOnWire(type: string): string {
+  return type === CANCEL || type === 'probe' ? `${type}_` : shortened(type, LIMITS.nameLength);
+}

@@ -1,0 +1,122 @@
+/** A node that runs a learner's code, in a guest of its own. */
+import {
+  counter,
+  defineNode,
+  failRequests,
+  ref,
+  US_PER_MS,
+  type Context,
+  type Timer,
+} from '../../../kernel/index';
+import { readEffects } from '../guest/effects';
+import { GuestStopped, LIMITS, pastLimit } from '../guest/limits';
+import { begin, NO_PAST, tell } from '../guest/past';
+import type { Program } from '../guest/program';
+import { CLIENTS, envelopeIn, type Envelope } from '../messages';
+import { carryOut } from './effects';
+import { face, inspect } from './look';
+import { OWN_NODE, TO_ITSELF, type OwnState, type OwnTimer } from './state';
+
+const params = {
+  nodes: ref({
+    title: 'Nodes',
+    help: 'The group whose names the code finds in node.ids. Empty means its own group.',
+    isOwnGroup: true,
+    restarts: true,
+  }),
+};
+type Ctx = Context<typeof params>;
+
+/** The smallest effect costs the engine about as much as a message of this size. */
+const BYTES_OF_EFFECT = 64;
+
+/** Gives the guest an event: its boot, a message or a timer. */
+function run(ctx: Ctx, state: OwnState, letter: 'b' | 'm' | 't', rest: string | number): void {
+  if (state.bug) return;
+  try {
+    if (letter === 'b') state.past = begin(ctx.id, (ctx.tables as { program: Program }).program);
+    const told = tell(state.past, `${letter}${ctx.clockUs()} ${rest}`, ctx.isRecorded);
+    state.past = told.past;
+    const effects = readEffects(told.effects);
+    spend(ctx, told.polls, Math.max(told.effects.length, BYTES_OF_EFFECT * effects.length));
+    for (const effect of effects) carryOut(ctx, state, effect);
+  } catch (error) {
+    if (!(error instanceof GuestStopped)) throw error;
+    state.bug = { says: `${ctx.id} ${error.message}`, line: error.line };
+    for (const timer of state.timers.values()) ctx.cancelTimer(timer);
+    state.timers.clear();
+    ctx.log(error.message);
+    ctx.stateChanged();
+  }
+}
+
+/** The limits that all nodes of a run share. */
+function spend(ctx: Ctx, polls: number, bytes: number): void {
+  const spent = ctx.observer.notes('spent by guests', () => ({ polls: 0, bytes: 0 }));
+  if ((spent.polls += polls) > LIMITS.pollsOfRun) throw pastLimit('pollsOfRun');
+  if ((spent.bytes += bytes) > LIMITS.effectBytesOfRun) throw pastLimit('effectBytesOfRun');
+}
+
+function handle(ctx: Ctx, state: OwnState, letter: 'm' | 't', rest: string | number): void {
+  if (state.claims.length > 0) state.claims = [];
+  state.handled++;
+  run(ctx, state, letter, rest);
+}
+
+function fire(ctx: Ctx, state: OwnState, timer: Timer): void {
+  const { id, ms } = timer.data as OwnTimer;
+  if (timer.name === 'interval') state.timers.set(id, ctx.repeatTimer(timer, ms * US_PER_MS));
+  else state.timers.delete(id);
+  handle(ctx, state, 't', id);
+}
+
+export const kind = defineNode({
+  kind: OWN_NODE,
+  title: 'Your node',
+  glyph: 'server',
+  runsProgram: true,
+  params,
+  runMetrics: { messages: counter('messages', 'Messages between own nodes.', 'less') },
+  disk: () => ({ starts: 0, disk: new Map(), printed: [], topology: '', sent: 0 }),
+  state: (_ctx, durable): OwnState => ({
+    past: NO_PAST,
+    timers: new Map(),
+    role: '',
+    handled: 0,
+    claims: [],
+    bug: null,
+    durable,
+  }),
+  onStart: (ctx, state) => {
+    const { durable } = state;
+    const [ids, seed] = [ctx.places(ctx.params.nodes), ctx.below('chance', 2 ** 31)];
+    run(
+      ctx,
+      state,
+      'b',
+      JSON.stringify({ id: ctx.id, ids, seed, starts: durable.starts++, stored: [...durable.disk] }),
+    );
+    if (durable.topology !== '') run(ctx, state, 'm', durable.topology);
+  },
+  onMessage: (ctx, state, message) => {
+    const note = envelopeIn(message.body);
+    if (!note) {
+      failRequests(ctx, state, message);
+      return;
+    }
+    if (message.type === 'topology' && message.from === CLIENTS) state.durable.topology = note.json;
+    handle(ctx, state, 'm', note.json);
+  },
+  timers: {
+    timer: fire,
+    interval: fire,
+    sleep: fire,
+    'rpc timeout': fire,
+    [TO_ITSELF]: (ctx, state, { data }) => {
+      handle(ctx, state, 'm', (data as Envelope).json);
+    },
+  },
+  face,
+  inspect,
+  unaffectedBy: { slow: 'takes no time for its work' },
+});
