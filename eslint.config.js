@@ -20,6 +20,10 @@ export default tseslint.config(
   { ignores: ['dist', 'package', 'node_modules', 'test-results', 'playwright-report'] },
   js.configs.recommended,
   {
+    files: ['src/exercises/testing/solutions/*.js'],
+    languageOptions: { globals: { ...globals['shared-node-browser'], node: 'readonly', sleep: 'readonly' } },
+  },
+  {
     files: ['**/*.{ts,tsx}'],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },

@@ -51,6 +51,8 @@ export interface Checking {
   firstSeed: number;
   /** One for each seed, from the first. */
   seeds: readonly ('waits' | 'held' | 'failed' | 'unsure')[];
+  /** The run of each seed, once it is made. Some faults aim at the leader, so they depend on the code. */
+  trials: readonly (Trial | null)[];
   figures: readonly Figure[];
   /** It is there as soon as it is found, and has fewer faults as shrinking goes on. */
   failure: Failure | null;
@@ -71,3 +73,25 @@ export interface CheckOptions {
   onChange?: (now: Checking) => void;
   isStopped?: () => boolean;
 }
+
+/** One run. Without `inputs` it gets the faults of its seed. */
+export interface CheckJob {
+  seed: number;
+  inputs?: readonly Input[];
+  /** It ends here at the latest. */
+  untilUs?: number;
+  /** Its figures are measured, and held against their limits. */
+  isCalm?: boolean;
+}
+
+export interface CheckAnswer {
+  trial: Trial;
+  failure: Failure | null;
+  /** Why a run without a failure proves little, in a sentence; else empty. */
+  doubt: string;
+  /** The share of the requests that were answered. */
+  answered: number;
+  figures: readonly Figure[];
+}
+
+export type CheckThread = (job: CheckJob) => Promise<CheckAnswer>;

@@ -1,0 +1,241 @@
+/** The code with which each exercise begins. It runs, and does not pass. */
+import type { ExerciseId } from './titles';
+
+const ELECTION = `let term = 0;
+let leader = null;
+let timer;
+node.show(() => ({ term, leader }));
+node.on('leader', () => ({ term, leader }));
+
+// Call this with the term of each message and answer.
+function seeTerm(other) {
+  if (other <= term) return;
+  term = other;
+  leader = null;
+  node.role('follower');
+}
+
+function resetTimer() {
+  clearTimeout(timer);
+  timer = setTimeout(startElection, 300 + 300 * Math.random());
+}
+
+function startElection() {
+  resetTimer();
+  if (leader === node.id) return;
+  term++;
+  leader = null;
+  node.role('candidate');
+  // Ask node.peers for votes. Lead only with a majority.
+  becomeLeader();
+}
+
+function becomeLeader() {
+  leader = node.id;
+  node.role('leader');
+  // The run fails if another node claims this term.
+  node.agree(\`the leader of term \${term}\`, node.id);
+}
+
+node.on('heartbeat', (body, from) => {
+  seeTerm(body.term);
+  if (body.term < term) return;
+  leader = from;
+  node.role('follower');
+  resetTimer();
+});
+
+setInterval(() => {
+  if (leader !== node.id) return;
+  for (const peer of node.peers) {
+    node.send(peer, { type: 'heartbeat', term });
+  }
+}, 100);
+resetTimer();
+`;
+
+/** What Raft adds to a solution of the election. */
+export const RAFT_PARTS = `// The store. It needs your variables term and leader.
+// A new leader should claim its term:
+// node.agree(\`the leader of term \${term}\`, node.id);
+const storeValues = new Map();
+const forwardedIds = new Set();
+let appliedIndex = 0;
+
+// Runs on the leader. Returns the result of applyEntry.
+async function commitRequest(request) {
+  // Append the entry to a log, and replicate it.
+  // Apply it only when it is committed.
+  return applyEntry({ term, request });
+}
+
+// Call this on every node, for each committed entry in order.
+function applyEntry(entry) {
+  // The run fails if another node applies another entry here.
+  node.agree(\`entry \${++appliedIndex}\`, entry);
+  if (!entry.request) return {};
+  const { type, key, value, from, to } = entry.request;
+  const held = storeValues.get(key);
+  if (type !== 'write' && held === undefined) return { code: 20 };
+  if (type === 'read') return { value: held };
+  if (type === 'cas' && held !== from) return { code: 22 };
+  storeValues.set(key, type === 'cas' ? to : value);
+  return {};
+}
+
+for (const type of ['read', 'write', 'cas']) {
+  node.on(type, async ({ msg_id, ...request }) => {
+    if (!leader) throw node.error(11, 'no leader');
+    const { code, value } = await (leader === node.id
+      ? commitRequest(request)
+      : node.rpc(leader, { type: 'forward', request }));
+    if (code) throw node.error(code);
+    return { value };
+  });
+}
+
+node.on('forward', ({ request, msg_id }, from) => {
+  // The network may deliver it twice. It must not run twice.
+  const id = \`\${from} \${msg_id}\`;
+  if (forwardedIds.has(id) || leader !== node.id) {
+    throw node.error(13, 'perhaps done');
+  }
+  forwardedIds.add(id);
+  return commitRequest(request);
+});
+`;
+
+export const STARTERS: Record<ExerciseId, string> = {
+  echo: `node.on('echo', (body) => {
+  // Return the answer here.
+});
+`,
+  ids: `let count = 0;
+node.show(() => ({ count })); // A click on a node shows this.
+
+node.on('generate', () => {
+  count++;
+  return { id: \`\${node.id}-\${count}\` };
+});
+`,
+  spread: `const seen = new Set();
+let neighbours = [];
+node.show(() => ({ seen })); // A click on a node shows this.
+
+node.on('topology', ({ topology }) => {
+  neighbours = topology[node.id];
+});
+
+node.on('broadcast', ({ message }, from) => {
+  seen.add(message);
+  // Tell the other nodes here.
+});
+
+node.on('read', () => ({ messages: [...seen] }));
+`,
+  broadcast: `const seen = new Set();
+let neighbours = [];
+node.show(() => ({ seen })); // A click on a node shows this.
+
+node.on('topology', ({ topology }) => {
+  neighbours = topology[node.id];
+});
+
+node.on('broadcast', ({ message }, from) => {
+  if (seen.has(message)) return;
+  seen.add(message);
+  for (const peer of neighbours) {
+    if (peer === from) continue;
+    node.send(peer, { type: 'broadcast', message });
+  }
+});
+
+node.on('read', () => ({ messages: [...seen] }));
+`,
+  thrift: `const seen = new Set();
+node.show(() => ({ seen }));
+
+node.on('broadcast', ({ message }) => {
+  seen.add(message);
+  for (const peer of node.peers) tell(peer, message);
+});
+node.on('gossip', ({ message }) => { seen.add(message); });
+node.on('read', () => ({ messages: [...seen] }));
+
+async function tell(peer, message) {
+  for (;;) {
+    try {
+      return await node.rpc(peer, { type: 'gossip', message }, 300);
+    } catch {
+      await sleep(100 * Math.random());
+    }
+  }
+}
+`,
+  counter: `// So far, each node counts only the adds that it gets.
+let sum = 0;
+node.show(() => ({ sum })); // A click on a node shows this.
+
+node.on('add', ({ delta }) => {
+  sum += delta;
+});
+
+node.on('read', () => ({ value: sum }));
+
+// You may need:
+// node.send(to, { type, ... }), node.id, node.peers
+// node.disk.set(key, value), node.disk.get(key)
+// setInterval(() => { ... }, ms)
+`,
+  cas: `const key = 'sum';
+
+async function readSum() {
+  try {
+    const answer = await node.rpc('lin-kv', { type: 'read', key });
+    return answer.value;
+  } catch (error) {
+    if (error.code === 20) return 0; // No value yet.
+    throw error; // The client gets this error.
+  }
+}
+
+node.on('add', async ({ delta }) => {
+  const value = (await readSum()) + delta;
+  await node.rpc('lin-kv', { type: 'write', key, value });
+});
+
+node.on('read', async () => ({ value: await readSum() }));
+`,
+  register: `// Asks all nodes, also this one, and gives the answers
+// of the first majority. It throws after a timeout.
+function askMajority(body) {
+  return new Promise((resolve, reject) => {
+    const answers = [];
+    for (const id of node.ids) {
+      node.rpc(id, body, 800).then((answer) => {
+        answers.push(answer);
+        if (answers.length > node.ids.length / 2) resolve(answers);
+      }, reject);
+    }
+  });
+}
+
+node.on('get', ({ key }) => ({ copy: node.disk.get(\`key \${key}\`) }));
+node.on('put', ({ key, copy }) => {
+  node.disk.set(\`key \${key}\`, copy);
+});
+
+node.on('write', async ({ key, value }) => {
+  await askMajority({ type: 'put', key, copy: { value } });
+});
+
+node.on('read', async ({ key }) => {
+  const answers = await askMajority({ type: 'get', key });
+  const { copy } = answers[0]; // Which copy is the newest?
+  if (!copy) throw node.error(20, 'no such key');
+  return { value: copy.value };
+});
+`,
+  election: ELECTION,
+  raft: `${ELECTION}\n${RAFT_PARTS}`,
+};

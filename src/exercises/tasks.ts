@@ -1,0 +1,164 @@
+/** The words of the exercises. Code stands between backticks. */
+import type { ExerciseId } from './titles';
+
+/** The body of a request, and the fields of its answer, both as JavaScript. */
+interface Example {
+  ask: string;
+  answer: string;
+  note?: string;
+}
+
+export interface Task {
+  /** One line for the list. */
+  summary: string;
+  /** At most 120 words. An empty line ends a paragraph. */
+  task: string;
+  messages: readonly Example[];
+  hints: readonly [string, string];
+}
+
+const BROADCAST: Example[] = [
+  { ask: "{ type: 'broadcast', message: 7 }", answer: '{}', note: 'The answer confirms the value.' },
+  { ask: "{ type: 'read' }", answer: '{ messages: [7, 3] }', note: 'In any order.' },
+  {
+    ask: "{ type: 'topology', topology: { n1: ['n2', 'n4'], … } }",
+    answer: '{}',
+    note: 'Comes first, with the neighbours in a grid. You may ignore it.',
+  },
+];
+const COUNTER: Example[] = [
+  { ask: "{ type: 'add', delta: 3 }", answer: '{}', note: 'The answer confirms the add.' },
+  { ask: "{ type: 'read' }", answer: '{ value: 42 }' },
+];
+const REGISTER: Example[] = [
+  { ask: "{ type: 'write', key: 0, value: 7 }", answer: '{}' },
+  { ask: "{ type: 'read', key: 0 }", answer: '{ value: 7 }', note: 'Error 20 if the key has no value.' },
+];
+
+export const TASKS: Record<ExerciseId, Task> = {
+  echo: {
+    summary: 'Answer a message.',
+    task: 'Your code is one node. Clients send it messages of the type `echo`. Answer each with the value that came, in a field called `echo`.\n\n`node.on(type, handler)` handles a type of message. The handler gets the body of the message. The object that it returns is the answer.',
+    messages: [
+      {
+        ask: "{ type: 'echo', echo: 'hello 1' }",
+        answer: "{ echo: 'hello 1' }",
+        note: 'The value may be any JSON.',
+      },
+    ],
+    hints: ['The value is in `body.echo`.', 'End the handler with `return { echo: body.echo };`.'],
+  },
+  ids: {
+    summary: 'Never give the same id twice, also after a crash.',
+    task: 'Three nodes run your code. Answer each `generate` with an id that no node has given before. The nodes may send no messages to each other.\n\nNodes crash. After a crash your code starts again from its first line, and all variables are lost. Only the disk survives: `node.disk.set(key, value)` and `node.disk.get(key)`.\n\nThe starter looks right. Check it first, and see how it fails.',
+    messages: [
+      {
+        ask: "{ type: 'generate' }",
+        answer: "{ id: 'n1-1' }",
+        note: 'A string, a number or any other JSON.',
+      },
+    ],
+    hints: [
+      'What is `count` after a crash? Which ids does the node give then?',
+      "Start with `node.disk.get('count') ?? 0`. Store each new count before you answer.",
+    ],
+  },
+  spread: {
+    summary: 'Bring each value to all five nodes.',
+    task: 'Five nodes run your code. A client gives a value to one of them with `broadcast`. Bring it to all others. At the end, a `read` at any node must list every confirmed value, and no invented one.\n\n`node.send(to, { type, … })` sends a message. You may make up types, each with its own handler. `node.peers` names all other nodes.\n\nNothing fails yet. On average, the nodes may send each other 4 messages for an operation. Half of the operations are reads.',
+    messages: BROADCAST,
+    hints: [
+      "Pass a value on: `for (const peer of neighbours) node.send(peer, { type: 'broadcast', message })`.",
+      'The grid has a cycle. Pass on only a value that is new to you, and not back to `from`.',
+    ],
+  },
+  broadcast: {
+    summary: 'Lose no value when the network fails.',
+    task: 'Bring every value of a `broadcast` to all five nodes. Now the network splits, and it loses, repeats and delays messages. No node crashes.\n\nAll faults end by 7 s. At 10 s, a `read` at any node must list every confirmed value.\n\n`await node.rpc(to, body, timeoutMs)` sends a message and waits for the answer. It throws if none comes in time. `await sleep(ms)` and `setInterval` work too.\n\nWithout faults, the nodes may send each other 10 messages for an operation. Answers count too.',
+    messages: BROADCAST,
+    hints: [
+      '`node.send` never tells you that a message was lost. Only an answer shows that it arrived.',
+      'Write an `async` function that calls `node.rpc` in a loop, with `try` and `catch`, until it succeeds. Start it for each receiver, without `await`.',
+    ],
+  },
+  thrift: {
+    summary: 'Reach 25 nodes quickly and cheaply.',
+    task: 'Broadcast again, now with 25 nodes and 100 requests a second. A message takes 100 ms. Each node can reach every other one.\n\nWithout faults, the nodes may send each other 20 messages for an operation. Answers count too. Half of the values must be seen by all nodes within 1 s, and every value within 2 s.\n\nThe network still splits until 7 s. At 10 s, every node must have every confirmed value.',
+    messages: BROADCAST,
+    hints: [
+      'One message can carry many values. Collect them, and send them with `setInterval`.',
+      'Paths in the grid are long. Let all nodes talk only to `node.ids[0]`. Keep for each receiver the values that it has not confirmed.',
+    ],
+  },
+  counter: {
+    summary: 'Count each add exactly once, on three nodes.',
+    task: 'Three nodes keep one counter. Clients send `add` to any of them. A `read` may be behind for a while. But at 10 s, every node must read the sum of all confirmed adds. An add without an answer may count or not.\n\nUntil 7 s, nodes crash and pause. The network splits, and it loses, repeats and delays messages between nodes. Only `node.disk` survives a crash.\n\nWithout faults, the nodes may send each other 5 messages for an operation: about 60 a second in all.',
+    messages: COUNTER,
+    hints: [
+      '“Add 3” does harm when it arrives twice. “n1 has counted 17 so far” does not.',
+      'Keep a sum for each node, and your own on the disk. Send it to all peers every 200 ms. Keep the larger of two sums of a node. A read adds them up.',
+    ],
+  },
+  cas: {
+    summary: 'Share one value without losing an update.',
+    task: "Three nodes keep one counter again. This time, keep it in the store `lin-kv`, which never loses data. Ask it with `await node.rpc('lin-kv', body)`. Its errors are thrown, and have a `code`. Code 0 is a timeout: the request may still take effect.\n\nAt 10 s, every node must read the sum of all confirmed adds. An add that timed out may count or not.\n\nNodes pause, and messages are delayed. Without faults, 95 % of the requests must be answered within 1 s.",
+    messages: [
+      ...COUNTER,
+      {
+        ask: "{ type: 'read', key: 'sum' }",
+        answer: '{ value: 4 }',
+        note: 'To lin-kv. Error 20 if the key has no value.',
+      },
+      { ask: "{ type: 'write', key: 'sum', value: 7 }", answer: '{}', note: 'To lin-kv.' },
+      {
+        ask: "{ type: 'cas', key: 'sum', from: 4, to: 7, create_if_not_exists: true }",
+        answer: '{}',
+        note: 'To lin-kv: compare and set. Error 22 if the value is not 4.',
+      },
+    ],
+    hints: [
+      'Two nodes read 4 at the same time. What does each of them write?',
+      'Use `cas`. After error 22, read and try again. After a timeout, throw the error on: a second try could count twice.',
+    ],
+  },
+  register: {
+    summary: 'Make three copies look like one.',
+    task: 'Three nodes store values by key, without a leader. They must be linearizable: once a value has been confirmed or read, no later `read` may give an older one.\n\nNodes crash and pause. The network splits, and it loses, repeats and delays messages. A request may time out during a fault, but no answer may be wrong. At 10 s, every node must answer.\n\nFor a key without a value, `throw node.error(20)`.\n\nWithout faults, answer 95 % of the requests, with 10 messages between nodes for an operation.',
+    messages: REGISTER,
+    hints: [
+      'Store each value with a version. A write asks a majority for the highest version, then stores a higher one at a majority. Two writes need different versions, even on one node.',
+      'A read may find a value that only one node has so far. Store it at a majority before you answer.',
+    ],
+  },
+  election: {
+    summary: 'Elect at most one leader in each term.',
+    task: 'Three nodes elect a leader. Each election has a higher number, its term. Clients ask any node for its term and the leader of that term.\n\nNo term may ever have two leaders. A leader that is down or cut off must be replaced within 3 s. All faults end by 7 s. At 10 s, all nodes must name the same leader and term.\n\nNodes crash and pause. The network splits, and it loses, repeats and delays messages. Only `node.disk` survives a crash.\n\nThe starter has timers and heartbeats. Add the votes.',
+    messages: [
+      {
+        ask: "{ type: 'leader' }",
+        answer: "{ term: 4, leader: 'n2' }",
+        note: 'The leader is null while the node knows none.',
+      },
+    ],
+    hints: [
+      'A candidate votes for itself, and asks its peers with `node.rpc`. A node has one vote in each term. A majority wins.',
+      'Store term and vote on the disk before you answer. When a vote arrives, check that you are still in the term in which you asked.',
+    ],
+  },
+  raft: {
+    summary: 'Build a key-value store on a replicated log.',
+    task: 'Five nodes keep a linearizable store. Write Raft, as in Figure 2 of its paper.\n\nThe leader appends each request to its log, with its term. It sends followers their missing entries, with the index and term of the entry before. A follower that lacks that entry refuses; otherwise it replaces conflicting entries. An entry that a majority has stored is committed. All nodes apply committed entries in order, and the leader answers.\n\nAll faults occur, until 7 s. At 10 s, every node must answer. Error 11 means “not done, for sure”. Error 13 means “perhaps done”.\n\nWithout faults, answer 90 % of the requests, with 20 messages for an operation.',
+    messages: [
+      ...REGISTER,
+      {
+        ask: "{ type: 'cas', key: 0, from: 7, to: 9 }",
+        answer: '{}',
+        note: 'Error 22 if the value is not 7. Error 20 if there is none.',
+      },
+    ],
+    hints: [
+      'Keep term, vote and log on the disk. Vote only for a log that is as new as yours: compare the last terms, then the lengths. Put reads into the log too.',
+      'Count copies only for entries of your own term; older ones are committed with them. Messages come late: ignore those of older terms, and cut a log only at a conflict.',
+    ],
+  },
+};

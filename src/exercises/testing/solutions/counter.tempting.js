@@ -1,0 +1,13 @@
+// Repeats each add until it is confirmed. When only the answer was lost, it counts twice.
+let total = node.disk.get('total') ?? 0;
+const count = ({ delta }) => {
+  node.disk.set('total', (total += delta));
+};
+node.on('more', count);
+node.on('read', () => ({ value: total }));
+node.on('add', ({ delta }) => {
+  count({ delta });
+  node.peers.forEach(function tell(peer) {
+    node.rpc(peer, { type: 'more', delta }, 300).catch(() => tell(peer));
+  });
+});

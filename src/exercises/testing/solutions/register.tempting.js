@@ -1,0 +1,34 @@
+// A read does not store what it has found. Majorities overlap, and that is not enough.
+const copyOf = (key) => node.disk.get(`key ${key}`) ?? { version: 0, writer: '', value: null };
+const isNewer = (a, b) => a.version > b.version || (a.version === b.version && a.writer > b.writer);
+node.on('get', ({ key }) => ({ copy: copyOf(key) }));
+node.on('put', ({ key, copy }) => {
+  if (isNewer(copy, copyOf(key))) node.disk.set(`key ${key}`, copy);
+});
+
+function majority(body) {
+  return new Promise((resolve, reject) => {
+    const answers = [];
+    for (const id of node.ids)
+      node.rpc(id, body, 800).then((answer) => {
+        if (answers.push(answer) > node.ids.length / 2) resolve(answers);
+      }, reject);
+  });
+}
+async function newest(key) {
+  const answers = await majority({ type: 'get', key });
+  return answers.map(({ copy }) => copy).reduce((a, b) => (isNewer(b, a) ? b : a));
+}
+node.on('write', async ({ key, value }) => {
+  const { version } = await newest(key);
+  await majority({
+    type: 'put',
+    key,
+    copy: { version: version + 1, writer: `${node.id} ${Math.random()}`, value },
+  });
+});
+node.on('read', async ({ key }) => {
+  const copy = await newest(key);
+  if (copy.version === 0) throw node.error(20, 'no such key');
+  return { value: copy.value };
+});

@@ -1,0 +1,11 @@
+const seen = new Set();
+let neighbours = [];
+node.on('topology', ({ topology }) => {
+  neighbours = topology[node.id];
+});
+node.on('broadcast', ({ message }, from) => {
+  if (seen.has(message)) return;
+  seen.add(message);
+  for (const peer of neighbours) if (peer !== from) node.send(peer, { type: 'broadcast', message });
+});
+node.on('read', () => ({ messages: [...seen] }));

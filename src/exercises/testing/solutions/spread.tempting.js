@@ -1,0 +1,11 @@
+// Passes on what it has already seen: values go round in circles.
+const seen = new Set();
+let neighbours = [];
+node.on('topology', ({ topology }) => {
+  neighbours = topology[node.id];
+});
+node.on('broadcast', ({ message }, from) => {
+  seen.add(message);
+  for (const peer of neighbours) if (peer !== from) node.send(peer, { type: 'broadcast', message });
+});
+node.on('read', () => ({ messages: [...seen] }));

@@ -1,0 +1,15 @@
+/** The course in a few bytes, for pages that load nothing else of it. `lab` shows the same idea. */
+export const TITLES = [
+  { id: 'echo', title: 'Echo', lab: 'retries' },
+  { id: 'ids', title: 'Unique ids', lab: 'idempotency' },
+  { id: 'spread', title: 'Spread the word', lab: 'gossip' },
+  { id: 'broadcast', title: 'Through a partition', lab: 'cap' },
+  { id: 'thrift', title: 'With few messages', lab: 'gossip' },
+  { id: 'counter', title: 'A counter', lab: 'idempotency' },
+  { id: 'cas', title: 'A counter in a store', lab: 'distributed-lock' },
+  { id: 'register', title: 'A register by majority', lab: 'quorum-store' },
+  { id: 'election', title: 'One leader', lab: 'raft' },
+  { id: 'raft', title: 'Raft', lab: 'raft' },
+] as const;
+
+export type ExerciseId = (typeof TITLES)[number]['id'];
