@@ -27,6 +27,7 @@ const listOf = (events: readonly number[], bytes = 100): Checkpoint[] =>
       world: { ...world, nowUs: n * 1_000 },
       bytes,
       windowBytes: [0, 0],
+      paged: [],
     }));
 
 const lists = fc.array(fc.nat(500), { maxLength: 60 }).map((events) => listOf([0, ...events]));
