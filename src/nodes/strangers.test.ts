@@ -1,8 +1,13 @@
 /** Scenarios may connect any nodes, so a node can receive messages that its own system does not have. */
 import { expect, it } from 'vitest';
+import type { Message } from '../kernel/message';
 import { defaultParams } from '../kernel/params';
-import { mesh, plannedKind, tinyRun } from '../kernel/testing/tiny';
-import { nodeKinds, policyKinds } from './index';
+import { Simulation } from '../kernel/simulation';
+import { mesh, plannedKind, tinyRun, type Moment } from '../kernel/testing/tiny';
+import { labEntries, loadLab } from '../labs/index';
+import { buildModel } from '../scenario/build';
+import { builtIn } from '../scenario/parts';
+import { kindNames, nodeKinds, policyKinds } from './index';
 
 const KINDS = [
   'raft-server',
@@ -39,4 +44,49 @@ it.each(KINDS)('a %s ignores a note of another system, and answers its requests'
   const nodes = { stranger, node };
   tinyRun({ nodes, links: mesh(Object.keys(nodes)), policies: [...policyKinds.values()] }, [], 2_000);
   expect(statuses).toHaveLength(1);
+});
+
+/** One request of each form that the labs send, also when their clients name an operation. */
+async function requestsOfLabs(): Promise<Message[]> {
+  const forms = new Map<string, Message>();
+  for (const lab of await Promise.all(labEntries.map(({ id }) => loadLab(id)))) {
+    if (!lab) continue;
+    const sources = lab.scenario.nodes.filter(({ kind }) => kind === 'traffic-source');
+    for (const knobs of [{}, ...sources.map(({ id }) => ({ [`${id}.operation`]: 'checkout' }))]) {
+      const sim = new Simulation(buildModel(builtIn, lab.scenario, knobs));
+      for (let i = 0; i < 2_000 && sim.step(); i++) {
+        const message = sim.happenings.delivered;
+        if (message?.role !== 'request') continue;
+        const fields = Object.entries(message.body ?? {}).map(([name, value]) => `${name} ${typeof value}`);
+        forms.set(`${message.type} ${fields.join()}`, message);
+      }
+    }
+  }
+  return [...forms.values()];
+}
+
+it('no kind fails on a request of any lab', async () => {
+  const requests = await requestsOfLabs();
+  expect(requests.length).toBeGreaterThan(40);
+  const stranger = plannedKind(
+    requests.map(({ type, body }, i): Moment => [2_000 + i, (ctx) => ctx.call('node', type, body)]),
+  );
+  const tables = { program: { language: 'js', source: '' } };
+  const failures = kindNames.flatMap((name) => {
+    const nodes = {
+      stranger,
+      node: { kind: nodeKinds.get(name) ?? stranger, tables, group: 'servers', params: { group: 'servers' } },
+    };
+    try {
+      tinyRun(
+        { nodes, links: mesh(Object.keys(nodes), { latencyMs: 1 }), policies: [...policyKinds.values()] },
+        [],
+        3_000,
+      );
+      return [];
+    } catch (error) {
+      return [`${name}: ${String(error)}`];
+    }
+  });
+  expect(failures).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /** Scenario files as nobody should write them: any kinds, pointed at anything, with any values and faults. */
 import type { ParamSpec, ParamValue } from '../../kernel/params';
 import { createStreams, nextUniform, streamOffset } from '../../kernel/random';
-import { nodeKinds } from '../../nodes/index';
+import { kindNames, nodeKinds } from '../../nodes/index';
 import type { Lab, Scenario, ScenarioLink, ScenarioNode } from '../../scenario/types';
 
 export interface RandomCase {
@@ -44,7 +44,7 @@ export function randomCase(seed: number, labs: readonly Lab[]): RandomCase {
 
 function drawn(dice: Dice): Scenario {
   const parts = Array.from({ length: 2 + dice.below(5) }, (_, i) => {
-    const kind = i === 0 && dice.oneIn(2) ? 'traffic-source' : dice.pick([...nodeKinds.keys()]);
+    const kind = i === 0 && dice.oneIn(2) ? 'traffic-source' : dice.pick(kindNames);
     const group = `p${i}`;
     if (!dice.oneIn(3)) return [{ id: group, kind, at: [0, 0] } satisfies ScenarioNode];
     return ['a', 'b', 'c'].map((letter): ScenarioNode => {
@@ -79,7 +79,7 @@ function spoilt(dice: Dice, scenario: Scenario): Scenario {
     nodes[at] = spoiltNode(dice, nodes[at], nodes);
   }
   if (dice.oneIn(3)) {
-    const stranger = dice.oneIn(2) ? 'traffic-source' : dice.pick([...nodeKinds.keys()]);
+    const stranger = dice.oneIn(2) ? 'traffic-source' : dice.pick(kindNames);
     nodes.push({ id: 'stranger', kind: stranger, at: [0, 0], params: paramsFor(dice, stranger, nodes) });
   }
   return { ...scenario, nodes, links: dice.oneIn(4) ? [] : scenario.links };
@@ -88,7 +88,7 @@ function spoilt(dice: Dice, scenario: Scenario): Scenario {
 function spoiltNode(dice: Dice, node: ScenarioNode, nodes: readonly ScenarioNode[]): ScenarioNode {
   if (dice.oneIn(8)) return { ...node, present: false };
   if (dice.oneIn(3)) {
-    const kind = dice.pick([...nodeKinds.keys()]);
+    const kind = dice.pick(kindNames);
     return { ...node, kind, params: paramsFor(dice, kind, nodes) };
   }
   const specs = specsOf(node.kind);

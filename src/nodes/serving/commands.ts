@@ -33,7 +33,7 @@ export type OpenCommands = {
   askedCount: number;
 };
 
-export const COMMAND_FIELDS = { read: 'operation', write: 'operation', cas: 'operation' } as const;
+export const COMMAND_FIELDS = { read: 'serial', write: 'serial', cas: 'serial' } as const;
 
 /** A metric of each server. */
 export const redirects: MetricSpec = counter(
@@ -114,7 +114,7 @@ function isCommand(
   message: Sent<CommandMessages>,
 ): message is Exclude<Sent<CommandMessages>, { type: OtherType }> {
   const { type, role, body } = message;
-  return type in COMMAND_FIELDS && (role === 'reply' ? 'leader' : 'operation') in Object(body);
+  return type in COMMAND_FIELDS && (role === 'reply' ? 'leader' : 'serial') in Object(body);
 }
 
 /** A command, or its answer, as a letter. */

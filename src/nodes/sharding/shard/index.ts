@@ -70,7 +70,7 @@ export const kind = defineNode({
       doAsAsked(ctx, state, data as MoveRequest);
     },
   },
-  expects: { received: { read: 'keys', write: 'keys', scan: 'from', map: 'type' } },
+  expects: { received: { read: 'keys', write: 'keys', scan: 'from', map: 'type', store: 'rows' } },
   onMessage,
   actions: {
     split: {

@@ -53,7 +53,7 @@ export const invariant = definePromise<Memo>({
     const message = subject as Sent<ZabMessages>;
     if (message.type !== 'read' && message.type !== 'write' && message.type !== 'cas') return;
     if (message.role !== 'reply') {
-      if ('operation' in message.body) noteAsked(memo, message.body);
+      if ('serial' in message.body) noteAsked(memo, message.body);
       return;
     }
     // An answer that comes after its timeout reaches nobody.
