@@ -3,10 +3,10 @@ import * as v from 'valibot';
 import type { Checked } from '../patterns/reading/checked';
 import { textOf, wholeBetween } from '../scenario/checking';
 import { NAME_LENGTH, oneLine, RESULT_VERSION } from '../scenario/guide-result';
-import { pack, unpack } from '../scenario/pack';
 import type { Packed } from '../scenario/result-links';
 import { digitsOf } from '../scenario/revision';
 import { checkScenario } from '../scenario/schema';
+import { DAMAGED, seal, unseal } from '../scenario/seal';
 import type { Scenario } from '../scenario/types';
 import { canonical } from './fairness';
 import { checkChallenge, writeChallenge } from './file';
@@ -25,31 +25,12 @@ export interface DesignResult {
 export const markOf = (challenge: Challenge): string =>
   CHALLENGES.includes(challenge) ? challenge.id : digitsOf(canonical({ ...challenge, reference: undefined }));
 
-/** Digits before the JSON show whether a character has changed on the way. */
-async function codeOf(version: number, content: object): Promise<string> {
-  const json = JSON.stringify(content);
-  return `${version}.${await pack(digitsOf(json) + json)}.e`;
-}
-
-const DAMAGED = { ok: false, problem: 'it is cut off or damaged. Ask for it again.' } as const;
-
-async function contentOf({ version, packed }: Packed, newest: number): Promise<Checked<unknown>> {
-  if (version > newest) return { ok: false, problem: 'a newer version of Faultline has made it.' };
-  const text = await unpack(packed);
-  const json = text.ok ? text.value.slice(8) : '';
-  try {
-    return text.ok && text.value.startsWith(digitsOf(json)) ? { ok: true, value: JSON.parse(json) } : DAMAGED;
-  } catch {
-    return DAMAGED;
-  }
-}
-
 export async function challengePath(challenge: Challenge): Promise<string> {
-  return `/challenges/${CHALLENGES.includes(challenge) ? challenge.id : `g/${await codeOf(CHALLENGE_VERSION, writeChallenge(challenge))}`}`;
+  return `/challenges/${CHALLENGES.includes(challenge) ? challenge.id : `g/${await seal(CHALLENGE_VERSION, writeChallenge(challenge))}`}`;
 }
 
 export async function readChallengeLink(code: Packed): Promise<Checked<Challenge>> {
-  const content = await contentOf(code, CHALLENGE_VERSION);
+  const content = await unseal(code, CHALLENGE_VERSION);
   return content.ok ? checkChallenge(content.value) : content;
 }
 
@@ -62,7 +43,7 @@ export async function resultPath(
     : await challengePath({ ...challenge, reference: undefined });
   // The verdict lays the links itself.
   const content = { c: markOf(challenge), n: name, t: atSec, d: { ...design, links: [] } };
-  return `${start}/r/${await codeOf(RESULT_VERSION, content)}`;
+  return `${start}/r/${await seal(RESULT_VERSION, content)}`;
 }
 
 const written = v.strictObject({
@@ -73,7 +54,7 @@ const written = v.strictObject({
 });
 
 export async function readDesignResult(code: Packed): Promise<Checked<DesignResult>> {
-  const content = await contentOf(code, RESULT_VERSION);
+  const content = await unseal(code, RESULT_VERSION);
   if (!content.ok) return content;
   if (!v.is(written, content.value)) return DAMAGED;
   const { c: mark, n, t: atSec, d } = content.value;

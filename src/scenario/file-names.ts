@@ -9,5 +9,5 @@ export function nameFor(title: string): string {
 
 /** The start of the name of each file of a run: the id of its lab, or the title of an own system. */
 export function fileStem(lab: string, scenario?: Scenario | null): string {
-  return lab === OWN_LAB ? nameFor(scenario?.title ?? '') || 'system' : lab;
+  return lab === OWN_LAB ? nameFor(scenario?.title ?? '') || 'system' : lab.replace('/', '-');
 }

@@ -13,6 +13,10 @@ import {
   type Moment,
   type WrittenMoment,
 } from './moment';
+import { CODE_LAB } from './types';
+
+/** A run of an exercise whose link would be longer travels as a file. */
+export const CODE_LINK_CHARS = 8_000;
 
 const FIRST_TITLE = 'main';
 
@@ -47,7 +51,7 @@ export function shortMoment(moment: Moment): string {
     ...(rest.hash === null ? {} : { h: rest.hash }),
     n: rest.beat,
     y: rest.why,
-    o: rest.scenario,
+    o: rest.program ? [rest.program.language, rest.program.source] : rest.scenario,
   });
 }
 
@@ -130,12 +134,14 @@ function expand(lab: string, version: number, from: ReadonlyMap<string, unknown>
   const ids = Array.isArray(branches)
     ? branches.slice(0, MOMENT_LIMITS.branches + 1).map((one, index) => branchIdOf(one, index))
     : [];
-  const at = from.get('t');
+  const [at, own] = [from.get('t'), from.get('o')];
   const [us, events] = isList(at) ? at : [at, at];
   return {
     version,
     lab,
-    scenario: from.get('o'),
+    ...(lab.startsWith(CODE_LAB)
+      ? { program: isList(own) ? { language: own[0], source: own[1] } : own }
+      : { scenario: own }),
     engine: from.get('e'),
     revision: from.get('r'),
     knobs: from.get('k') ?? {},

@@ -20,8 +20,8 @@ import {
   type Whereabouts,
 } from './checking';
 import { migrate, type Migrations } from './migrate';
-import { checkScenario, LIMITS } from './schema';
-import { OWN_LAB, type Scenario } from './types';
+import { checkScenario, LIMITS, programForm } from './schema';
+import { CODE_LAB, OWN_LAB, type Program, type Scenario } from './types';
 
 export const MOMENT_VERSION = 1;
 
@@ -67,6 +67,8 @@ export interface Moment {
   lab: string;
   /** The user's own scenario, which replaces that of the lab. */
   scenario: Scenario | null;
+  /** The code that runs in an exercise. The scenario follows from it. */
+  program?: Program;
   /** Revisions of the engine and the lab with which the moment was made. */
   engine: number;
   revision: string;
@@ -158,11 +160,14 @@ const selection = v.variant(
   'must be a node, a link or a message',
 );
 
+const EXERCISE = /^code\/[\w-]{1,40}$/;
+
 /** The form of a moment in files. All inputs are in one list, and branches refer to them by index. */
 const written = v.strictObject({
   version: v.literal(MOMENT_VERSION),
-  lab: idText,
+  lab: v.lazy((id) => (typeof id === 'string' && EXERCISE.test(id) ? v.string() : idText)),
   scenario: v.optional(v.unknown()),
+  program: v.optional(programForm),
   engine: wholeBetween(0, 1e9),
   revision: revisionText,
   knobs,
@@ -227,12 +232,18 @@ export function writeMoment(moment: Moment): WrittenMoment {
     views: [...rest.views],
     speed: rest.speed,
     hash: rest.hash,
-    ...guidance(rest),
+    ...optional(rest),
   };
 }
 
-function guidance({ beat, why }: Pick<Moment, 'beat' | 'why'>): Pick<Moment, 'beat' | 'why'> {
-  return { ...(beat !== undefined && { beat }), ...(why !== undefined && { why }) };
+type Optional = Pick<Moment, 'beat' | 'why' | 'program'>;
+
+function optional({ beat, why, program }: Optional): Optional {
+  return {
+    ...(beat !== undefined && { beat }),
+    ...(why !== undefined && { why }),
+    ...(program && { program }),
+  };
 }
 
 /** All different inputs of some branches. An input that was edited on one branch differs from the original. */
@@ -315,6 +326,9 @@ function assemble(from: WrittenMoment, whereabouts: Whereabouts): Checked<Moment
     problem: placed(path, says, whereabouts),
   });
   if (from.lab === OWN_LAB && !scenarioChecked) return wrong(['scenario'], 'is missing');
+  if (from.lab.startsWith(CODE_LAB) !== Boolean(from.program))
+    return wrong(['program'], from.program ? 'belongs to an exercise only' : 'is missing');
+  if (from.program && scenarioChecked) return wrong(['scenario'], 'does not belong to an exercise');
   const made: MomentBranch[] = [];
   for (const [index, one] of branches.entries()) {
     const path = ['branches', index];
@@ -349,6 +363,6 @@ function assemble(from: WrittenMoment, whereabouts: Whereabouts): Checked<Moment
   const run = { lab, scenario: scenarioChecked?.value ?? null, engine, revision, knobs: turned, seed };
   return {
     ok: true,
-    value: { ...run, log, us, events, selection: selected, views, speed, hash, ...guidance(from) },
+    value: { ...run, log, us, events, selection: selected, views, speed, hash, ...optional(from) },
   };
 }

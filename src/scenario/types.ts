@@ -72,6 +72,8 @@ export interface Scenario {
 
 /** The id under which an own system is a lab, in addresses and moments. */
 export const OWN_LAB = 'build';
+/** An exercise is the lab `code/<id>`, in addresses and moments. */
+export const CODE_LAB = 'code/';
 
 /** A scenario without nodes. It has the values of the fields that a file may leave out. */
 export function emptyScenario(title = 'My system'): Scenario {

@@ -53,10 +53,11 @@ export async function openFiles(files: readonly File[]): Promise<void> {
   else notify(`${file.name} was not opened: there is no lab called ${lab}.`, 'bad');
 }
 
-/** The lab that must be open first. An own system opens its page itself. */
+/** The lab that must be open first. An own system and an exercise open their pages themselves. */
 function labOf(content: FileContent): string {
   if ('guide' in content) return content.guide.lab;
-  return content.moment && !content.moment.scenario ? content.moment.lab : OWN_LAB;
+  const { moment } = content;
+  return moment && !moment.scenario && !moment.program ? moment.lab : OWN_LAB;
 }
 
 /** Tells whether a file is meant as a scenario, or is a recording with one. */

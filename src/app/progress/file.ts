@@ -1,5 +1,6 @@
 /** All progress as a file: saving it, loading it beside what the browser has, and deleting it. */
 import * as v from 'valibot';
+import { TITLES } from '../../exercises/titles';
 import { labEntries } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
 import { describeIssue, idText, listOf, outlawProblem } from '../../scenario/checking';
@@ -24,7 +25,7 @@ import {
   roundSchema,
   timeSchema,
 } from './answers';
-import { DONE, doneLabs, keepPlace, lastPlace, PLACE, tellChange, tick } from './store';
+import { DONE, doneLabs, exerciseTick, keepPlace, lastPlace, PLACE, tellChange, tick } from './store';
 
 const VERSION = 1;
 const MOST_LABS = 500;
@@ -151,7 +152,7 @@ export async function loadProgress(file: File): Promise<void> {
   merge(read.value);
   const { done, answers, marks } = read.value;
   const foreign = [...done, ...Object.keys({ ...answers, ...marks })].find(
-    (lab) => !labEntries.some(({ id }) => id === lab),
+    (lab) => !labEntries.some(({ id }) => id === lab) && !TITLES.some(({ id }) => exerciseTick(id) === lab),
   );
   const more =
     foreign === undefined ? '' : ` This page has no lab “${foreign}”: its progress is kept, but not shown.`;

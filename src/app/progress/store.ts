@@ -36,6 +36,9 @@ export function doneLabs(): string[] {
   return Array.isArray(labs) ? labs.filter((id) => typeof id === 'string') : [];
 }
 
+/** The name of an exercise among the labs that are done. */
+export const exerciseTick = (id: string): string => `code-${id}`;
+
 export function tick(ids: readonly string[]): void {
   const done = doneLabs();
   if (ids.every((id) => done.includes(id))) return;

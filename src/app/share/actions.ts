@@ -1,6 +1,7 @@
 /** The user's actions for sharing: the dialog, the clipboard, and files. */
 import { currentBranch } from '../../run/history/log';
 import { fileStem } from '../../scenario/file-names';
+import { CODE_LINK_CHARS } from '../../scenario/moment-link';
 import { OWN_LAB, type Scenario } from '../../scenario/types';
 import type { Command } from '../commands/action';
 import { closeDialogs, openKeptRuns, openShareDialog } from '../commands/dialogs';
@@ -23,7 +24,8 @@ export async function shareMoment(): Promise<void> {
     return;
   }
   const moment = taken.value;
-  const shared = { moment, ...(await linkIfItFits(await linkOf(moment, location.href))) };
+  const link = await linkOf(moment, location.href);
+  const shared = { moment, ...(await linkIfItFits(link, moment.program && CODE_LINK_CHARS)) };
   useShare.setState({ shared });
   openShareDialog(resume);
 }
@@ -44,9 +46,9 @@ export async function copyText(text: string): Promise<boolean> {
 export type Linked = Omit<Shared, 'moment'>;
 
 /** Copies a link, unless it is too long to be sent. */
-export async function linkIfItFits(link: string): Promise<Linked> {
-  if (link.length <= LINK_CHARS) return { link, reason: '', copied: await copyText(link) };
-  const [length, limit] = [link.length, LINK_CHARS].map((count) => count.toLocaleString('en'));
+export async function linkIfItFits(link: string, most = LINK_CHARS): Promise<Linked> {
+  if (link.length <= most) return { link, reason: '', copied: await copyText(link) };
+  const [length, limit] = [link.length, most].map((count) => count.toLocaleString('en'));
   return {
     link: null,
     copied: false,

@@ -5,7 +5,7 @@ import { isSameRun, OTHER_VERSION } from '../../run/history/made-with';
 import type { Beats } from '../../scenario/beats';
 import type { Moment } from '../../scenario/moment';
 import { labRevision } from '../../scenario/revision';
-import { OWN_LAB, type Lab } from '../../scenario/types';
+import { CODE_LAB, OWN_LAB, type Lab } from '../../scenario/types';
 import { takeUpBeat } from '../beats/player';
 import { enterBeats } from '../beats/store';
 import { GuideCard } from '../guide/lazy-card';
@@ -20,7 +20,7 @@ import { untilThere } from '../run/until-there';
 import { setOpenViews } from '../views/open-views';
 import { replayRequest } from '../why/ask-why';
 import { formOf, pathOf } from './address';
-import { codeOf, readLink } from './link';
+import { codeOf, linkOf, readLink } from './link';
 import { startOf, type MomentStart } from './start';
 import { useShare } from './state';
 import { labTitle } from './title';
@@ -116,7 +116,7 @@ async function followGuide(lab: string): Promise<void> {
 export async function followAddress(): Promise<void> {
   const { home } = useShare.getState();
   const code = home ? codeOf(location.hash, home.id) : null;
-  if (!home || home.id === OWN_LAB) return;
+  if (!home || home.id === OWN_LAB || home.id.startsWith(CODE_LAB)) return;
   if (code === null) return followGuide(home.id);
   const linked = await readLink(home.id, code);
   if (linked.ok) await openMoment(linked.value, 'The link');
@@ -130,6 +130,12 @@ export async function followAddress(): Promise<void> {
  * @param placed adds the position in a file to this sentence
  */
 export async function openMoment(moment: Moment, name: string, placed?: Placed): Promise<boolean> {
+  if (moment.program) {
+    // The page of an exercise takes all code from outside by its address, so that no draft is replaced.
+    waiting = { moment, name, placed };
+    navigate((await linkOf(moment, '')).slice(1));
+    return true;
+  }
   if (moment.scenario) {
     const own = await loadOrSay(
       SCENARIO,

@@ -26,6 +26,7 @@ export function ShareDialog() {
         {momentParts(moment).map((part) => (
           <li key={part}>{part}</li>
         ))}
+        {moment.program && <li>the code of this run</li>}
         {moment.selection && <li>the selection</li>}
       </ul>
       {link === null ? (
@@ -35,34 +36,36 @@ export function ShareDialog() {
           The link contains everything: nothing is stored elsewhere.
         </CopyField>
       )}
-      {link !== null && (
+      {link !== null && !moment.program && (
         <details className={styles.files}>
           <summary>Embed in a page or in slides</summary>
           <Embedding link={link} title={title} />
         </details>
       )}
       <Files shared={shared} />
-      <section className={styles.files} aria-label="For a class">
-        <h3>Or with stops, tasks and predictions, for a class or a talk</h3>
-        <div className={styles.buttons}>
-          <Button
-            onClick={() => {
-              closeShare();
-              openGuideMaker();
-            }}
-          >
-            Make a guide or a task…
-          </Button>
-          <Button
-            onClick={() => {
-              closeShare();
-              openChallengeMaker();
-            }}
-          >
-            Make a challenge of this…
-          </Button>
-        </div>
-      </section>
+      {!moment.program && (
+        <section className={styles.files} aria-label="For a class">
+          <h3>Or with stops, tasks and predictions, for a class or a talk</h3>
+          <div className={styles.buttons}>
+            <Button
+              onClick={() => {
+                closeShare();
+                openGuideMaker();
+              }}
+            >
+              Make a guide or a task…
+            </Button>
+            <Button
+              onClick={() => {
+                closeShare();
+                openChallengeMaker();
+              }}
+            >
+              Make a challenge of this…
+            </Button>
+          </div>
+        </section>
+      )}
     </Dialog>
   );
 }

@@ -2,8 +2,8 @@
 import { releasedRevision } from '../../labs/index';
 import type { Checked } from '../../patterns/reading/checked';
 import { checkMoment, MOST_EVENTS, writeMoment, type Moment } from '../../scenario/moment';
-import { ENGINE_REVISION } from '../../scenario/revision';
-import { OWN_LAB } from '../../scenario/types';
+import { ENGINE_REVISION, labRevision } from '../../scenario/revision';
+import { CODE_LAB, OWN_LAB } from '../../scenario/types';
 import { beatNumber } from '../beats/store';
 import { controller } from '../run/controller';
 import { useLab, type RunPlace } from '../run/store';
@@ -18,11 +18,14 @@ export function momentAt({ spec, position, speed, lab }: RunPlace, hash: string 
   if (!home) return null;
   const { scenario, knobs, seed, log } = spec;
   const beat = beatNumber();
-  const revision = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
+  const program = home.id.startsWith(CODE_LAB) ? scenario.programs?.main : undefined;
+  const known = scenario === home.lab.scenario ? home.revision : releasedRevision(scenario);
+  const revision = program ? labRevision({ ...lab, scenario }) : known;
   return {
     lab: home.id,
     // An own system may have been renamed during its run.
     scenario: revision === null || home.id === OWN_LAB ? { ...scenario, title: lab.scenario.title } : null,
+    ...(program && { program }),
     engine: ENGINE_REVISION,
     revision: revision ?? home.revision,
     knobs,

@@ -1,7 +1,9 @@
+import { TITLES } from '../../exercises/titles';
 import { labEntries } from '../../labs/index';
-import type { Scenario } from '../../scenario/types';
+import { CODE_LAB, type Scenario } from '../../scenario/types';
 
-/** The title of a lab. An own system has that of its scenario. */
+/** The title of a lab or an exercise. An own system has that of its scenario. */
 export function labTitle(labId: string, scenario?: Scenario | null): string {
-  return labEntries.find(({ id }) => id === labId)?.title ?? scenario?.title ?? labId;
+  const known = labEntries.find(({ id }) => id === labId) ?? TITLES.find(({ id }) => CODE_LAB + id === labId);
+  return known?.title ?? scenario?.title ?? labId;
 }

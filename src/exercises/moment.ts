@@ -1,0 +1,29 @@
+/** Runs of an exercise as moments, for links and recordings. */
+import { changeBranch, createLog } from '../run/history/log';
+import type { Moment } from '../scenario/moment';
+import { ENGINE_REVISION, labRevision } from '../scenario/revision';
+import { CODE_LAB, type Program } from '../scenario/types';
+import type { Exercise } from './list';
+import { PROMISES, scenarioOf } from './scenario';
+import type { Failure } from './types';
+
+export function momentOfFailure(exercise: Exercise, program: Program, failure: Failure): Moment {
+  const { seed, inputs, atUs, events, hash } = failure;
+  const scenario = scenarioOf(exercise, program);
+  return {
+    lab: CODE_LAB + exercise.id,
+    scenario: null,
+    program,
+    engine: ENGINE_REVISION,
+    revision: labRevision({ scenario, invariants: PROMISES }),
+    knobs: {},
+    seed,
+    log: changeBranch(createLog(inputs), { headUs: atUs }),
+    us: atUs,
+    events,
+    hash,
+    selection: null,
+    views: [],
+    speed: scenario.pace,
+  };
+}
