@@ -206,24 +206,29 @@ node.on('add', async ({ delta }) => {
 
 node.on('read', async () => ({ value: await readSum() }));
 `,
-  register: `// Asks all nodes, also this one, and gives the answers
+  register: `// What a node does with its own copy.
+const local = {
+  get: ({ key }) => ({ copy: node.disk.get(key) }),
+  put: ({ key, copy }) => {
+    node.disk.set(key, copy);
+  },
+};
+node.on('get', local.get);
+node.on('put', local.put);
+
+// Asks all nodes, also this one, and gives the answers
 // of the first majority. It throws after a timeout.
 function askMajority(body) {
   return new Promise((resolve, reject) => {
-    const answers = [];
-    for (const id of node.ids) {
-      node.rpc(id, body, 800).then((answer) => {
+    const answers = [local[body.type](body)];
+    for (const peer of node.peers) {
+      node.rpc(peer, body, 800).then((answer) => {
         answers.push(answer);
         if (answers.length > node.ids.length / 2) resolve(answers);
       }, reject);
     }
   });
 }
-
-node.on('get', ({ key }) => ({ copy: node.disk.get(\`key \${key}\`) }));
-node.on('put', ({ key, copy }) => {
-  node.disk.set(\`key \${key}\`, copy);
-});
 
 node.on('write', async ({ key, value }) => {
   await askMajority({ type: 'put', key, copy: { value } });

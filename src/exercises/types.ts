@@ -1,5 +1,6 @@
 /** A check of a learner's code, as its hosts see it. */
 import type { Input } from '../kernel/input';
+import type { Move } from '../run/searching/moves';
 import type { Program } from '../scenario/types';
 
 /** What every thread of a check needs. */
@@ -78,6 +79,8 @@ export interface CheckOptions {
 export interface CheckJob {
   seed: number;
   inputs?: readonly Input[];
+  /** In place of those of its seed. */
+  moves?: readonly Move[];
   /** It ends here at the latest. */
   untilUs?: number;
   /** Its figures are measured, and held against their limits. */

@@ -28,7 +28,7 @@ export type Operation = 'read' | 'write';
 type End = { name: string; isStore: boolean };
 
 export class Observer {
-  private readonly run: { readonly model: Model; readonly world: World };
+  private readonly run: { readonly model: Model; readonly world: World; readonly cause: number };
 
   constructor(run: Observer['run']) {
     this.run = run;
@@ -36,6 +36,20 @@ export class Observer {
 
   get nodes(): readonly SeenNode[] {
     return this.run.world.nodes;
+  }
+
+  get seed(): number {
+    return this.run.world.seed;
+  }
+
+  /** The number of the present event. */
+  get events(): number {
+    return this.run.world.events;
+  }
+
+  /** The number of the event that caused it. */
+  get cause(): number {
+    return this.run.cause;
   }
 
   /** Notes that all nodes share. They outlast crashes, and are part of checkpoints and not of the trace hash. */

@@ -32,6 +32,20 @@ export type OutcomeCondition =
   | { mode: string; of: string; atLeast: number }
   | MetricCondition;
 
+/** Faults among the nodes of a cluster. */
+export interface Aim {
+  nodes: readonly string[];
+  /** Faults of links hit those to this node. */
+  store?: string;
+  actions: readonly string[];
+  /** Of a seed without a storm. A crash of several nodes counts once. */
+  maxFaults: number;
+  /** Every second seed is a storm. */
+  hasStorms: boolean;
+  fromUs: number;
+  untilUs: number;
+}
+
 /** A named outcome that can be searched. */
 export interface Outcome {
   id: string;
@@ -41,6 +55,8 @@ export interface Outcome {
   when: OutcomeCondition;
   /** The length of a run in which the outcome is searched; 20 s when left out. */
   untilSec?: number;
+  /** For a promise: a search draws these faults, and not any that the system can have. */
+  aim?: Aim;
 }
 
 const UNTIL_SEC = 20;

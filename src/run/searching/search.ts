@@ -9,6 +9,8 @@ import { buildModel, ScenarioProblem, type KnobValues } from '../../scenario/bui
 import type { Catalogue } from '../../scenario/catalogue';
 import { promisesOf, type Outcome } from '../../scenario/outcome';
 import type { Scenario } from '../../scenario/types';
+import { playMoves } from './aimed';
+import { drawMoves } from './moves';
 import { detectorOf, firstUs, outcomeProblem } from './outcome';
 import { drawSchedule, faultMenu, healedAtUs, type FaultMenu, type ScheduleRules } from './schedule';
 import { restOf, type Searched, type Seeds } from './seeds';
@@ -60,6 +62,13 @@ export class Searcher {
 
   /** Runs one seed with its random faults. */
   tryOut(seed: number): Hit | null {
+    const { outcome, maxFaults, untilUs } = this.plan;
+    if (outcome.aim) {
+      const sim = new Simulation(this.model, { seed, without: this.without });
+      const inputs = playMoves(sim, outcome.aim, drawMoves(outcome.aim, seed).slice(0, maxFaults));
+      const atUs = firstUs(sim, detectorOf(this.model, outcome, healedAtUs(inputs)), untilUs);
+      return atUs < 0 ? null : { seed, atUs, inputs };
+    }
     const inputs = drawSchedule(this.menu, this.plan, seed);
     const atUs = this.firstUs(seed, inputs);
     return atUs < 0 ? null : { seed, atUs, inputs };

@@ -18,31 +18,48 @@ type Pass = (hit: Hit, grid: number) => Iterable<readonly Input[]>;
 
 const PASSES: readonly Pass[] = [withoutSome, shorter, milder, smaller, rounder];
 
-/** Shrinks a hit. Yields the simplest hit after each run, so that the caller can stop or pause. */
-export function* shrink(searcher: Searcher, found: Hit): Generator<Hit, Hit, undefined> {
-  const grid = gridUs(searcher.plan.untilUs);
-  let hit = found;
-  let runs = 0;
-  /** The first candidate of a pass in which the outcome still occurs; null when there is none. */
-  function* simpler(pass: Pass): Generator<Hit, Hit | null, undefined> {
-    for (const inputs of pass(hit, grid)) {
-      if (++runs > MOST_RUNS) return null;
-      const atUs = searcher.firstUs(hit.seed, inputs);
-      if (atUs >= 0) return { seed: hit.seed, atUs, inputs };
-      yield hit;
-    }
-    return null;
-  }
+/** The first candidate of a round in which the outcome still occurs; null when there is none. */
+type Simpler = { hit: Hit; index: number } | null;
+
+/** Yields rounds of candidates. The caller makes their runs, in one thread or in several. */
+export function* shrinkRounds(
+  found: Hit,
+  grid: number,
+  mostRuns: number,
+): Generator<(readonly Input[])[], void, Simpler> {
+  let [hit, left] = [found, mostRuns];
   // A simplification in a later pass may allow another one in an earlier pass.
   for (let changed = true; changed;) {
     changed = false;
     for (const pass of PASSES) {
-      for (let next = yield* simpler(pass); next !== null; next = yield* simpler(pass)) {
-        hit = next;
+      for (;;) {
+        const candidates = [...pass(hit, grid)].slice(0, left);
+        const simpler = yield candidates;
+        left -= simpler ? simpler.index + 1 : candidates.length;
+        if (!simpler) break;
+        hit = simpler.hit;
         changed = true;
-        yield hit;
       }
     }
+  }
+}
+
+/** Shrinks a hit. Yields the simplest hit after each run, so that the caller can stop or pause. */
+export function* shrink(searcher: Searcher, found: Hit): Generator<Hit, Hit, undefined> {
+  const rounds = shrinkRounds(found, gridUs(searcher.plan.untilUs), MOST_RUNS);
+  let hit = found;
+  for (let round = rounds.next(null); round.done !== true;) {
+    let simpler: Simpler = null;
+    for (const [index, inputs] of round.value.entries()) {
+      const atUs = searcher.firstUs(hit.seed, inputs);
+      if (atUs >= 0) {
+        hit = { seed: hit.seed, atUs, inputs };
+        simpler = { hit, index };
+      }
+      yield hit;
+      if (simpler) break;
+    }
+    round = rounds.next(simpler);
   }
   return hit;
 }

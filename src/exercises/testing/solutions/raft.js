@@ -51,7 +51,6 @@ function lead() {
   node.role('leader');
   node.agree(`the leader of term ${term}`, node.id);
   for (const peer of node.peers) [next[peer], match[peer]] = [log.length, 0];
-  store(log.length, { term });
   replicate();
 }
 node.on('vote', (ask, from) => {
@@ -121,7 +120,9 @@ function apply({ type, key, value, from, to }) {
   values.set(key, to);
 }
 function propose(op, from) {
-  if (leader === null || (leader !== node.id && node.ids.includes(from))) throw node.error(11, 'no leader');
+  // Another copy of a forwarded request may have been carried out before a crash.
+  if (leader !== node.id && node.ids.includes(from)) throw node.error(13, 'not the leader');
+  if (leader === null) throw node.error(11, 'no leader');
   if (leader !== node.id) return node.rpc(leader, op);
   store(log.length, { term, op });
   replicate();

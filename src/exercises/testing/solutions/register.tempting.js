@@ -1,20 +1,29 @@
 // A read does not store what it has found. Majorities overlap, and that is not enough.
 const copyOf = (key) => node.disk.get(`key ${key}`) ?? { version: 0, writer: '', value: null };
 const isNewer = (a, b) => a.version > b.version || (a.version === b.version && a.writer > b.writer);
-node.on('get', ({ key }) => ({ copy: copyOf(key) }));
-node.on('put', ({ key, copy }) => {
-  if (isNewer(copy, copyOf(key))) node.disk.set(`key ${key}`, copy);
-});
+const local = {
+  get: ({ key }) => ({ copy: copyOf(key) }),
+  put: ({ key, copy }) => {
+    if (isNewer(copy, copyOf(key))) node.disk.set(`key ${key}`, copy);
+  },
+};
+node.on('get', local.get);
+node.on('put', local.put);
 
+// Asks all nodes, also this one, and gives the answers
+// of the first majority. It throws after a timeout.
 function majority(body) {
   return new Promise((resolve, reject) => {
-    const answers = [];
-    for (const id of node.ids)
-      node.rpc(id, body, 800).then((answer) => {
-        if (answers.push(answer) > node.ids.length / 2) resolve(answers);
+    const answers = [local[body.type](body)];
+    for (const peer of node.peers) {
+      node.rpc(peer, body, 800).then((answer) => {
+        answers.push(answer);
+        if (answers.length > node.ids.length / 2) resolve(answers);
       }, reject);
+    }
   });
 }
+
 async function newest(key) {
   const answers = await majority({ type: 'get', key });
   return answers.map(({ copy }) => copy).reduce((a, b) => (isNewer(b, a) ? b : a));

@@ -8,6 +8,7 @@ import {
   type Context,
   type Timer,
 } from '../../../kernel/index';
+import { mayGoOn } from '../flood';
 import { readEffects } from '../guest/effects';
 import { GuestStopped, LIMITS, pastLimit } from '../guest/limits';
 import { begin, NO_PAST, tell } from '../guest/past';
@@ -58,6 +59,7 @@ function spend(ctx: Ctx, polls: number, bytes: number): void {
 }
 
 function handle(ctx: Ctx, state: OwnState, letter: 'm' | 't', rest: string | number): void {
+  if (!mayGoOn(ctx)) return;
   if (state.claims.length > 0) state.claims = [];
   state.handled++;
   run(ctx, state, letter, rest);
@@ -65,7 +67,7 @@ function handle(ctx: Ctx, state: OwnState, letter: 'm' | 't', rest: string | num
 
 function fire(ctx: Ctx, state: OwnState, timer: Timer): void {
   const { id, ms } = timer.data as OwnTimer;
-  if (timer.name === 'interval') state.timers.set(id, ctx.repeatTimer(timer, ms * US_PER_MS));
+  if (timer.name === 'interval' && mayGoOn(ctx)) state.timers.set(id, ctx.repeatTimer(timer, ms * US_PER_MS));
   else state.timers.delete(id);
   handle(ctx, state, 't', id);
 }

@@ -1,0 +1,126 @@
+/** Leads a check: the run without faults, the kept failures, the seeds, and shrinking. Threads make the runs. */
+import { counted } from '../scenario/wording';
+import { exerciseOf, type Exercise } from './list';
+import { shrinkFailure, type RunJobs } from './shrinking';
+import { inOrder } from './threads';
+import type { Checking, CheckOptions, CheckPlan, CheckThread, Failure } from './types';
+
+/** With fewer answers than this share, runs show next to nothing. */
+const LEAST_ANSWERED = 0.1;
+
+/** Rejects when a thread does. */
+export async function check(
+  plan: CheckPlan,
+  threads: readonly CheckThread[],
+  options: CheckOptions = {},
+): Promise<Checking> {
+  const exercise = exerciseOf(plan.exercise);
+  if (!exercise) throw new Error(`There is no exercise called ${plan.exercise}.`);
+  return new Check(exercise, threads, options).result();
+}
+
+class Check {
+  private now: Checking;
+  /** The seeds that have been run, and the sum of their answered shares. */
+  private done = 0;
+  private answered = 0;
+  private doubt = '';
+  private readonly options: CheckOptions;
+  private readonly run: RunJobs;
+
+  constructor(exercise: Exercise, threads: readonly CheckThread[], options: CheckOptions) {
+    const { firstSeed = 1, seeds: length = exercise.seeds, isStopped = () => false } = options;
+    this.options = options;
+    this.run = (jobs, take) => inOrder(threads, jobs, take, isStopped);
+    this.now = {
+      phase: 'calm',
+      verdict: 'open',
+      says: '',
+      firstSeed,
+      seeds: Array.from({ length }, () => 'waits'),
+      trials: Array.from({ length }, () => null),
+      figures: [],
+      failure: null,
+      drawnFaults: 0,
+      gone: 0,
+    };
+  }
+
+  async result(): Promise<Checking> {
+    await this.tryCalm();
+    if (!this.now.failure) await this.tryKept();
+    if (!this.now.failure) await this.trySeeds();
+    const found = this.now.failure;
+    if (found && found.inputs.length > 0) {
+      this.tell({ phase: 'shrinking' });
+      await shrinkFailure(found, this.run, (failure) => {
+        this.tell({ failure, says: failure.says });
+      });
+    }
+    // Code that fails without a fault would fail in nearly all seeds.
+    if (found && this.options.runsAll && (found.inputs.length > 0 || this.done > 0)) await this.trySeeds();
+    this.tell({ phase: 'done', ...(!found && this.verdict()) });
+    return this.now;
+  }
+
+  private tell(change: Partial<Checking>): void {
+    this.now = { ...this.now, ...change };
+    this.options.onChange?.(this.now);
+  }
+
+  private async tryCalm(): Promise<void> {
+    this.tell({ says: 'Running without faults…' });
+    await this.run([{ seed: 1, inputs: [], isCalm: true }], ({ figures, failure, doubt }) => {
+      if (doubt) this.doubt = `Without faults: ${doubt}`;
+      this.tell({ figures, ...(failure && failed(failure)) });
+      return true;
+    });
+  }
+
+  private async tryKept(): Promise<void> {
+    const jobs = (this.options.kept ?? []).map(({ seed, inputs }) => ({ seed, inputs }));
+    if (jobs.length > 0) this.tell({ phase: 'kept', says: 'Trying the earlier failures…' });
+    await this.run(jobs, ({ failure, doubt, trial }) => {
+      if (doubt) this.doubt ||= `Seed ${trial.seed}: ${doubt}`;
+      this.tell(failure ? failed(failure) : { gone: this.now.gone + (doubt ? 0 : 1) });
+      return failure !== null;
+    });
+  }
+
+  /** Up to the first failure of the check; after that, all that are left. */
+  private async trySeeds(): Promise<void> {
+    const { firstSeed, seeds, failure: known } = this.now;
+    const progress = (): Partial<Checking> =>
+      known ? {} : { says: `${this.done} of ${counted(seeds.length, 'run')}…` };
+    this.tell({ phase: 'seeds', ...progress() });
+    const jobs = seeds.map((_, index) => ({ seed: firstSeed + index })).slice(this.done);
+    await this.run(jobs, ({ trial, failure, doubt, answered }) => {
+      const index = this.done++;
+      const first = known ? null : failure;
+      this.answered += answered;
+      if (doubt) this.doubt ||= `Seed ${trial.seed}: ${doubt}`;
+      this.tell({
+        seeds: this.now.seeds.with(index, failure ? 'failed' : doubt ? 'unsure' : 'held'),
+        trials: this.now.trials.with(index, trial),
+        ...(first ? failed(first) : progress()),
+      });
+      return first !== null;
+    });
+  }
+
+  private verdict(): Pick<Checking, 'verdict' | 'says'> {
+    const { done, answered, now } = this;
+    const runs = counted(now.seeds.length, 'run');
+    if (done < now.seeds.length) return { verdict: 'open', says: `Stopped after ${done} of ${runs}.` };
+    const doubt =
+      this.doubt ||
+      (answered < LEAST_ANSWERED * done ? 'Under faults, hardly any request was answered.' : '');
+    return doubt
+      ? { verdict: 'unsure', says: `No verdict after ${runs}. ${doubt}` }
+      : { verdict: 'passed', says: `No failure in ${runs}.` };
+  }
+}
+
+function failed(failure: Failure): Partial<Checking> {
+  return { verdict: 'failed', says: failure.says, failure, drawnFaults: failure.inputs.length };
+}

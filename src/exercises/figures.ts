@@ -1,0 +1,73 @@
+/** The figures of a run without faults, and their limits. */
+import { US_PER_S } from '../kernel/time';
+import { unseenForUs } from '../nodes/own-code/workloads/broadcast';
+import { isServed, type Op } from '../nodes/own-code/workloads/operation';
+import type { Exercise } from './list';
+import type { Figure } from './types';
+
+type FigureId = keyof Exercise['limits'];
+
+const WORDS: Record<
+  FigureId,
+  { title: string; unit: string; says: (value: number, limit: number) => string }
+> = {
+  messages: {
+    title: 'Messages for an operation',
+    unit: '',
+    says: (value, limit) =>
+      limit === 0
+        ? 'Your nodes send messages to each other. This exercise allows none.'
+        : `Your nodes need ${value} messages for an operation. The limit is ${limit}.`,
+  },
+  answered: {
+    title: 'Answered',
+    unit: '%',
+    says: (value, limit) =>
+      `Without faults, your nodes answer ${value} % of the requests. They must answer ${limit} %.`,
+  },
+  median: {
+    title: 'Seen by all, median',
+    unit: 's',
+    says: (value, limit) =>
+      `Half of the values need ${value} s or more to reach all nodes. The limit is ${limit} s.`,
+  },
+  longest: {
+    title: 'Seen by all, slowest',
+    unit: 's',
+    says: (value, limit) => `A value needs ${value} s to reach all nodes. The limit is ${limit} s.`,
+  },
+};
+
+export const answeredShare = (ops: readonly Op[]): number =>
+  ops.filter(isServed).length / Math.max(1, ops.length);
+
+/** Values are rounded to the worse side, so that one past its limit never looks equal to it. */
+export function figuresOf({ limits }: Exercise, ops: readonly Op[], messages: number): Figure[] {
+  const unseen = limits.median === undefined ? [] : unseenForUs(ops);
+  const seconds = (us = 0): number => Math.ceil((100 * us) / US_PER_S) / 100;
+  const values: Record<FigureId, number> = {
+    messages: Math.ceil((10 * messages) / ops.length) / 10,
+    answered: Math.floor((100 * ops.filter(isServed).length) / ops.length),
+    median: seconds(unseen.at(unseen.length >> 1)),
+    longest: seconds(unseen.at(-1)),
+  };
+  return (Object.entries(limits) as [FigureId, number][]).map(([id, limit]) => ({
+    id,
+    title: WORDS[id].title,
+    unit: WORDS[id].unit,
+    value: values[id],
+    limit,
+    isMinimum: id === 'answered',
+  }));
+}
+
+/** The sentence on the first limit that is passed; else empty. Nodes that refuse all writes would break no rule. */
+export function pastLimit(figures: readonly Figure[], ops: readonly Op[]): string {
+  for (const type of new Set(ops.map(({ ask }) => ask.type))) {
+    const asked = ops.filter(({ ask }) => ask.type === type);
+    if (answeredShare(asked) < 0.5)
+      return `Without faults, your nodes answer only ${asked.filter(isServed).length} of ${asked.length} requests “${type}”. The others fail or take over 1 s.`;
+  }
+  const past = figures.find(({ value, limit, isMinimum }) => (isMinimum ? value < limit : value > limit));
+  return past ? WORDS[past.id as FigureId].says(past.value, past.limit) : '';
+}

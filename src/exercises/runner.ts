@@ -1,0 +1,75 @@
+/** Makes the runs of a check, in one thread. */
+import { diskOf } from '../kernel/kinds';
+import { Simulation } from '../kernel/simulation';
+import { sentBy } from '../nodes/own-code/flood';
+import { CLIENTS } from '../nodes/own-code/messages';
+import { itemsOf, OWN_CLIENTS } from '../nodes/own-code/own-clients/state';
+import type { Found, Memo } from '../nodes/own-code/promises/support/memo';
+import { UNTIL_US } from '../nodes/own-code/rules';
+import { playMoves } from '../run/searching/aimed';
+import { drawMoves } from '../run/searching/moves';
+import { buildModel, ScenarioProblem } from '../scenario/build';
+import type { Catalogue } from '../scenario/catalogue';
+import { aimOf } from './faults';
+import { answeredShare, figuresOf, pastLimit } from './figures';
+import { exerciseOf } from './list';
+import { PROMISES, scenarioOf } from './scenario';
+import type { CheckAnswer, CheckJob, CheckPlan, Failure, Trial } from './types';
+
+/** The parts of the exercise's scenario must be loaded. @throws ScenarioProblem */
+export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob) => CheckAnswer {
+  const exercise = exerciseOf(plan.exercise);
+  if (!exercise) throw new ScenarioProblem(`There is no exercise called ${plan.exercise}.`);
+  const model = buildModel(catalogue, scenarioOf(exercise, plan.program), {}, 1, PROMISES);
+  const aim = aimOf(exercise);
+  return ({ seed, inputs, moves, untilUs = UNTIL_US, isCalm }) => {
+    const sim = new Simulation(model, { seed, without: ['windows'] });
+    if (inputs) sim.setInputs(inputs);
+    const trial = { seed, inputs: inputs ?? playMoves(sim, aim, moves ?? drawMoves(aim, seed)) };
+    const memo = sim.world.invariants[0].memo as Memo;
+    while (!memo.isBroken && sim.advance(untilUs, Infinity, true) > 0);
+    const clients = diskOf(sim.node(CLIENTS), OWN_CLIENTS);
+    const ops = clients ? itemsOf(clients.ops) : [];
+    const answer = { trial, doubt: doubtOf(memo), answered: answeredShare(ops), figures: [], failure: null };
+    if (memo.isBroken && memo.found) return { ...answer, failure: failureOf(sim, trial, memo.found) };
+    if (!isCalm) return answer;
+    const figures = figuresOf(exercise, ops, sentBy(sim.world.nodes));
+    const says = pastLimit(figures, ops);
+    return {
+      ...answer,
+      figures,
+      failure: says ? failureOf(sim, trial, { kind: 'limit', says, nodes: [], line: 0 }) : null,
+    };
+  };
+}
+
+function doubtOf({ doubt, calm: { asked, answered } }: Memo): string {
+  return (
+    doubt ||
+    (asked >= 20 && answered < asked / 4
+      ? `Only ${answered} of ${asked} requests were answered while nothing failed.`
+      : '')
+  );
+}
+
+function failureOf(
+  sim: Simulation,
+  { seed, inputs }: Trial,
+  { kind, says, nodes, line, cause }: Found,
+): Failure {
+  const { nowUs: atUs, events } = sim.world;
+  // What begins later has no part in it.
+  const begun = inputs.filter((input) => input.atUs <= atUs);
+  return {
+    seed,
+    inputs: begun,
+    kind,
+    says,
+    atUs,
+    events,
+    hash: sim.hashHex(),
+    nodes,
+    line,
+    ...(cause && { cause }),
+  };
+}

@@ -1,0 +1,24 @@
+/** Checks in the thread of a test. */
+import { builtIn, loadParts } from '../../scenario/parts';
+import type { Program } from '../../scenario/types';
+import { check } from '../check';
+import { exerciseOf, type Exercise } from '../list';
+import { runnerOf } from '../runner';
+import { PROMISES, scenarioOf } from '../scenario';
+import type { Checking, CheckOptions } from '../types';
+
+export function exerciseNamed(id: string): Exercise {
+  const exercise = exerciseOf(id);
+  if (!exercise) throw new Error(`There is no exercise called ${id}.`);
+  return exercise;
+}
+
+export async function runnerFor(exercise: string, program: Program): Promise<ReturnType<typeof runnerOf>> {
+  await loadParts(scenarioOf(exerciseNamed(exercise), program), PROMISES);
+  return runnerOf(builtIn, { exercise, program });
+}
+
+export async function checked(exercise: string, program: Program, options?: CheckOptions): Promise<Checking> {
+  const run = await runnerFor(exercise, program);
+  return check({ exercise, program }, [(job) => Promise.resolve(run(job))], options);
+}

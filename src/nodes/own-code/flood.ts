@@ -1,0 +1,35 @@
+/** The limit of events and messages. Past it, the code of all nodes stops. */
+import { diskOf, type Context, type SeenNode, type SeenWorld } from '../../kernel/index';
+import { OWN_NODE } from './own-node/state';
+import { UNTIL_US } from './rules';
+
+/** In a checked run. A run that is played on has as many in each further stretch of that length. */
+export const MOST_EVENTS = 50_000;
+
+const NOTE = 'flood';
+/** The counts at the beginning of the present stretch. */
+type Note = { stretch: number; events: number; sent: number; isFlooded: boolean };
+
+/** All messages between nodes so far, also those of a node to itself. */
+export function sentBy(nodes: readonly SeenNode[]): number {
+  return nodes.reduce((sum, node) => sum + (diskOf(node, OWN_NODE)?.sent ?? 0), 0);
+}
+
+/** Tells whether a node may handle another event. */
+export function mayGoOn(ctx: Pick<Context, 'observer' | 'nowUs' | 'stateChanged'>): boolean {
+  const { observer } = ctx;
+  const note = observer.notes(NOTE, (): Note => ({ stretch: 0, events: 0, sent: 0, isFlooded: false }));
+  if (note.isFlooded) return false;
+  const now = {
+    stretch: Math.floor(ctx.nowUs / UNTIL_US),
+    events: observer.events,
+    sent: sentBy(observer.nodes),
+  };
+  if (now.stretch > note.stretch) Object.assign(note, now);
+  note.isFlooded = Math.max(now.events - note.events, now.sent - note.sent) >= MOST_EVENTS;
+  if (note.isFlooded) ctx.stateChanged();
+  return !note.isFlooded;
+}
+
+export const isFlooded = ({ notes }: SeenWorld): boolean =>
+  (notes.get(NOTE) as Note | undefined)?.isFlooded ?? false;

@@ -1,0 +1,84 @@
+/** The ways in which a run of own nodes fails, beside an error of their code. */
+import { stateOf, US_PER_S, type SeenNode, type SeenWorld } from '../../../../kernel/index';
+import { MOST_EVENTS, sentBy } from '../../flood';
+import { itemsOf, OWN_CLIENTS } from '../../own-clients/state';
+import { OWN_NODE } from '../../own-node/state';
+import { FINAL_TRIES, RECOVERY_US, TIMEOUT_US, type WorkloadName } from '../../rules';
+import { shown } from '../../workloads/answers';
+import { workloads } from '../../workloads/by-name';
+import { isServed, seconds, type Finding, type Known, type Op } from '../../workloads/operation';
+import { absentOf, hasFault } from './fairness';
+import type { Found, Memo } from './memo';
+
+const grouped = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+
+export function flood({ judged }: Memo, { nodes, nowUs }: SeenWorld): Found {
+  const [sent, by] = [sentBy(nodes), `by ${(nowUs / US_PER_S).toFixed(1)} s`];
+  const says =
+    sent > MOST_EVENTS / 3
+      ? `Your nodes sent ${grouped(sent)} messages for ${judged} operation${judged === 1 ? '' : 's'} ${by}, and do not stop.`
+      : `Your nodes reached the limit of ${grouped(MOST_EVENTS)} events ${by}. Does a timer fire too often?`;
+  return { kind: 'limit', says, nodes: [], line: 0 };
+}
+
+export function clashOfClaims({ claims }: Memo, node: SeenNode, { nowUs, events }: SeenWorld): Found | null {
+  for (const { about, value, line } of stateOf(node, OWN_NODE)?.claims ?? []) {
+    const first = claims.get(about);
+    if (!first) claims.set(about, { $shared: true, node: node.id, atUs: nowUs, events, value, line });
+    if (!first || first.value === value) continue;
+    const [thing, now, then] = [shown(about), shown(value, first.value), shown(first.value, value)];
+    return {
+      kind: 'answer',
+      says: `${node.id} says that ${thing} is ${now}. At ${seconds(first.atUs)}, ${first.node} said ${then}.`,
+      nodes: [node.id, first.node],
+      line,
+      earlier: {
+        says: `${first.node} said here that ${thing} is ${then}.`,
+        atUs: first.atUs,
+        events: first.events,
+        line: first.line,
+      },
+    };
+  }
+  return null;
+}
+
+/** Judges the operation that has just ended. An event ends at most one. */
+export function wrongAnswer(memo: Memo, clients: SeenNode, world: SeenWorld): Found | null {
+  const state = stateOf(clients, OWN_CLIENTS);
+  if (!state || state.durable.ops.length === memo.judged) return null;
+  const ops = itemsOf(state.durable.ops);
+  memo.judged = ops.length;
+  const [op] = ops.splice(-1);
+  const isFaulty = hasFault(world);
+  const isCalmAt = (us: number): boolean =>
+    !isFaulty && (memo.faultUs < 0 || us >= memo.faultUs + RECOVERY_US);
+  if (isCalmAt(op.askedUs) && op.askedUs >= RECOVERY_US) {
+    memo.calm.asked++;
+    if (isServed(op)) memo.calm.answered++;
+  }
+  const known: Known = {
+    ops,
+    open: [...state.open.values()].map((one) => one.op),
+    ids: state.ids,
+    isSettled: op.finalTry > 0 && isCalmAt(op.askedUs - (op.finalTry - 1) * TIMEOUT_US),
+    get absent() {
+      const id = isFaulty && absentOf(world, state.ids);
+      return id ? { id, sinceUs: memo.faultUs } : null;
+    },
+  };
+  const finding =
+    unanswered(op, known) ?? workloads[clients.params.workload as WorkloadName].judge(op, known);
+  if (!finding?.isDoubt) return finding && { ...finding, kind: 'answer', line: 0 };
+  memo.doubt ||= finding.says;
+  return null;
+}
+
+function unanswered(op: Op, { isSettled }: Known): Finding | null {
+  const { node, ask, end, code } = op;
+  if (end === 'odd') return { says: `${node} answered “${ask.type}” with ${op.got[0]}.`, nodes: [node] };
+  if (!isSettled || op.finalTry < FINAL_TRIES || isServed(op)) return null;
+  const does =
+    end === 'error' ? `answers “${ask.type}” with error ${code}` : `does not answer “${ask.type}” within 1 s`;
+  return { says: `At the end, with no fault left, ${node} ${does}.`, nodes: [node] };
+}

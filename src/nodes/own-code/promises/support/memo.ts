@@ -1,0 +1,33 @@
+/** What the promise `own-verdict` remembers. */
+import type { AppendLog, Message, Shared } from '../../../../kernel/index';
+import type { Cause, Finding } from '../../workloads/operation';
+
+/** A message between two nodes that has arrived or was lost. `event` sent it. */
+export type Passage = Shared & {
+  readonly message: Message;
+  readonly event: number;
+  readonly isLost: boolean;
+};
+
+type Happened = Shared & { readonly node: string; readonly atUs: number; readonly events: number };
+
+export type Found = Finding & { kind: 'answer' | 'error' | 'limit'; line: number; cause?: Cause };
+
+export type Memo = {
+  found: Found | null;
+  isBroken: boolean;
+  /** The sentence of a check that gave up. */
+  doubt: string;
+  /** The operations that have been judged. */
+  judged: number;
+  /** Those that were asked well apart from any fault, and the answered ones among them. */
+  calm: { asked: number; answered: number };
+  /** The first claim about each thing. */
+  claims: Map<string, Happened & { readonly value: string; readonly line: number }>;
+  /** When a fault last began or ended; −1 before the first. */
+  faultUs: number;
+  /** Why wrong answers do not count in this run; else empty. */
+  excuse: string;
+  crashes: Happened[];
+  passages: AppendLog<Passage>;
+};

@@ -1,0 +1,16 @@
+import type { WorkloadName } from '../rules';
+import { broadcast } from './broadcast';
+import { election } from './election';
+import { keyValue } from './key-value';
+import type { Workload } from './operation';
+import { counter, echo, uniqueIds } from './simple';
+
+export const workloads: Readonly<Record<WorkloadName, Workload>> = {
+  echo,
+  'unique-ids': uniqueIds,
+  broadcast,
+  'g-counter': counter,
+  register: keyValue(false),
+  'lin-kv': keyValue(true),
+  election,
+};

@@ -1,0 +1,142 @@
+/** A linearizable store. Each value is written once, so a sentence can name its write. */
+import {
+  checkHistory,
+  registerModel,
+  type Operation,
+  type RegisterCommand,
+  type Verdict,
+} from '../../../patterns/linearizability/index';
+import { shown, textOf } from './answers';
+import { causeAt, isOk, isRefused, isServed, NO_KEY, OTHER_VALUE } from './operation';
+import type { Finding, Op, Workload } from './operation';
+
+/** A new key after so many operations keeps each check short. */
+const OPS_OF_KEY = 60;
+const MOST_CONFIGURATIONS = 20_000;
+const NOTHING = 'null';
+
+export function keyValue(hasCas: boolean): Workload {
+  return {
+    fields: ['value'],
+    ask: (number, below, ops) => {
+      const [key, draw] = [Math.floor(number / OPS_OF_KEY), below(hasCas ? 5 : 3)];
+      if (draw < 2) return { type: 'read', key };
+      if (draw < 4) return { type: 'write', key, value: number };
+      const recent = ops.filter((op) => isOk(op) && written(op) !== '').at(-1 - below(2));
+      return { type: 'cas', key, from: recent ? Number(written(recent)) : 0, to: number };
+    },
+    final: (number, ops) => {
+      const key = ops.findLast(isOk)?.ask.key ?? 0;
+      // The write has a key of its own, so that it hides no lost value from the reads.
+      return number % 3 === 0 ? { type: 'write', key: key + 1, value: number } : { type: 'read', key };
+    },
+    judge: (op, { ops, open }) => {
+      const others = [...ops, ...open].filter(({ ask }) => ask.key === op.ask.key);
+      if (!isServed(op)) {
+        const reader =
+          isRefused(op) && written(op) !== '' && others.find((one) => found(one) === written(op));
+        return reader ? explain(reader, [...others, op]) : null;
+      }
+      const verdict = op.ask.type === 'write' ? 'linearizable' : verdictOn([...others, op]);
+      if (verdict !== 'unknown') return verdict === 'linearizable' ? null : explain(op, others);
+      return {
+        says: `Too many operations on key ${textOf(op.ask.key)} overlap, so their check gave up.`,
+        nodes: [],
+        isDoubt: true,
+      };
+    },
+  };
+}
+
+/** The value that an operation asks to store; else empty. */
+const written = ({ ask }: Op): string => textOf(ask.value ?? ask.to);
+
+/** The value that an operation has found; empty when it tells none. */
+function found(op: Op): string {
+  if (!isServed(op) || op.code === OTHER_VALUE) return '';
+  if (op.code === NO_KEY) return NOTHING;
+  return op.ask.type === 'read' ? op.got[0] || NOTHING : textOf(op.ask.from);
+}
+
+/** The value just after an operation; empty when it tells none. */
+const left = (op: Op): string => (isOk(op) && written(op)) || found(op);
+
+/**
+ * Each write without an answer doubles the search. One whose value nobody has found can only explain a refused `cas`.
+ * So two smaller histories decide nearly all cases: a stricter one, and a more lenient one.
+ */
+function verdictOn(ops: readonly Op[]): Verdict['verdict'] {
+  const check = (some: readonly Op[]): Verdict['verdict'] =>
+    checkHistory(registerModel(NOTHING), some.map(asChecked), MOST_CONFIGURATIONS).verdict;
+  // A cas only expects values that were confirmed, so no chain of unanswered writes leads to a found value.
+  const seen = new Set(ops.map(found));
+  const unknown = ops.filter((op) => !isServed(op) && !isRefused(op) && written(op) !== '');
+  const unseen = unknown.filter((op) => !seen.has(written(op))).sort((a, b) => a.askedUs - b.askedUs);
+  const needed = [...ops.filter(isServed), ...unknown.filter((op) => seen.has(written(op)))];
+  const strict = check(needed);
+  if (strict === 'linearizable' || unseen.length === 0) return strict;
+  const lenient = needed.filter(({ code }) => code !== OTHER_VALUE);
+  if (check(lenient) === 'notLinearizable') return 'notLinearizable';
+  // A refusal needs at most one such write, and an earlier one can stand in for a later one.
+  const writes = unseen.filter(({ ask }) => ask.type === 'write').slice(0, needed.length - lenient.length);
+  return check([...needed, ...writes, ...unseen.filter(({ ask }) => ask.type === 'cas')]);
+}
+
+function asChecked(op: Op): Operation<RegisterCommand> {
+  const { ask, client } = op;
+  const call = { client, calledAt: op.askedUs, returnedAt: isServed(op) ? op.endedUs : null };
+  if (ask.type === 'write') return { ...call, command: { do: 'write', value: written(op) } };
+  if (ask.type === 'read' || op.code === NO_KEY)
+    return { ...call, command: { do: 'read' }, result: found(op) };
+  return {
+    ...call,
+    command: { do: 'compareAndSet', from: textOf(ask.from), to: written(op) },
+    ...(isServed(op) && { result: isOk(op) }),
+  };
+}
+
+function tell(op: Op): string {
+  const { client, node, ask } = op;
+  if (found(op) === NOTHING) return `${client} found nothing under key ${textOf(ask.key)} at ${node}`;
+  if (ask.type === 'read') return `${client} read ${shown(found(op))} at ${node}`;
+  if (ask.type === 'write') return `${node} confirmed the write of ${written(op)}`;
+  return `${node} ${isOk(op) ? 'changed' : 'refused to change'} ${textOf(ask.from)} to ${written(op)}`;
+}
+
+/** Names the operation that clashes with one that does not fit. */
+function explain(op: Op, others: readonly Op[]): Finding {
+  const value = found(op);
+  const but = (rest: string, other?: Op, did = other && tell(other)): Finding => ({
+    says: `${tell(op)}, but ${rest}.`,
+    nodes: [op.node, ...(other ? [other.node] : [])],
+    value: other ? left(other) || value : value,
+    ...(other && did && { earlier: causeAt(other, `${did} here.`) }),
+  });
+  const unfit = but('no order of the operations on this key explains that');
+  const before = others.filter((one) => left(one) !== '' && one.endedUs < op.askedUs);
+  if (value === '') {
+    const last = before.at(-1);
+    return last && left(last) === textOf(op.ask.from) ? but(`the value was ${left(last)}`, last) : unfit;
+  }
+  const source = others.find((one) => written(one) === value);
+  if (!source && value !== NOTHING) return but(`no client has written that under key ${textOf(op.ask.key)}`);
+  if (source && isRefused(source))
+    return but(
+      `${source.node} refused that write with error ${source.code}, which means “not done”`,
+      source,
+      `${source.node} refused the write of ${value}`,
+    );
+  const twin = others.find(
+    (one) => [one, op].every((it) => it.ask.type === 'cas' && isOk(it)) && found(one) === value,
+  );
+  if (twin) return but(`${tell(twin)} too`, twin);
+  const sinceUs = source
+    ? Math.min(...others.filter((one) => left(one) === value).map(({ endedUs }) => endedUs))
+    : 0;
+  const newer = before.findLast((one) => left(one) !== value && one.askedUs > sinceUs);
+  if (!newer) return unfit;
+  const what = `${source ? 'the newer ' : ''}${left(newer)}`;
+  if (newer.ask.type === 'read')
+    return but(`${newer.client} had already read ${what} at ${newer.node}`, newer);
+  return but(`${newer.node} had confirmed the write of ${what}`, newer);
+}

@@ -1,0 +1,94 @@
+/** What a client has asked and got, and what a workload is. */
+import { US_PER_S, type Plain, type Shared } from '../../../kernel/index';
+
+export type Ask = {
+  type: string;
+  echo?: Plain;
+  topology?: Plain;
+  message?: number;
+  delta?: number;
+  key?: number;
+  value?: number;
+  from?: number;
+  to?: number;
+};
+
+/** `odd`: an answer that is not of the protocol. */
+export type Answer = {
+  end: 'ok' | 'error' | 'odd' | 'none';
+  /** Of an error; else −1. */
+  code: number;
+  /** The workload's fields as JSON with sorted keys, and empty where one is missing. When `odd`: what is wrong. */
+  got: readonly string[];
+};
+
+export type Op = Shared &
+  Readonly<
+    Answer & {
+      client: string;
+      node: string;
+      ask: Ask;
+      askedUs: number;
+      endedUs: number;
+      /** The event in which the node answered, and its time. */
+      event: number;
+      atUs: number;
+      /** From 1 for the last questions, which go to every node; else 0. */
+      finalTry: number;
+    }
+  >;
+
+/** An earlier event that took part in a failure. */
+export type Cause = { says: string; atUs: number; events: number; line: number };
+
+export type Finding = {
+  says: string;
+  nodes: readonly string[];
+  /** The value at stake, as JSON. */
+  value?: string;
+  earlier?: Cause;
+  /** What the network may explain: a value that the first node lacks, or its wrong sum. */
+  symptom?: 'missing' | 'too low' | 'too high';
+  /** The check gave up: this is no failure. */
+  isDoubt?: true;
+};
+
+export interface Known {
+  /** The operations that have ended before, and those that are open. */
+  ops: readonly Op[];
+  open: readonly Op[];
+  ids: readonly string[];
+  /** It is a last question, and the nodes have had their time to recover. */
+  isSettled: boolean;
+  /** The only node that is down or cut off, while all else works. */
+  absent: { id: string; sinceUs: number } | null;
+}
+
+export interface Workload {
+  /** The fields of answers that it reads. */
+  fields: readonly string[];
+  /** @param below a random whole number below its argument */
+  ask: (number: number, below: (n: number) => number, ops: readonly Op[]) => Ask;
+  final: (number: number, ops: readonly Op[]) => Ask;
+  /** The last question is asked again even when it was answered. */
+  asksTwice?: true;
+  /** Called when an operation has ended. */
+  judge: (op: Op, known: Known) => Finding | null;
+}
+
+export const NO_KEY = 20;
+export const OTHER_VALUE = 22;
+/** Maelstrom's errors that say: the request has not taken effect, and never will. */
+const DEFINITE = [1, 10, 11, 12, 14, NO_KEY, 21, OTHER_VALUE, 30];
+
+export const isOk = ({ end }: Op): boolean => end === 'ok';
+export const isRefused = ({ code }: Op): boolean => DEFINITE.includes(code);
+
+/** Two errors of a store are answers like any other. */
+export function isServed({ end, code, ask }: Op): boolean {
+  if (code === NO_KEY) return ask.key !== undefined && ask.type !== 'write';
+  return end === 'ok' || (code === OTHER_VALUE && ask.type === 'cas');
+}
+
+export const seconds = (us: number): string => `${(us / US_PER_S).toFixed(2)} s`;
+export const causeAt = ({ atUs, event }: Op, says: string): Cause => ({ says, atUs, events: event, line: 0 });
