@@ -56,6 +56,15 @@ it('every jump gives the hash and the state of the first time, also while other 
   }
 });
 
+it('two runs that take turns do not disturb each other', () => {
+  const [run, { sim }] = [session(), tried(CODE, FAULTS)];
+  for (let us = 3e6; us < 4e6; us += 100_000) {
+    run.advance(us);
+    sim.advance(us);
+    expect(seen({ sim })).toEqual(seen(run));
+  }
+});
+
 it('a branch in the past equals a fresh run with its inputs', () => {
   const run = session([]);
   run.advance(3_000_000);

@@ -23,12 +23,15 @@ export type Past = Paged & {
 /** The past of a node whose code has never run. */
 export const NO_PAST: Past = { $shared: true, $pages: [], node: '', before: null, line: '', work: 0 };
 
-const WORK_BETWEEN_IMAGES = 40;
+const WORK_BETWEEN_IMAGES = 25;
 const WORK_OF_POLL = 10;
 const LENGTH_OF_SIMPLE_EVENT = 1_000;
 
-/** `at` is null while its state is unknown. */
-type Held = { guest: Guest; at: Past | null };
+/**
+ * `at` is null while its state is unknown. `left` is where it last stood for a run without images: that run may take
+ * turns with another one, and would replay its whole past each time.
+ */
+type Held = { guest: Guest; at: Past | null; left?: { at: Past; image: Paged } };
 const guests = new Map<string, Held>();
 
 function heldFor(node: string): Held {
@@ -47,12 +50,15 @@ function heldFor(node: string): Held {
 /** The guest of a node, brought to this past. The caller notes where it stands afterwards. */
 function take(past: Past): Held {
   const held = heldFor(past.node);
-  const { guest, at } = held;
+  const { guest, at, left } = held;
   held.at = null;
   const lines: string[] = [];
   let from = past;
-  for (; from !== at && from.before !== null; from = from.before) lines.push(from.line);
-  if (from !== at) guest.load(from);
+  for (; from !== at && from !== left?.at && from.before !== null; from = from.before) lines.push(from.line);
+  if (from !== at) {
+    if (at && at.work > WORK_BETWEEN_IMAGES) held.left = { at, image: guest.image(at) };
+    guest.load(from === left?.at ? left.image : from);
+  }
   for (const line of lines.reverse()) guarded(() => guest.step(line));
   return held;
 }
