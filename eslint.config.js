@@ -17,7 +17,7 @@ const plainNumbers = {
 };
 
 export default tseslint.config(
-  { ignores: ['dist', 'package', 'node_modules', 'test-results', 'playwright-report'] },
+  { ignores: ['dist', 'docs', 'package', 'node_modules', 'test-results', 'playwright-report'] },
   js.configs.recommended,
   {
     files: ['src/exercises/testing/solutions/*.js'],

@@ -48,7 +48,16 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'nodes/tasks',
   ],
   // Runs, searches and sweeps in Node: for programs, and for the command line.
-  library: ['exercises', 'nodes/own-code/guest/*', 'challenges', 'run', 'labs', 'scenario', 'kernel'],
+  library: [
+    'exercises',
+    'patterns/reading/*',
+    'nodes/own-code/guest/*',
+    'challenges',
+    'run',
+    'labs',
+    'scenario',
+    'kernel',
+  ],
   cli: [
     'exercises',
     'challenges',

@@ -1,15 +1,21 @@
 /** Opens a scenario, a recording or a guide from a file, like the page. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { isCodeFile } from '../exercises/code-file';
+import { bytesOf } from '../library/bytes';
 import { ownSubject, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
 import { createLog } from '../run/history/log';
 import { labAround, labNamedIn, labMadeWith } from '../run/history/made-with';
 import { buildModel, ScenarioProblem } from '../scenario/build';
 import { builtIn, loadAllParts, loadParts } from '../scenario/parts';
-import { isChallenge, placedInFile, sizeProblem, type FileContent } from '../scenario/file';
+import { isChallenge, placedInFile, type FileContent } from '../scenario/file';
 import { stopSetup, stopUs } from '../scenario/guide';
 import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
+import { readShortMoment } from '../scenario/moment-link';
+import { unpack } from '../scenario/pack';
+import { CODE_LAB, type Lab } from '../scenario/types';
+import { readJson } from '../patterns/reading/json';
 import { readWithKinds } from '../scenario/written/file';
 import { fromMermaid } from '../drawing/mermaid/from-mermaid';
 import { mermaidIn } from '../drawing/mermaid/sign';
@@ -30,7 +36,12 @@ export async function openFile(path: string): Promise<Subject> {
       `${path} is a challenge, and no system. judge takes it before the file of a design.`,
     );
   const read = await readWithKinds(builtIn, loadParts, { name: path, bytes });
-  if (!read.ok) throw new UsageError(read.problem);
+  if (!read.ok)
+    throw new UsageError(
+      isCodeFile(path)
+        ? `${path} is code, and no system. test takes it after the name of an exercise.`
+        : read.problem,
+    );
   const subject = await subjectOf(path, read.value);
   await loadParts(subject.scenario, subject.invariants);
   try {
@@ -40,6 +51,17 @@ export async function openFile(path: string): Promise<Subject> {
     throw new UsageError(`${path} was not opened: ${placedInFile(bytes, error.message, error.path)}`);
   }
   return subject;
+}
+
+/** The run in a link to a moment; null for any other word. The link holds all of it, so nothing is fetched. */
+export async function openLink(word: string): Promise<Subject | null> {
+  const parts = /#\/((?:code\/)?[\w-]+)\/m\/(\d+)\.([\w-]*)/.exec(word.replace(/\s/g, ''));
+  if (!parts) return null;
+  const text = await unpack(parts[3]);
+  const json = text.ok ? readJson(text.value) : text;
+  const read = json.ok ? readShortMoment(parts[1], Number(parts[2]), json.value.value) : json;
+  if (!read.ok) throw new UsageError(`The link was not opened: ${read.problem}`);
+  return { ...(await openRecording('The link', read.value)), name: word };
 }
 
 async function openFlowchart(path: string, text: string): Promise<Subject> {
@@ -56,8 +78,14 @@ async function subjectOf(path: string, content: FileContent): Promise<Subject> {
   return ownSubject(path, content.scenario, (await labAround(content.scenario)).invariants);
 }
 
+async function labIn(moment: Moment): Promise<Lab | null> {
+  if (!moment.program) return labNamedIn(moment);
+  const exercise = (await import('../exercises/list')).exerciseOf(moment.lab.slice(CODE_LAB.length));
+  return exercise ? (await import('../exercises/lab')).labOf(exercise, moment.program) : null;
+}
+
 async function openRecording(path: string, moment: Moment): Promise<Subject> {
-  const today = await labNamedIn(moment);
+  const today = await labIn(moment);
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${moment.lab}.`);
   const made = await labMadeWith(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;
@@ -75,15 +103,4 @@ async function openGuide(path: string, own: OwnGuide): Promise<Subject> {
   const run = { knobs, seed, log: createLog(inputs), us: stopUs(own.stops[last]), events: 0, hash: null };
   const subject = await openRecording(path, { ...own, ...run, selection: null, views: [], speed: 1 });
   return { ...subject, guide: { lab, guide } };
-}
-
-export function bytesOf(path: string): Uint8Array {
-  let problem: string | null;
-  try {
-    problem = sizeProblem(path, statSync(path).size);
-    if (problem === null) return readFileSync(path);
-  } catch {
-    problem = `The file ${path} cannot be read.`;
-  }
-  throw new UsageError(problem);
 }

@@ -8,6 +8,7 @@ import { CHALLENGES } from '../challenges/list/index';
 import { RULES, type Challenge, type Verdict } from '../challenges/types';
 import { euros, figureWords, PASS_MARK, runWords, spanWords, verdictWords } from '../challenges/words';
 import { PALETTE } from '../drawing/palette';
+import { bytesOf } from '../library/bytes';
 import type { Host } from '../library/host';
 import { judgeDesign } from '../library/judge';
 import { readWorkers } from '../library/options';
@@ -17,7 +18,7 @@ import { builtIn, loadParts } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
 import { quoted } from '../scenario/words';
 import { COMMAND } from './command';
-import { bytesOf, isFile, openFile } from './file';
+import { isFile, openFile } from './file';
 import { note } from './note';
 
 const print = (lines: readonly string[]): void => void process.stdout.write(`${lines.join('\n')}\n`);

@@ -5,6 +5,7 @@ import { labEntries } from '../labs/index';
 import { listLabs } from '../library/labs';
 import { serveThread } from '../library/threads';
 import { UsageError } from '../library/usage-error';
+import { alarmIn, guardThisThread } from '../library/watchdog';
 import { builtIn, loadParts } from '../scenario/parts';
 import { FAMILIES } from '../scenario/types';
 import { checkLab } from './check';
@@ -47,6 +48,8 @@ ${INDENT}[--workers 4] [--shard 1/8] [--json]
   ${COMMAND} merge <files…>
   ${COMMAND} challenges [<challenge>] [--starter] [--reference] [--json]
   ${COMMAND} judge <challenge> <file> [--workers 2] [--json]
+  ${COMMAND} exercises [<exercise>] [--starter] [--hints] [--json]
+  ${COMMAND} test <exercise> <file> [--seeds 100] [--workers 2] [--json]
   ${COMMAND} results <files…> [--csv] [--json]
   ${COMMAND} mermaid <lab>
   ${COMMAND} schema [challenge]
@@ -54,7 +57,8 @@ ${INDENT}[--workers 4] [--shard 1/8] [--json]
 
 --set and --input may be given several times. Instead of a lab you can give a file: a scenario, a recording or a
 guide. A recording runs with its own knobs, seed and inputs up to its moment, unless an option changes them. A guide runs
-to its last stop; run also prints its right answers, and judges its goals with the knobs of --set.
+to its last stop; run also prints its right answers, and judges its goals with the knobs of --set. A link to a
+moment runs like a recording.
 check runs every experiment and every beat of a lab, and says whether its expected result came true.
 search runs many seeds with random faults until an outcome occurs. Then it removes the faults that are not needed.
 run <lab> --help lists the outcomes. --faults is the highest number of faults in a run; with --healed all faults end in
@@ -68,6 +72,9 @@ schema prints the JSON schema of scenario files or of challenges, for editors.
 merge combines the lines of all shards into those of the whole sweep.
 challenges lists the challenges, or prints the task of one. --starter prints a scenario with its given parts.
 judge gives the verdict on a design. A challenge is an id or a file. The exit code is 0 when it passes, and 1 otherwise.
+exercises lists the exercises for your own code, or prints the task of one. --starter prints code to begin with.
+test runs your node, in JavaScript or TypeScript, under faults. It prints a failure with its seed, its faults and a
+link. The exit code is 0 when no run has failed, and 1 otherwise.
 results finds the results of a class in any text, or with - in standard input, judges them again, and prints a table by
 student and question. What it cannot read is named on standard error, and the exit code is 1 then.`;
 
@@ -75,6 +82,7 @@ async function main(words: string[]): Promise<void> {
   const { values, positionals } = readWords(words);
   const [command, subject] = positionals as (string | undefined)[];
   const host = { catalogue: builtIn, note, thread: new URL(import.meta.url) };
+  guardThisThread();
   if (values.version === true) process.stdout.write(`${VERSION}\n`);
   else if (values.help === true && subject !== undefined && isAboutLab(command)) {
     process.stdout.write(await helpForLab(subject));
@@ -87,6 +95,9 @@ async function main(words: string[]): Promise<void> {
   else if (command === 'merge' && subject === undefined)
     throw new UsageError('merge needs the files with the lines of all shards.');
   else if (command === 'challenges') await showChallenges(subject, values);
+  else if (command === 'exercises') (await import('./exercises')).showExercises(subject, values);
+  else if (command === 'test')
+    await (await import('./exercises')).testFile(host, positionals.slice(1), values);
   else if (command === 'judge') await judgeFile(host, positionals.slice(1), values);
   else if (command === 'results' && subject === undefined)
     throw new UsageError('results needs the files with the results, or - for standard input.');
@@ -136,7 +147,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 start().catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+  note(error instanceof Error ? (alarmIn(error) ?? error).message : String(error));
   const expected = error instanceof Error && ['UsageError', 'ScenarioProblem'].includes(error.name);
   process.exitCode = expected ? 2 : 1;
 });

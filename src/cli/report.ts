@@ -14,6 +14,7 @@ import { reportText } from '../run/breaking/report-text';
 import { currentBranch } from '../run/history/log';
 import { quoted } from '../scenario/words';
 import { COMMAND } from './command';
+import { write } from './note';
 import { findScenario } from './subject';
 
 interface ReportWords {
@@ -40,14 +41,13 @@ export async function printReport(host: Host, subject: string, options: ReportWo
   );
   const isMissing = typeof report === 'string';
   if (isMissing) process.exitCode = 1;
-  if (options.json === true)
-    process.stdout.write(`${JSON.stringify(isMissing ? { says: report } : report, null, 2)}\n`);
-  else if (isMissing) process.stdout.write(`${report}\n`);
+  if (options.json === true) write(`${JSON.stringify(isMissing ? { says: report } : report, null, 2)}\n`);
+  else if (isMissing) write(`${report}\n`);
   else {
     // A run of a recording would have its inputs too.
     const again =
       hasInputs && nameOf(found) === subject ? '' : commandOf(nameOf(found), plan, report.failures[0].run);
-    process.stdout.write(`${reportText(report)}\n${again}`);
+    write(`${reportText(report)}\n${again}`);
   }
 }
 

@@ -1,6 +1,7 @@
 /** The results of a class as a table, and the answers of a guide. */
 import { readFileSync, statSync } from 'node:fs';
 import { challengeTables } from '../challenges/class';
+import { exerciseTables } from '../exercises/class';
 import type { Host } from '../library/host';
 import { UsageError } from '../library/usage-error';
 import {
@@ -52,6 +53,9 @@ export async function printResults(
   }
   tables.push(
     ...(await challengeTables(gathered, (challenge, design) => verdictOn(host, challenge, design))),
+    ...(await exerciseTables(gathered, async (plan, options) =>
+      (await import('../library/simulate')).checkCode(host, plan, options),
+    )),
   );
   if (json === true) process.stdout.write(`${JSON.stringify({ tables, unread, notes }, null, 2)}\n`);
   else if (tables.length > 0)

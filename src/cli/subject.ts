@@ -2,7 +2,7 @@
 import { loadLab, loadReleased } from '../labs/index';
 import { labSubject, noSuchLab, splitName, type Subject } from '../library/subject';
 import { loadParts } from '../scenario/parts';
-import { isFile, openFile } from './file';
+import { isFile, openFile, openLink } from './file';
 
 /**
  * A lab by its name, in its current form or in a released revision (`raft@1a2b3c4d`), or the content of a file. This
@@ -19,6 +19,6 @@ async function readSubject(name: string): Promise<Subject> {
   const lab = await loadLab(id);
   if (lab)
     return labSubject(name, lab, revision === undefined ? null : await loadReleased(id, lab, revision));
-  if (isFile(name)) return openFile(name);
+  if (isFile(name)) return (await openLink(name)) ?? openFile(name);
   throw noSuchLab(name);
 }

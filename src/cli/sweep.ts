@@ -8,6 +8,7 @@ import { runAt, seedCount, variedAt } from '../run/sweeping/sweep-plan';
 import { spreadOf } from '../run/sweeping/statistics';
 import type { RunSummary } from '../run/measuring/view';
 import type { ChartSpec } from '../scenario/types';
+import { write } from './note';
 import { findScenario } from './subject';
 import { SweepTable } from './sweep-table';
 
@@ -46,7 +47,7 @@ export async function sweepLab(
     throw new UsageError('--shard needs --json: merge joins the lines of all shards.');
   checkSweep(host.catalogue, sweep.plan);
   if (options.json === true)
-    await makeRuns(host, sweep, [], (summary) => process.stdout.write(`${JSON.stringify(summary)}\n`));
+    await makeRuns(host, sweep, [], (summary) => write(`${JSON.stringify(summary)}\n`));
   else await printTable(host, sweep, found.charts ?? PLAIN_CHARTS);
 }
 
@@ -57,13 +58,13 @@ async function printTable(host: Host, sweep: Sweep, charts: readonly ChartSpec[]
   const { plan } = sweep;
   const figures = figuresOf(charts);
   const table = new SweepTable(plan, figures);
-  process.stdout.write(table.header());
+  write(table.header());
   let ofPoint: RunSummary[] = [];
   await makeRuns(host, sweep, ['hash', 'invariants'], (summary, run) => {
     ofPoint.push(summary);
     if (ofPoint.length < seedCount(plan)) return;
     const spreads = figures.map((figure) => spreadOf(ofPoint.map((one) => figureOf(figure, one))));
-    process.stdout.write(table.row(variedAt(plan, runAt(plan, run).point), spreads));
+    write(table.row(variedAt(plan, runAt(plan, run).point), spreads));
     ofPoint = [];
   });
 }

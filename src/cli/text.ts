@@ -29,7 +29,7 @@ function metricText(metric: MetricSummary): string {
 /** The summary of a run as text for users. */
 export function summaryText(summary: RunSummary): string {
   const lines = [
-    `${summary.lab}  seed ${summary.seed}  ${formatDuration(summary.untilUs)}  ${summary.events} events`,
+    `${summary.lab.replace(/^.*#\/(.+?)\/m\/\d.*/s, '$1')}  seed ${summary.seed}  ${formatDuration(summary.untilUs)}  ${summary.events} events`,
     `hash ${summary.traceHash}`,
     '',
     ...Object.entries(summary.metrics)

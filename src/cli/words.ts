@@ -35,6 +35,8 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   merge: { most: Infinity, takes: 'files', options: ['json'], runsNothing: true },
   challenges: { most: 1, takes: 'one challenge', options: ['starter', 'reference', 'json'] },
   judge: { most: 2, takes: 'a challenge and a file', options: ['workers', 'json'] },
+  exercises: { most: 1, takes: 'one exercise', options: ['starter', 'hints', 'json'] },
+  test: { most: 2, takes: 'an exercise and a file', options: ['seeds', 'workers', 'json'] },
   results: { most: Infinity, takes: 'files', options: ['csv', 'json'] },
 };
 
@@ -87,6 +89,7 @@ function parse(words: string[]) {
         json: { type: 'boolean' },
         starter: { type: 'boolean' },
         reference: { type: 'boolean' },
+        hints: { type: 'boolean' },
         csv: { type: 'boolean' },
         help: { type: 'boolean', short: 'h' },
         version: { type: 'boolean', short: 'v' },

@@ -2,6 +2,7 @@
  * Checks the types of what a program hands in, and turns options into the words of the command line. Their values are
  * then read, and refused, by the same code.
  */
+import { fileURLToPath } from 'node:url';
 import type { Scenario } from '../scenario/types';
 import { readScenario } from '../scenario/written/read';
 import { labCalled, promisesOfCopy, wholeCatalogue } from './at-hand';
@@ -77,7 +78,9 @@ const OPTIONS = {
     }),
 } satisfies Record<string, Read<unknown>>;
 
-type Words = { [Name in keyof typeof OPTIONS]?: ReturnType<(typeof OPTIONS)[Name]> };
+type Readers = Record<string, Read<unknown>>;
+type WordsOf<T extends Readers> = { [Name in keyof T]?: ReturnType<T[Name]> };
+type Words = WordsOf<typeof OPTIONS>;
 
 /**
  * An option that is undefined counts as left out.
@@ -86,13 +89,45 @@ type Words = { [Name in keyof typeof OPTIONS]?: ReturnType<(typeof OPTIONS)[Name
 export function readOptions(of: string, known: readonly (keyof Words)[], given: readonly unknown[]): Words {
   const [options = {}, ...more] = given;
   if (more.length > 0) throw new UsageError(`${of} takes two arguments at most.`);
-  const words = fieldsOf(options, `The second argument of ${of}`).map(([name, value]) => {
+  return readFields(of, OPTIONS, known, fieldsOf(options, `The second argument of ${of}`));
+}
+
+function readFields(of: string, readers: Readers, known: readonly string[], fields: [string, unknown][]) {
+  const words = fields.map(([name, value]) => {
     const option = known.find((one) => one === name);
     if (option === undefined)
       throw new UsageError(`${of} has no option ${name}; it has ${known.join(', ')}.`);
-    return [name, value === undefined ? value : OPTIONS[option](value, name)] as const;
+    return [name, value === undefined ? value : readers[option](value, name)] as const;
   });
   return Object.fromEntries(words);
+}
+
+const numberOrText: Read<string> = (value, name) =>
+  typeof value === 'number' || typeof value === 'string'
+    ? String(value)
+    : wrong(name, 'a number or a text', value);
+
+const OF_SIMULATE = {
+  exercise: numberOrText,
+  file: (value, name) => {
+    const path = textLike('src/node.ts')((value as Partial<URL> | null)?.href ?? value, name);
+    return path.startsWith('file:///') ? fileURLToPath(path) : path;
+  },
+  code: textLike("node.on('echo', …)"),
+  language: (value, name) => (value === 'js' || value === 'ts' ? value : wrong(name, 'js or ts', value)),
+  seeds: numberOrText,
+  workers: number,
+  base: OPTIONS.base,
+} satisfies Record<string, Read<string>>;
+
+export function readSimulate(given: readonly unknown[]): WordsOf<typeof OF_SIMULATE> {
+  const fields = fieldsOf(
+    given[0],
+    'The argument of simulate',
+    "an object such as { exercise: 'echo', file: 'echo.js' }",
+  );
+  if (given.length > 1) throw new UsageError('simulate takes one argument.');
+  return readFields('simulate', OF_SIMULATE, Object.keys(OF_SIMULATE), fields);
 }
 
 /** A lab by its name, or a checked copy of a scenario. */

@@ -19,7 +19,16 @@ const STALE = {
 const own = caches.scenario;
 
 it('exports these names and no others', () => {
-  expect(Object.keys(library).sort()).toEqual(['UsageError', 'labs', 'linkTo', 'run', 'search', 'sweep']);
+  expect(Object.keys(library).sort()).toEqual([
+    'CheckFailed',
+    'UsageError',
+    'labs',
+    'linkTo',
+    'run',
+    'search',
+    'simulate',
+    'sweep',
+  ]);
 });
 
 describe('what --json prints is returned', () => {

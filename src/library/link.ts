@@ -13,7 +13,7 @@ import { OWN_LAB } from '../scenario/types';
 import { OWN_NAME, readSystem } from './arguments';
 import { labCalled } from './at-hand';
 import type { Host } from './host';
-import { PORT } from './options';
+import { readBase } from './options';
 import { readInputs } from './plan';
 import { splitName, type Subject } from './subject';
 import { UsageError } from './usage-error';
@@ -44,12 +44,9 @@ function refuse(reason: string): never {
 export function linkToEnd(
   host: Host,
   summary: unknown,
-  { base = `http://127.0.0.1:${PORT}/`, scenario }: { base?: string; scenario?: unknown },
+  { base, scenario }: { base?: string; scenario?: unknown },
 ): string {
-  if (!/^https?:\/\/[^\s#]+$/i.test(base) || !URL.canParse(base))
-    throw new UsageError(
-      `base must be an address without #, such as https://example.org/faultline/, not "${base}".`,
-    );
+  const page = readBase(base);
   if (!v.is(SUMMARY, summary)) throw new UsageError('linkTo needs the result of run, or one run of a sweep.');
   const known = scenario === undefined ? subjects.get(summary) : readSystem('linkTo', scenario);
   const moment = momentOf(host, summary, known);
@@ -59,7 +56,7 @@ export function linkToEnd(
   const packed = deflateRawSync(bytes).toString('base64url');
   if (bytes.length > UNPACKED_BYTES || packed.length > PACKED_CHARS)
     refuse(`its ${moment.scenario ? 'scenario and ' : ''}inputs are longer than the page reads.`);
-  return addressOf(base, moment.lab, packed);
+  return addressOf(page, moment.lab, packed);
 }
 
 function momentOf(host: Host, summary: v.InferOutput<typeof SUMMARY>, known?: Subject): Moment {

@@ -1,12 +1,17 @@
 /** Faultline for programs. Results are what the command line prints with `--json`. */
+import { tmpdir } from 'node:os';
 import { checkSweep } from '../run/sweeping/sweep';
-import { OWN_NAME, readOptions, readSystem } from './arguments';
+import { OWN_NAME, readOptions, readSimulate, readSystem } from './arguments';
 import { wholeCatalogue } from './at-hand';
+import { CheckFailed } from './check-failed';
 import type { Host } from './host';
 import { listLabs } from './labs';
 import { linkToEnd, madeWith } from './link';
 import { runSubject } from './run';
 import { searchSubject } from './search';
+import { exerciseCalled, simulateSolution } from './simulate';
+import { simulatedText } from './simulated-text';
+import { solutionAt, solutionIn } from './solution';
 import { makeRuns, readSweep } from './sweep';
 import type {
   LabInfo,
@@ -17,14 +22,17 @@ import type {
   Scenario,
   SearchOptions,
   SearchResult,
+  SimulateOptions,
+  SimulateResult,
   Summary,
   SweepOptions,
   SweepRun,
 } from './types';
 import { UsageError } from './usage-error';
+import { alarmIn, guardThisThread } from './watchdog';
 
 export type * from './types';
-export { UsageError };
+export { CheckFailed, UsageError };
 
 /** The summaries of a sweep are all in memory. */
 const MOST_RUNS = 10_000;
@@ -43,12 +51,15 @@ export function labs(...given: unknown[]): LabInfo[] {
 export function run(system: string | Scenario, options?: RunOptions): RunResult & Noted;
 export function run(system: unknown, ...given: unknown[]): RunResult & Noted {
   const { host, noted } = beginCall();
+  const endGuard = guardThisThread();
   try {
     const words = readOptions('run', ['seed', 'until', 'set', 'inputs', 'promises'], given);
     const found = readSystem('run', system, words.promises);
     return noted(madeWith(found, printed(runSubject(host, found, { ...words, input: words.inputs }))));
   } catch (error) {
     throw forCaller(error);
+  } finally {
+    endGuard();
   }
 }
 
@@ -59,6 +70,7 @@ export function run(system: unknown, ...given: unknown[]): RunResult & Noted {
 export function search(system: string | Scenario, options: SearchOptions): Promise<SearchResult & Noted>;
 export async function search(system: unknown, ...given: unknown[]): Promise<SearchResult & Noted> {
   const { host, noted } = beginCall();
+  const endGuard = guardThisThread();
   try {
     const words = readOptions(
       'search',
@@ -71,6 +83,8 @@ export async function search(system: unknown, ...given: unknown[]): Promise<Sear
     return noted((await searchSubject(host, found, words)).result);
   } catch (error) {
     throw forCaller(error);
+  } finally {
+    endGuard();
   }
 }
 
@@ -81,6 +95,7 @@ export async function search(system: unknown, ...given: unknown[]): Promise<Sear
 export function sweep(system: string | Scenario, options?: SweepOptions): Promise<SweepRun[] & Noted>;
 export async function sweep(system: unknown, ...given: unknown[]): Promise<SweepRun[] & Noted> {
   const { host, noted } = beginCall();
+  const endGuard = guardThisThread();
   try {
     const words = readOptions(
       'sweep',
@@ -98,6 +113,8 @@ export async function sweep(system: unknown, ...given: unknown[]): Promise<Sweep
     return noted(runs);
   } catch (error) {
     throw forCaller(error);
+  } finally {
+    endGuard();
   }
 }
 
@@ -112,6 +129,28 @@ export function linkTo(result: unknown, ...given: unknown[]): string {
   } catch (error) {
     throw forCaller(error);
   }
+}
+
+/**
+ * Runs your own node under the faults of an exercise, with many seeds. Rejects with a `CheckFailed` unless it passes,
+ * and with a `UsageError` for wrong input.
+ */
+export function simulate(options: SimulateOptions): Promise<SimulateResult>;
+export async function simulate(...given: unknown[]): Promise<SimulateResult> {
+  const { file, code, language, ...words } = readSimulate(given);
+  if (words.exercise === undefined)
+    throw new UsageError('simulate needs the option exercise, such as "echo".');
+  const exercise = exerciseCalled(words.exercise);
+  if ((file === undefined) === (code === undefined))
+    throw new UsageError('simulate needs either the option file or the option code.');
+  if (file !== undefined && language)
+    throw new UsageError('The option language is for code: a file has its ending.');
+  const solution = await (file === undefined ? solutionIn(code ?? '', language ?? 'js') : solutionAt(file));
+  const result = printed(
+    await simulateSolution(beginCall().host, exercise, solution, { ...words, folder: tmpdir() }),
+  );
+  if (result.verdict === 'passed') return result;
+  throw new CheckFailed(simulatedText(result, words.base === undefined ? 'npx faultline' : null), result);
 }
 
 /** The host of one call, and the function that adds its notes to its result. */
@@ -131,6 +170,8 @@ function printed<T>(value: T): T {
 
 /** Errors are told apart by their names, because one from a thread has lost its class. */
 function forCaller(error: unknown): unknown {
+  const alarm = alarmIn(error);
+  if (alarm) return new UsageError(alarm.message, { cause: error });
   const isOfInput =
     error instanceof Error && ['ScenarioProblem', 'RunStopped', 'TooMuch'].includes(error.name);
   return isOfInput ? new UsageError(error.message, { cause: error }) : error;

@@ -9,6 +9,14 @@ export const PORT = 4170;
 const MOST_WORKERS = 256;
 const MOST_SEED = 4294967295;
 
+/** The address of the playground for links; by default that of `npx faultline`. */
+export function readBase(base = `http://127.0.0.1:${PORT}/`): string {
+  if (/^https?:\/\/[^\s#]+$/i.test(base) && URL.canParse(base)) return base;
+  throw new UsageError(
+    `base must be an address without #, such as https://example.org/faultline/, not "${base}".`,
+  );
+}
+
 export function readCount(name: string, text: string, least: number, most: number): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && count >= least && count <= most) return count;

@@ -43,17 +43,17 @@ export function readPlan(
     seeds,
     inputs: [...done, ...readInputs(host, found, input)],
     inputWords: [...done.map(formatInput), ...input],
-    // A recording at time 0 has no run to report, so the default length is used.
-    untilUs: readUntil(options.until, moment?.us || DEFAULT_UNTIL_US),
+    // A recording at time 0 has no run to report, so the default length is used. But code can fail at its start.
+    untilUs: readUntil(options.until, moment?.program ? moment.us : moment?.us || DEFAULT_UNTIL_US),
   };
   const notes = notesOn(host.catalogue, plan, { inputs: input, knobs: Object.keys(knobs) });
   for (const one of new Set([...notes, ...lacksIn(host.catalogue, found, plan)])) host.note(one);
   return plan;
 }
 
-/** The argument with which `run` starts the same lab again. A user's own scenario is named by its file. */
+/** The argument with which `run` starts the same lab again. A user's own scenario or code is named by its file. */
 export function nameOf({ name, scenario, recorded }: Subject): string {
-  if (!recorded || recorded.moment.scenario) return name;
+  if (!recorded || recorded.moment.scenario || recorded.moment.program) return name;
   const revision = releasedRevision(scenario);
   return revision === null ? recorded.moment.lab : `${recorded.moment.lab}@${revision}`;
 }

@@ -1,7 +1,8 @@
-/** The threads of a search or a sweep. Each runs the script of its host and answers questions. */
+/** The threads of a search, a sweep or a check. Each runs the script of its host and answers questions. */
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { trierOf, type TrialPlan } from '../challenges/seed';
 import type { Tried } from '../challenges/types';
+import type { CheckAnswer, CheckJob, CheckPlan, CheckThread } from '../exercises/types';
 import { finish } from '../run/judging/walk';
 import { sharedAmong, type Ask, type BreakingPlan, type Job, type JobResult } from '../run/breaking/jobs';
 import { runnerOf } from '../run/breaking/runner';
@@ -13,15 +14,23 @@ import type { Catalogue } from '../scenario/catalogue';
 import { promisesOf } from '../scenario/outcome';
 import type { Scenario } from '../scenario/types';
 import type { Host } from './host';
+import { givePulse, newPulse, unlessKeptBusy, watchPulse, type Pulse } from './watchdog';
 
 /** Number of seeds per question. */
 const BLOCK = 64;
 /** A thread reads its messages at this interval, in milliseconds, because another one may have found a lower seed. */
 const SLICE_MS = 50;
 
+/** The real time that own code may take in one run of a check. A right solution needs a few seconds at most. */
+const CHECKED_RUN_MS = 60_000;
+
+type Thread = Worker & { pulse: Pulse };
+type Checked = CheckPlan & { scenario: Scenario; invariants: readonly string[] };
+
 /** The task of a thread. */
 type Task =
   | { kind: 'search'; plan: SearchPlan }
+  | { kind: 'check'; plan: Checked }
   | { kind: 'trials'; plan: TrialPlan }
   | { kind: 'breaking'; plan: BreakingPlan }
   | { kind: 'sweep'; plan: SweepPlan; without: Spared };
@@ -48,12 +57,17 @@ export async function serveThread(
   catalogue: Catalogue,
   load?: (scenario: Scenario, promises: readonly string[]) => Promise<unknown> | null,
 ): Promise<void> {
-  const task = workerData as Task;
+  const { task, pulse } = workerData as { task: Task; pulse: Pulse };
+  givePulse(pulse);
   const { scenario } = task.plan;
   if (task.kind === 'search') {
     await load?.(scenario, promisesOf(task.plan.outcome));
     const search = searchFor(catalogue, task.plan);
     serve((seeds) => search(seeds as Seeds));
+  } else if (task.kind === 'check') {
+    await load?.(scenario, task.plan.invariants);
+    const run = (await import('../exercises/runner')).runnerOf(catalogue, task.plan);
+    serve((job) => run(job as CheckJob));
   } else if (task.kind === 'trials') {
     await load?.(scenario, []);
     const trier = trierOf(catalogue, task.plan);
@@ -101,16 +115,21 @@ async function withThreads<Q, A>(
   }
 }
 
-function startThreads(task: Task, length: number, bundle: URL): Worker[] {
+function startThreads(task: Task, length: number, bundle: URL): Thread[] {
   // The flags of the user's program are not for these threads: with --input-type they would not start.
-  return Array.from({ length }, () => new Worker(bundle, { workerData: task, execArgv: [] }));
+  return Array.from({ length }, () => {
+    const pulse = newPulse();
+    return Object.assign(new Worker(bundle, { workerData: { task, pulse }, execArgv: [] }), { pulse });
+  });
 }
 
-function ask(worker: Worker, question: unknown): Promise<unknown> {
+function ask(worker: Thread, question: unknown, mostMs?: number): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const end = (): void => {
       worker.off('message', done);
       worker.off('error', fail);
+      worker.off('exit', end);
+      endWatch();
     };
     const done = (answer: unknown): void => {
       end();
@@ -120,6 +139,8 @@ function ask(worker: Worker, question: unknown): Promise<unknown> {
       end();
       reject(error instanceof Error ? error : new Error(String(error)));
     };
+    const endWatch = watchPulse(worker.pulse, fail, mostMs);
+    worker.on('exit', end);
     worker.on('message', done);
     worker.on('error', fail);
     worker.postMessage(question);
@@ -135,12 +156,37 @@ export async function breakInThreads<T>(
 ): Promise<T> {
   // This reports problems with the plan before any thread is started.
   const run = runnerOf(host.catalogue, plan);
-  if (threads === 1) return lead(sharedAmong([(job) => Promise.resolve(run(job))]));
+  if (threads === 1) return lead(sharedAmong([(job) => Promise.resolve(unlessKeptBusy(() => run(job)))]));
   const workers = startThreads({ kind: 'breaking', plan }, threads, host.thread);
   try {
     return await lead(sharedAmong(workers.map((worker) => (job) => ask(worker, job) as Promise<JobResult>)));
   } finally {
     await Promise.all(workers.map((worker) => worker.terminate()));
+  }
+}
+
+/** Gives `lead` this many threads for the runs of a check. Even one is not this thread, which watches it. */
+export async function checkInThreads<T>(
+  host: Host,
+  plan: Checked,
+  threads: number,
+  lead: (threads: CheckThread[]) => Promise<T>,
+): Promise<T> {
+  // A thread starts with its first run: most wrong code has failed before the others get one.
+  const workers: (Thread | undefined)[] = [];
+  let isOver = false;
+  const threadAt =
+    (place: number): CheckThread =>
+    async (job) => {
+      if (isOver) throw new Error('The check has ended.');
+      const worker = (workers[place] ??= startThreads({ kind: 'check', plan }, 1, host.thread)[0]);
+      return (await ask(worker, job, CHECKED_RUN_MS)) as CheckAnswer;
+    };
+  try {
+    return await lead(Array.from({ length: threads }, (_, place) => threadAt(place)));
+  } finally {
+    isOver = true;
+    await Promise.all(workers.flatMap((worker) => worker?.terminate() ?? []));
   }
 }
 

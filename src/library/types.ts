@@ -18,6 +18,8 @@ export interface Scenario {
   zoneLatencyMs?: number;
   /** Prices of the builder's parts. They change no run. */
   prices?: Readonly<Record<string, number>>;
+  /** The code of nodes of the kind `own-node`, by name. `language` is `js` or `ts`. */
+  programs?: Readonly<Record<string, { language: string; source: string }>>;
   nodes: readonly ScenarioNode[];
   /** The lab whose promises it has. */
   copyOf?: string;
@@ -42,6 +44,8 @@ export interface ScenarioNode {
   at?: readonly number[];
   /** Its knobs. The type of imported JSON needs `undefined` here; as a value it is refused. */
   params?: Readonly<Record<string, KnobValue | undefined>>;
+  /** The name of its program, by default `main`. */
+  program?: string;
   memoryLimitBytes?: number;
   zone?: string;
   /** Of a service, by callee and by name: see `docs/services.md`. */
@@ -171,6 +175,61 @@ export interface SearchResult {
   inputs: string[];
   /** The number of seeds that were tried. */
   tried: number;
+}
+
+export type SimulateOptions = {
+  /** An id such as `counter`, or a number from 1 to 10. */
+  exercise: string | number;
+  /** The number of runs, or a range such as `101..200`. By default 100, in three exercises 10. */
+  seeds?: number | string;
+  /** The number of threads, by default one for each core. It changes no result. */
+  workers?: number;
+  /** The address of the playground, for the link to a failure. */
+  base?: string;
+} & (
+  | {
+      /** JavaScript or TypeScript: a path from the working folder, or a file URL. Its imports are bundled. */
+      file: string | { href: string };
+      code?: never;
+    }
+  | {
+      /** The text of a node, without imports. */
+      code: string;
+      /** By default `js`. */
+      language?: 'js' | 'ts';
+      file?: never;
+    }
+);
+
+export interface SimulateResult {
+  exercise: string;
+  /** `unsure`: no run failed, but the check of one gave up. That is no pass. */
+  verdict: 'passed' | 'failed' | 'unsure';
+  /** The verdict in a sentence. */
+  says: string;
+  /** Of the run without faults, beside their limits. */
+  figures: readonly {
+    id: string;
+    title: string;
+    unit: string;
+    value: number;
+    limit: number;
+    isMinimum: boolean;
+  }[];
+  /** The seed of the failure; else null. */
+  seed: number | null;
+  /** The faults that are left after shrinking, as `run` takes them. */
+  faults: string[];
+  /** The moment of the failure, and the hash there. Null without one, and when the watchdog has stopped the code. */
+  atUs: number | null;
+  traceHash: string | null;
+  /** The earlier event that led to the failure, if the run shows one. */
+  cause: string | null;
+  /** The last lines of `console.log` before the failure. */
+  printed: string[];
+  /** Opens the failure in the playground. Where it would be too long, `recording` is the path of a file. */
+  link: string | null;
+  recording: string | null;
 }
 
 export interface Noted {

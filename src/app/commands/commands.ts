@@ -375,6 +375,14 @@ function labCommands({ labId }: LabState): Command[] {
     ...(labId === OWN_LAB
       ? []
       : [make('edit copy', 'Edit a copy', editCopy, { keywords: ['build', 'own'] })]),
+    make(
+      'code',
+      'Write your own',
+      () => {
+        navigate('/code');
+      },
+      { keywords: ['code', 'exercises', 'javascript', 'maelstrom'] },
+    ),
     make('labs', 'All labs', () => {
       navigate('/');
     }),

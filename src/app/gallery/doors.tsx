@@ -8,6 +8,7 @@ import {
   Target,
 } from 'lucide-react';
 import { Link } from 'wouter';
+import { CodeDoor } from './code-door';
 import styles from './doors.module.css';
 import { FIRST_LAB } from './still';
 
@@ -34,6 +35,7 @@ const DOORS = [
 export function Doors() {
   return (
     <div className={styles.doors}>
+      <CodeDoor />
       {DOORS.map(({ Icon, title, says, to }) => (
         <Link key={to} href={to}>
           <Icon size={22} aria-hidden="true" />

@@ -1,4 +1,6 @@
+import { bestExercise, searchExercises } from '../search/exercises';
 import type { Hit } from '../search/search';
+import own from './found.module.css';
 import { LabLink } from './lab-link';
 import styles from './map.module.css';
 
@@ -9,10 +11,15 @@ const QUOTED = 60;
 export function Found({ text, hits }: { text: string; hits: readonly Hit[] }) {
   const quoted = `“${text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text}”`;
   const best = hits.at(0)?.lab.title;
+  const [pages, page] = [searchExercises(text), bestExercise(text, hits.length)];
   return (
     <>
       <p role="status">
-        {best === undefined ? (
+        {page ? (
+          <>
+            <b>The exercises match {quoted}.</b> Enter opens {page.title}.
+          </>
+        ) : best === undefined ? (
           <>
             <b>No lab matches {quoted}.</b> Try a product, such as “redis”, or what goes wrong, such as “out
             of memory”.
@@ -35,6 +42,16 @@ export function Found({ text, hits }: { text: string; hits: readonly Hit[] }) {
             </li>
           ))}
         </ol>
+      )}
+      {pages.length > 0 && (
+        <p className={own.pages}>
+          With your own code:
+          {pages.map(({ title, path }) => (
+            <a key={path} href={`#${path}`}>
+              {title}
+            </a>
+          ))}
+        </p>
       )}
     </>
   );

@@ -48,8 +48,8 @@ export function Gallery({ notice }: { notice?: string }) {
   }, []);
   const openBest = async (): Promise<void> => {
     // When the search does not come, its place says so.
-    const best = (await loadSearch(text).catch(() => null))?.searchLabs(text).at(0);
-    if (best) navigate(`/${best.lab.id}`);
+    const best = (await loadSearch(text).catch(() => null))?.bestPath(text);
+    if (best) navigate(best);
   };
   return (
     <div ref={page} className={styles.gallery}>

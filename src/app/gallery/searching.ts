@@ -1,3 +1,12 @@
 /** What the front page loads when somebody searches. */
-export { searchLabs } from '../search/search';
+import { bestExercise } from '../search/exercises';
+import { searchLabs } from '../search/search';
+
 export { Found } from './found';
+export { searchLabs };
+
+/** The page that Enter opens. */
+export function bestPath(text: string): string | undefined {
+  const hits = searchLabs(text);
+  return bestExercise(text, hits.length)?.path ?? (hits[0] && `/${hits[0].lab.id}`);
+}

@@ -17,6 +17,7 @@ import { unpack } from '../../scenario/pack';
 import { findLinks, type FoundLink, type Packed } from '../../scenario/result-links';
 import { ENGINE_REVISION } from '../../scenario/revision';
 import { readText } from '../../patterns/reading/text';
+import { CODE_LAB } from '../../scenario/types';
 import { counted } from '../../scenario/wording';
 import { labNamedIn, labMadeWith, OTHER_VERSION } from '../history/made-with';
 
@@ -38,6 +39,8 @@ export interface Gathered {
   piles: Pile[];
   /** What belongs to challenges. It is only found here. */
   challenges: { links: (FoundLink & { place: string })[]; files: { name: string; bytes: Uint8Array }[] };
+  /** The same for exercises. */
+  exercises: (FoundLink & { place: string })[];
   /** What was not read: where it stands, and why. */
   unread: string[];
   notes: string[];
@@ -60,7 +63,13 @@ interface Sighted extends FoundLink {
 const refused = (problem: string): Checked<never> => ({ ok: false, problem });
 
 export async function gather(sources: readonly Source[]): Promise<Gathered> {
-  const all: Gathered = { piles: [], challenges: { links: [], files: [] }, unread: [], notes: [] };
+  const all: Gathered = {
+    piles: [],
+    challenges: { links: [], files: [] },
+    exercises: [],
+    unread: [],
+    notes: [],
+  };
   const files: Known[] = [];
   const found = sources.flatMap((source) => linksIn(source, files, all));
   if (found.length > CLASS_LIMITS.links) {
@@ -70,7 +79,8 @@ export async function gather(sources: readonly Source[]): Promise<Gathered> {
     );
   }
   all.challenges.links = found.filter(({ lab }) => lab === 'challenges');
-  const links = found.filter(({ lab }) => lab !== 'challenges');
+  all.exercises = found.filter(({ lab }) => lab.startsWith(CODE_LAB));
+  const links = found.filter(({ lab }) => lab !== 'challenges' && !lab.startsWith(CODE_LAB));
   const guides = new Map<string, Checked<Known> | null>();
   for (const link of links) {
     const key = JSON.stringify([link.guide, typeof link.guide === 'string' && link.lab]);
@@ -140,7 +150,10 @@ function linksIn(source: Source, files: Known[], { unread, challenges }: Gathere
   // Other sites have such addresses too.
   const links = found.links.filter(
     ({ lab, guide, result }) =>
-      (guide ?? result) !== null || lab === 'challenges' || labEntries.some(({ id }) => lab.startsWith(id)),
+      (guide ?? result) !== null ||
+      lab === 'challenges' ||
+      lab.startsWith(CODE_LAB) ||
+      labEntries.some(({ id }) => lab.startsWith(id)),
   );
   for (const one of found.worded)
     unread.push(`${placeOf(source, one)}: a result in words, without its link. Ask for the link.`);

@@ -91,7 +91,8 @@ function SetTask() {
       <p>
         Choose a lab and a goal, such as “No request may fail. Turn any knob.” You get a link for your
         students. Each sends you a link back, with their name and answers. Or send them a{' '}
-        <Link href="/challenges">challenge</Link>.
+        <Link href="/challenges">challenge</Link>, or an <Link href="/code">exercise</Link> for their own
+        code.
       </p>
       <div className={styles.row}>
         <select

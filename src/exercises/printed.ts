@@ -1,0 +1,30 @@
+/** What the nodes have printed before a failure, for hosts without a picture. */
+import { diskOf } from '../kernel/kinds';
+import { Simulation } from '../kernel/simulation';
+import { OWN_NODE } from '../nodes/own-code/own-node/state';
+import { buildModel } from '../scenario/build';
+import type { Catalogue } from '../scenario/catalogue';
+import type { Program } from '../scenario/types';
+import type { Exercise } from './list';
+import { nodeIdsOf, PROMISES, scenarioOf } from './scenario';
+import type { Failure } from './types';
+
+const LINES = 12;
+
+/** Repeats the run, unless the code has no way to print. */
+export function printedBefore(
+  catalogue: Catalogue,
+  exercise: Exercise,
+  program: Program,
+  { seed, inputs, atUs, events }: Failure,
+): string[] {
+  if (!/console|stderr/.test(program.source)) return [];
+  const sim = new Simulation(buildModel(catalogue, scenarioOf(exercise, program), {}, 1, PROMISES), { seed });
+  sim.setInputs(inputs);
+  sim.advance(atUs, events - sim.world.events);
+  return nodeIdsOf(exercise)
+    .flatMap((id) => (diskOf(sim.node(id), OWN_NODE)?.printed ?? []).map((line) => ({ ...line, id })))
+    .sort((a, b) => a.atUs - b.atUs)
+    .slice(-LINES)
+    .map((line) => `${(line.atUs / 1e6).toFixed(3)} s ${line.id}: ${line.text}`);
+}

@@ -1,0 +1,31 @@
+import { counted } from '../scenario/wording';
+import type { SimulateResult } from './types';
+
+/** The result of a check, for a terminal. @param start the command that serves the playground of its link */
+export function simulatedText(result: SimulateResult, start: string | null): string {
+  const { says, cause, seed, faults, atUs, figures, printed, link, recording } = result;
+  const section = (head: string, lines: readonly string[]): string[] => [
+    '',
+    head,
+    ...lines.map((line) => `  ${line}`),
+  ];
+  const amount = (value: number, unit: string): string => `${Number(value.toFixed(2))} ${unit}`.trim();
+  if (seed === null) {
+    const rows = figures.map(
+      ({ title, value, unit, limit, isMinimum }) =>
+        `  ${title}: ${amount(value, unit)} (at ${isMinimum ? 'least' : 'most'} ${amount(limit, unit)})`,
+    );
+    return [says, ...rows].join('\n');
+  }
+  if (atUs === null) return `${says}\n\nSeed ${seed}.`;
+  const faulted = faults.length > 0 ? `with ${counted(faults.length, 'fault')}:` : 'without a fault.';
+  const playground = `the playground${start === null ? '' : ` (${start})`}`;
+  return [
+    says,
+    ...(cause === null ? [] : [cause]),
+    ...section(`Seed ${seed}, at ${(atUs / 1e6).toFixed(2)} s, ${faulted}`, faults),
+    ...(printed.length > 0 ? section('Printed last:', printed) : []),
+    ...(link === null ? [] : section(`See it in ${playground}:`, [link])),
+    ...(recording === null ? [] : section(`To see it, drop this recording on ${playground}:`, [recording])),
+  ].join('\n');
+}

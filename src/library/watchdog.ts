@@ -1,0 +1,84 @@
+/** The watchdog of own code in Node. No event of a guest may take longer than its limit, in any thread. */
+import { createContext, Script } from 'node:vm';
+import { guardGuests, KeptBusy, WATCHDOG_MS, type Guard } from '../nodes/own-code/guest/watchdog';
+
+const LOOK_MS = 250;
+
+/** A thread adds one before and after each event, so the number is odd within an event. */
+export type Pulse = Int32Array;
+
+export const newPulse = (): Pulse => new Int32Array(new SharedArrayBuffer(4));
+
+/** In a thread that another one watches. */
+export function givePulse(pulse: Pulse): void {
+  guardGuests((event) => {
+    Atomics.add(pulse, 0, 1);
+    try {
+      return event();
+    } finally {
+      Atomics.add(pulse, 0, 1);
+    }
+  });
+}
+
+/**
+ * Watches a thread until the returned function is called. It counts its looks and reads no clock, so a computer that
+ * has slept raises no alarm.
+ * @param mostMs for all events together, which may each stay below their limit
+ */
+export function watchPulse(pulse: Pulse, alarm: (error: KeptBusy) => void, mostMs = Infinity): () => void {
+  let [last, stillMs, busyMs] = [0, 0, 0];
+  const timer = setInterval(() => {
+    const now = Atomics.load(pulse, 0);
+    if (now % 2 === 0) return;
+    stillMs = now === last ? stillMs + LOOK_MS : 0;
+    busyMs += LOOK_MS;
+    last = now;
+    if (stillMs >= WATCHDOG_MS) alarm(new KeptBusy());
+    else if (busyMs >= mostMs) {
+      const message = `Your code computed for ${mostMs / 1000} s in one run, and was stopped. Is the same work done again and again?`;
+      alarm(Object.assign(new KeptBusy(), { message }));
+    }
+  }, LOOK_MS);
+  return () => {
+    clearInterval(timer);
+  };
+}
+
+let box: { script: Script; context: { event?: () => unknown } } | undefined;
+let [users, alarms] = [0, 0];
+
+/** Only a script's timeout can stop the thread that it runs in. It costs about 0.1 ms an event. */
+const timed: Guard = <T>(event: () => T): T => {
+  box ??= { script: new Script('event()'), context: createContext() };
+  box.context.event = event;
+  try {
+    return box.script.runInContext(box.context, { timeout: WATCHDOG_MS, displayErrors: false }) as T;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    alarms++;
+    throw new KeptBusy();
+  }
+};
+
+/** Guards a thread that nobody watches, until the returned function is called. */
+export function guardThisThread(): () => void {
+  if (users++ === 0) guardGuests(timed);
+  return () => {
+    if (--users === 0) guardGuests((event) => event());
+  };
+}
+
+/** For work that takes a stopped run for a result, and would go on to the next. @throws KeptBusy */
+export function unlessKeptBusy<T>(work: () => T): T {
+  const before = alarms;
+  const result = work();
+  if (alarms > before) throw new KeptBusy();
+  return result;
+}
+
+/** The alarm behind an error, or null. */
+export function alarmIn(error: unknown): KeptBusy | null {
+  if (error instanceof KeptBusy) return error;
+  return error instanceof Error ? alarmIn(error.cause) : null;
+}
