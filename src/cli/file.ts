@@ -1,6 +1,7 @@
 /** Opens a scenario, a recording or a guide from a file, like the page. */
 import { existsSync } from 'node:fs';
 import { isCodeFile } from '../exercises/code-file';
+import { PROMISES, scenarioOf } from '../exercises/scenario';
 import { bytesOf } from '../library/bytes';
 import { ownSubject, type Subject } from '../library/subject';
 import { UsageError } from '../library/usage-error';
@@ -14,7 +15,8 @@ import type { OwnGuide } from '../scenario/guide-file';
 import type { Moment } from '../scenario/moment';
 import { readShortMoment } from '../scenario/moment-link';
 import { unpack } from '../scenario/pack';
-import { CODE_LAB, type Lab } from '../scenario/types';
+import { labRevision } from '../scenario/revision';
+import { CODE_LAB, type Program } from '../scenario/types';
 import { readJson } from '../patterns/reading/json';
 import { readWithKinds } from '../scenario/written/file';
 import { fromMermaid } from '../drawing/mermaid/from-mermaid';
@@ -78,14 +80,17 @@ async function subjectOf(path: string, content: FileContent): Promise<Subject> {
   return ownSubject(path, content.scenario, (await labAround(content.scenario)).invariants);
 }
 
-async function labIn(moment: Moment): Promise<Lab | null> {
-  if (!moment.program) return labNamedIn(moment);
-  const exercise = (await import('../exercises/list')).exerciseOf(moment.lab.slice(CODE_LAB.length));
-  return exercise ? (await import('../exercises/lab')).labOf(exercise, moment.program) : null;
+async function openExercise(path: string, moment: Moment, program: Program): Promise<Subject> {
+  const id = moment.lab.slice(CODE_LAB.length);
+  const exercise = (await import('../exercises/list')).exerciseOf(id);
+  if (!exercise) throw new UsageError(`${path} was not opened: there is no exercise called ${id}.`);
+  const subject = ownSubject(path, scenarioOf(exercise, program), PROMISES);
+  return { ...subject, charts: [], recorded: { moment, known: moment.revision === labRevision(subject) } };
 }
 
 async function openRecording(path: string, moment: Moment): Promise<Subject> {
-  const today = await labIn(moment);
+  if (moment.program) return openExercise(path, moment, moment.program);
+  const today = await labNamedIn(moment);
   if (!today) throw new UsageError(`${path} was not opened: there is no lab called ${moment.lab}.`);
   const made = await labMadeWith(moment, today);
   const { scenario, invariants, outcomes = [], charts } = made ?? today;

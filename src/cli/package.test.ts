@@ -1,6 +1,6 @@
 /** Tests the package as users have it: installed in an empty folder, without the checkout. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -69,6 +69,30 @@ function tryExampleIn(folder: string): void {
   expect(printed.trim().split('\n')).toEqual(example.match(/(?<=; \/\/ ).*/g));
 }
 
+/** Runs the files of the example of `simulate` in Vitest: as they are, and without the disk. */
+function trySimulateIn(folder: string): void {
+  const page = readFileSync(join(ROOT, 'docs', 'library.md'), 'utf8');
+  const files = [...page.matchAll(/```ts\n(\/\/ (\S+)\n.*?)```/gs)];
+  for (const [, text, name] of files) writeFileSync(join(folder, name), text);
+  symlinkSync(join(ROOT, 'node_modules', 'vitest'), join(folder, 'node_modules', 'vitest'), 'junction');
+  const tool = (script: string, ...words: string[]) =>
+    spawnSync(process.execPath, [join(ROOT, 'node_modules', script), ...words], {
+      cwd: folder,
+      encoding: 'utf8',
+      timeout: 120_000,
+    });
+  expect(tool('@typescript/native/bin/tsc', '--noEmit', '--skipLibCheck')).toMatchObject({
+    status: 0,
+    stdout: '',
+  });
+  expect(tool('vitest/vitest.mjs', 'run')).toMatchObject({ status: 0 });
+  for (const [, text, name] of files)
+    writeFileSync(join(folder, name), text.replace(/node\.disk\.set.*/, ''));
+  const { status, stderr } = tool('vitest/vitest.mjs', 'run');
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/gave the id[^]*Seed \d+[^]*crash[^]*#\/code\/ids\/m\/1\./);
+}
+
 const here = (): unknown =>
   JSON.parse(
     execFileSync(process.execPath, [join(ROOT, 'src', 'tools', 'sim.mjs'), ...RUN], { encoding: 'utf8' }),
@@ -81,6 +105,11 @@ describe('the package', () => {
     npm(folder, 'install', '--offline', `./${file}`);
     expect(tryIn(folder)).toEqual({ packages: ['faultline'], run: here() });
     tryExampleIn(folder);
+    trySimulateIn(folder);
+    for (const part of ['page', 'cli', 'library'])
+      expect(
+        readFileSync(join(folder, 'node_modules/faultline/package', part, 'notices.txt'), 'utf8'),
+      ).toMatch(/quickjs-wasi \d[^]*Fabrice Bellard[^]*sucrase \d/);
 
     const main = join(folder, 'node_modules', 'faultline', 'package', 'cli', 'main.js');
     const server = spawn(process.execPath, [main, '--no-open'], { cwd: folder });

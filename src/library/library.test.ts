@@ -31,6 +31,20 @@ it('exports these names and no others', () => {
   ]);
 });
 
+it.each([
+  [undefined, 'must be an object'],
+  [{ code: ';' }, 'needs the option exercise'],
+  [{ exercise: 1 }, 'either the option file or the option code'],
+  [{ exercise: 1, code: ';', seed: 1 }, 'has no option seed'],
+  [{ exercise: 1, code: ';', seeds: 1.5 }, 'a whole number'],
+  [{ exercise: 1, code: "import './a';" }, 'takes no imports'],
+  [{ exercise: 1, file: new URL('none.js', import.meta.url) }, 'none.js cannot be read'],
+])('simulate refuses wrong options %#', async (options, says) => {
+  const refusal = library.simulate(options as library.SimulateOptions);
+  await expect(refusal).rejects.toThrow(UsageError);
+  await expect(refusal).rejects.toThrow(says);
+});
+
 describe('what --json prints is returned', () => {
   it('by labs, whatever was done to an earlier result', () => {
     Object.assign(labs()[0].keywords, ['changed']);

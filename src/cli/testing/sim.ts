@@ -1,5 +1,5 @@
 /** The command line from outside: a process of its own for each command. */
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,6 +25,16 @@ export function sim(...words: string[]): Told {
 }
 
 export const folder = mkdtempSync(join(tmpdir(), 'faultline-'));
+
+/** Runs a command in the folder of the files, where no package is installed. */
+export function simApart(...words: string[]): Promise<Told> {
+  const options = { cwd: folder, env: { ...process.env, NODE_PATH: '' }, timeout: 100_000 };
+  return new Promise((resolve) => {
+    const child = execFile(process.execPath, [bundle, ...words], options, (_error, out, err) => {
+      resolve({ code: child.exitCode, out, err });
+    });
+  });
+}
 
 /** Writes a file for a command. @returns its path */
 export function fileOf(name: string, content: string | Buffer): string {

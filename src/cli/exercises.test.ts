@@ -1,0 +1,141 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { linkedCode } from '../app/share/linked-code';
+import { exercises } from '../exercises/list';
+import { codeResultPath } from '../exercises/result';
+import { scenarioOf } from '../exercises/scenario';
+import { js, rightSolution, solutionPath, temptingSolution } from '../exercises/testing/solutions';
+import type { SimulateResult } from '../library/types';
+import { KEPT_BUSY } from '../nodes/own-code/guest/watchdog';
+import type { ClassTable } from '../scenario/class-table';
+import { fileOf, folder, sim, simApart } from './testing/sim';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const resultIn = ({ out }: { out: string }) => JSON.parse(out) as SimulateResult;
+const tested = (...words: string[]) => resultIn(sim('test', ...words, '--json'));
+const TYPO = "node.on('echo', () => {\n  return ehco;\n});\n";
+
+function expectReplay({ link, recording, traceHash, atUs }: SimulateResult): void {
+  const { out, err } = sim('run', link ?? `${folder}/${recording ?? ''}`, '--json');
+  expect(err).toBe('');
+  expect(JSON.parse(out)).toMatchObject({ traceHash, untilUs: atUs });
+}
+
+describe('test', () => {
+  it('passes a right solution', () => {
+    expect(sim('test', '1', solutionPath('echo'), '--seeds', '3')).toEqual({
+      code: 0,
+      out: 'No failure in 3 runs.\n',
+      err: '',
+    });
+  });
+
+  it('tells a failure, the same for any number of threads, with a link that repeats it', async () => {
+    const file = solutionPath('ids.tempting');
+    const result = tested('ids', file, '--workers=1');
+    const { code, out } = sim('test', 'ids', file, '--workers=2');
+    expect(code).toBe(1);
+    expect(result.faults).toEqual([expect.stringContaining('crash')]);
+    for (const part of [result.says, `Seed ${String(result.seed)}`, ...result.faults, result.link])
+      expect(out).toContain(part);
+    expectReplay(result);
+    expect(await linkedCode(new URL(result.link ?? '').hash, 'ids')).toMatchObject({
+      value: { program: temptingSolution('ids') },
+    });
+  });
+
+  it('repeats a failure at the very start', () => {
+    expectReplay(tested('echo', fileOf('broken.js', 'const = 1;')));
+  });
+
+  it('writes a recording for long code, and overwrites none', async () => {
+    const noise = createHash('shake256', { outputLength: 7_000 }).digest('hex');
+    const words = ['test', 'echo', fileOf('long.js', `${TYPO}// ${noise}`), '--json'];
+    const [one, two] = (await Promise.all([simApart(...words), simApart(...words)])).map(resultIn);
+    expect(one.link).toBeNull();
+    expect(one.recording).not.toBe(two.recording);
+    expect(readFileSync(`${folder}/${two.recording ?? ''}`, 'utf8')).toContain(noise);
+    expectReplay(one);
+  });
+
+  it('shows what the code prints, and lets it steer no terminal', () => {
+    const { out } = sim(
+      'test',
+      'echo',
+      fileOf('loud.js', String.raw`console.log('\x1b[2Jhello'); throw '\x9b31m\rred';`),
+    );
+    expect(out).toMatch(/red[^]*n1: .*hello/);
+    expect(out).not.toMatch(/(?!\n)\p{Cc}/u);
+  });
+
+  it('needs no bundler for types and exports, however the file was saved', async () => {
+    const text = `\uFEFF#!/usr/bin/env node\nimport { A } from './a';\nexport const a: A = "import 'b'"; // from 'c'\n${TYPO}`;
+    const file = fileOf('saved.ts', Buffer.from(text.replaceAll('\n', '\r\n'), 'utf16le'));
+    expect((await simApart('test', 'echo', file)).out).toContain('n1 stopped in line 5: ReferenceError');
+  });
+
+  it('bundles imports, and names the file and line of the author', async () => {
+    const part = fileOf(
+      'part.ts',
+      'interface A {\n  a: 1;\n}\n\nexport function answer(): A {\n  return ehco;\n}\n',
+    );
+    const file = fileOf('whole.ts', "import { answer } from './part';\nnode.on('echo', answer);\n");
+    expect(tested('echo', file).says).toContain(`in line 6 of ${part}: ReferenceError`);
+    expect((await simApart('test', 'echo', file)).err).toContain('needs vite or esbuild');
+  });
+
+  it.each([
+    [['echo'], 'needs an exercise and a file'],
+    [['11', 'a.js'], 'no exercise called 11'],
+    [['echo', solutionPath('echo'), '--seeds=0'], '--seeds must be'],
+    [['echo', fileOf('net.js', "import 'node:net';")], 'needs node:net'],
+    [['echo', fileOf('big.js', ';'.repeat(70_000))], 'more than 64 KB'],
+  ])('refuses wrong usage %#', (words, says) => {
+    expect(sim('test', ...words)).toEqual({ code: 2, out: '', err: expect.stringContaining(says) as string });
+  });
+});
+
+it('the watchdog ends a loop that counts few steps, in a thread and without one', async () => {
+  const source =
+    "const list = Array(500_000).fill(1);\nnode.on('echo', () => { for (;;) list.indexOf(2); });";
+  const scenario = fileOf('busy.json', JSON.stringify(scenarioOf(exercises[0], js(source))));
+  expect(
+    await Promise.all([
+      simApart('test', 'echo', fileOf('busy.js', source), '--workers=1'),
+      simApart('run', scenario),
+    ]),
+  ).toEqual([
+    { code: 1, out: `${KEPT_BUSY}\n\nSeed 1.\n`, err: '' },
+    { code: 1, out: '', err: `${KEPT_BUSY}\n` },
+  ]);
+});
+
+it('exercises lists them, and prints a task and a starter', () => {
+  expect(sim('exercises').out.trim().split('\n')).toHaveLength(10);
+  expect(sim('exercises', '2').out).toContain(exercises[1].task);
+  expect(sim('exercises', 'ids', '--starter').out).toBe(exercises[1].starter);
+});
+
+it('results checks the code of a class again', async () => {
+  const link = async (name: string, program = rightSolution('ids')) =>
+    `https://example.org/#${await codeResultPath({ exercise: 'ids', program, name, atSec: 1 })}`;
+  const [ada, bob] = [await link('Ada'), await link('Bob', temptingSolution('ids'))];
+  const mails = [ada, bob.replace(/.{60}/g, '$&\n> '), ada, bob.slice(0, -30)].join('\n');
+  const { tables, unread } = JSON.parse(sim('results', fileOf('code.txt', mails), '--json').out) as {
+    tables: ClassTable[];
+    unread: string[];
+  };
+  expect(tables).toMatchObject([
+    {
+      title: 'Exercise 2, Unique ids',
+      rows: [
+        { name: 'Ada', points: 1 },
+        { name: 'Bob', points: 0 },
+      ],
+    },
+  ]);
+  expect(tables[0].rows[1].cells[0].says).toContain('gave the id');
+  expect(unread).toEqual([expect.stringContaining('cut off')]);
+});
