@@ -1,5 +1,7 @@
 /** Leads a check: the run without faults, the kept failures, the seeds, and shrinking. Threads make the runs. */
+import { drawMoves } from '../run/searching/moves';
 import { counted } from '../scenario/wording';
+import { aimOf } from './faults';
 import { exerciseOf, type Exercise } from './list';
 import { shrinkFailure, type RunJobs } from './shrinking';
 import { inOrder } from './threads';
@@ -25,11 +27,13 @@ class Check {
   private done = 0;
   private answered = 0;
   private doubt = '';
+  private readonly exercise: Exercise;
   private readonly options: CheckOptions;
   private readonly run: RunJobs;
 
   constructor(exercise: Exercise, threads: readonly CheckThread[], options: CheckOptions) {
     const { firstSeed = 1, seeds: length = exercise.seeds, isStopped = () => false } = options;
+    this.exercise = exercise;
     this.options = options;
     this.run = (jobs, take) => inOrder(threads, jobs, take, isStopped);
     this.now = {
@@ -53,7 +57,8 @@ class Check {
     const found = this.now.failure;
     if (found && found.inputs.length > 0) {
       this.tell({ phase: 'shrinking' });
-      await shrinkFailure(found, this.run, (failure) => {
+      const moves = this.done > 0 ? drawMoves(aimOf(this.exercise), found.seed) : [];
+      await shrinkFailure(found, moves, this.run, (failure) => {
         this.tell({ failure, says: failure.says });
       });
     }

@@ -1,5 +1,6 @@
 /** Shrinks a failure on the threads of a check. */
 import { UNTIL_US } from '../nodes/own-code/rules';
+import { stretchesOf, type Move } from '../run/searching/moves';
 import { shrinkRounds } from '../run/searching/shrink';
 import type { CheckAnswer, CheckJob, Failure } from './types';
 
@@ -10,30 +11,43 @@ export type RunJobs = (
 
 const MOST_RUNS = 150;
 /** A run costs about as much as its events, so long runs get fewer tries. */
-const MOST_EVENTS = 200_000;
+const MOST_EVENTS = 120_000;
 const GRID_US = 50_000;
 /** With other faults, the failure may come this much later. */
 const GRACE_US = 1_500_000;
 
+/** @param moves those of its seed; none for a kept failure */
 export async function shrinkFailure(
   found: Failure,
+  moves: readonly Move[],
   run: RunJobs,
   onSimpler: (failure: Failure) => void,
 ): Promise<void> {
   let best = found;
-  const rounds = shrinkRounds(found, GRID_US, Math.min(MOST_RUNS, Math.ceil(MOST_EVENTS / found.events)));
-  for (let round = rounds.next(null); round.done !== true;) {
+  const tried = new Set<string>();
+  /** The index of the first candidate that still fails, or −1. */
+  const firstFailing = async (candidates: readonly Partial<CheckJob>[]): Promise<number> => {
     const untilUs = Math.min(UNTIL_US, best.atUs + GRACE_US);
-    let simpler = null;
+    let first = -1;
+    const fresh = candidates.filter((job) => !tried.has(JSON.stringify(job)));
     await run(
-      round.value.map((inputs) => ({ seed: found.seed, inputs, untilUs })),
+      fresh.map((job) => ({ ...job, seed: found.seed, untilUs })),
       ({ failure }, index) => {
+        tried.add(JSON.stringify(fresh[index]));
         if (failure?.kind !== found.kind) return false;
-        simpler = { hit: (best = failure), index };
+        [best, first] = [failure, candidates.indexOf(fresh[index])];
         onSimpler(failure);
         return true;
       },
     );
-    round = rounds.next(simpler);
+    return first;
+  };
+  const mostRuns = (): number => Math.min(MOST_RUNS, Math.ceil(MOST_EVENTS / best.events));
+  const stretches = [...stretchesOf(moves.slice(0, found.inputs.length))].slice(0, mostRuns());
+  await firstFailing(stretches.map((some) => ({ moves: some })));
+  const rounds = shrinkRounds(best, GRID_US, mostRuns());
+  for (let round = rounds.next(null); round.done !== true;) {
+    const index = await firstFailing(round.value.map((inputs) => ({ inputs })));
+    round = rounds.next(index < 0 ? null : { hit: best, index });
   }
 }

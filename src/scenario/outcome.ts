@@ -38,7 +38,7 @@ export interface Aim {
   /** Faults of links hit those to this node. */
   store?: string;
   actions: readonly string[];
-  /** Of a seed without a storm. A crash of several nodes counts once. */
+  /** Of a seed without a storm. A fault of several nodes or links counts once. */
   maxFaults: number;
   /** Every second seed is a storm. */
   hasStorms: boolean;

@@ -75,7 +75,7 @@ export function drawMoves(aim: Aim, seed: number): Move[] {
   if (aim.actions.length === 0) return [];
   const dice = new Dice(aim, seed);
   if (aim.hasStorms && seed % 2 === 0) return dice.pick(STORMS)(dice);
-  return dice.below(8) === 0 ? outage(dice) : scattered(dice);
+  return dice.below(4) === 0 ? outage(dice) : scattered(dice);
 }
 
 function anyFault(dice: Dice): Move {
@@ -91,7 +91,7 @@ function anyFault(dice: Dice): Move {
   return dice.move(action, target, forMs, { at: dice.pick(['any', 'leader']) });
 }
 
-/** Faults at any time. Some crashes hit several nodes, as a power cut does. */
+/** Faults at any time. Some hit all links of a node, or crash all nodes as a power cut does. */
 function scattered(dice: Dice): Move[] {
   const { maxFaults, fromUs, untilUs } = dice.aim;
   const times = Array.from({ length: 1 + dice.below(maxFaults) }, () =>
@@ -99,8 +99,19 @@ function scattered(dice: Dice): Move[] {
   ).sort((a, b) => a - b);
   return times.flatMap((ms, index) => {
     const move = { ...anyFault(dice), afterMs: ms - (index > 0 ? times[index - 1] : 0) };
-    return move.action === 'crash' && dice.below(3) === 0 ? [move, ...othersCrash(dice, move.forMs)] : move;
+    if (dice.below(3) > 0) return move;
+    if (move.action in ARGS && !dice.aim.store) return onAllLinks(dice, move);
+    return move.action === 'crash' ? [move, ...othersCrash(dice, move.forMs)] : move;
   });
+}
+
+/** The fault of one link of a node, on all its links. */
+function onAllLinks(dice: Dice, move: Move): Move[] {
+  const others = dice.aim.nodes.slice(2).map((_, index) => move.target.replace('1', String(index + 2)));
+  return [
+    move,
+    ...others.map((target): Move => ({ ...move, cue: undefined, afterMs: 0, at: 'same', target })),
+  ];
 }
 
 function othersCrash(dice: Dice, forMs: number, count = dice.aim.nodes.length - 1): Move[] {
@@ -109,14 +120,10 @@ function othersCrash(dice: Dice, forMs: number, count = dice.aim.nodes.length - 
   );
 }
 
-/** One node is away for long: more than a few retries, and enough to replace a leader. */
+/** One node has a long fault: longer than a few retries, and long enough to replace a leader. */
 function outage(dice: Dice): Move[] {
-  const action = dice.pick(dice.aim.actions.filter((one) => !(one in ARGS)));
-  return [
-    dice.move(action, action === 'partition' ? dice.sides(1) : '$0', dice.ms(4_000, 6_500), {
-      afterMs: dice.ms(500, 2_000),
-    }),
-  ];
+  const move = { ...anyFault(dice), forMs: dice.ms(4_000, 6_500), afterMs: dice.ms(500, 2_000) };
+  return move.action in ARGS && !dice.aim.store ? onAllLinks(dice, move) : [move];
 }
 
 const ROUNDS = 14;
@@ -162,4 +169,46 @@ function contest(dice: Dice): Move[] {
   ]);
 }
 
-const STORMS = [churn, hunt, contest];
+/** What a candidate is told arrives a term later. */
+function lateVotes(dice: Dice): Move[] {
+  return rounds(() => [
+    ...onAllLinks(
+      dice,
+      dice.move('latency', '$1->$0', dice.ms(200, 700), {
+        cue: 'candidate',
+        args: [dice.ms(400, 900) * US_PER_MS],
+      }),
+    ),
+    dice.move('partition', dice.minority(), dice.ms(400, 700), { cue: 'leader', afterMs: dice.ms(0, 400) }),
+  ]);
+}
+
+/** A leader keeps a minority, whose answers arrive when it may lead again. Its successor soon crashes. */
+function lateAnswers(dice: Dice): Move[] {
+  return rounds(() => [
+    dice.move('partition', dice.sides(dice.aim.nodes.length >> 1), dice.ms(350, 550), {
+      cue: 'leader',
+      afterMs: dice.ms(50, 250),
+    }),
+    dice.move('latency', '$1->$0', 600, { at: 'same', args: [dice.ms(500, 1_000) * US_PER_MS] }),
+    dice.move('crash', '$0', dice.ms(300, 600), { cue: 'leader', afterMs: dice.ms(50, 200) }),
+  ]);
+}
+
+const STORMS = [churn, hunt, hunt, contest, lateVotes, lateAnswers];
+
+/**
+ * Short stretches of the moves, the shortest and latest first. Without the others they hit other nodes at other times,
+ * and still the leader. Plain inputs could not follow it.
+ */
+export function* stretchesOf(moves: readonly Move[]): Generator<Move[]> {
+  for (const size of [1, 2, 3, 5].filter((one) => one < moves.length)) {
+    for (let from = moves.length - size; from >= Math.max(0, moves.length - 12); from--) {
+      const [first, ...rest] = moves.slice(from, from + size);
+      const afterMs = moves
+        .slice(first.cue ? from : 0, from + 1)
+        .reduce((sum, move) => sum + move.afterMs, 0);
+      if (first.at !== 'same') yield [{ ...first, afterMs }, ...rest];
+    }
+  }
+}
