@@ -27,7 +27,7 @@ export function notesOn(
     ...late.map(
       (words) => `The input "${words}" has no effect: the run ends at ${end}. Give a later --until.`,
     ),
-    ...(warmUpUs < untilUs
+    ...(warmUpUs === 0 || warmUpUs < untilUs
       ? []
       : [
           `Nothing is measured: the run ends at ${end}, within its warm-up of ${formatDuration(warmUpUs)}. Give a later --until.`,
