@@ -82,7 +82,9 @@ describe('test', () => {
       'interface A {\n  a: 1;\n}\n\nexport function answer(): A {\n  return ehco;\n}\n',
     );
     const file = fileOf('whole.ts', "import { answer } from './part';\nnode.on('echo', answer);\n");
-    expect(tested('echo', file).says).toContain(`in line 6 of ${part}: ReferenceError`);
+    const { out, err } = sim('test', 'echo', file);
+    expect(err).toBe('');
+    expect(out).toContain(`in line 6 of ${part}: ReferenceError`);
     expect((await simApart('test', 'echo', file)).err).toContain('needs vite or esbuild');
   });
 

@@ -2,7 +2,7 @@
 import type { Gathered } from '../run/judging/class-results';
 import { tableBy, type Cell, type ClassTable, type Sender } from '../scenario/class-table';
 import { oneLine } from '../scenario/guide-result';
-import { KeptBusy } from '../nodes/own-code/guest/watchdog';
+import { KEPT_BUSY, KeptBusy } from '../nodes/own-code/guest/watchdog';
 import { codeResultPath, readCodeResult, type CodeResult } from './result';
 import { TITLES } from './titles';
 import type { Checking, CheckOptions, CheckPlan } from './types';
@@ -48,7 +48,9 @@ async function markOf({ exercise, program }: CheckPlan, check: Check): Promise<M
       says: failure ? `not passed with seed ${failure.seed}: ${failure.says}` : `not passed: ${says}`,
     };
   } catch (error) {
-    if (error instanceof KeptBusy) return { outcome: 'bad', says: `not passed: ${error.message}` };
+    // In the page only the sentence arrives.
+    if (error instanceof Error && (error.message === KEPT_BUSY || error instanceof KeptBusy))
+      return { outcome: 'bad', says: `not passed: ${error.message}` };
     throw error;
   }
 }

@@ -29,7 +29,9 @@ function textOf(path: string): string | null {
 }
 
 const withVite: Bundler = async (tool, entry, external) => {
-  const built = await (tool as typeof Vite).build({
+  const vite = tool as Pick<typeof Vite, 'build'>;
+  const output = 'rolldownVersion' in vite ? { codeSplitting: false } : { inlineDynamicImports: true };
+  const built = await vite.build({
     configFile: false,
     envDir: false,
     publicDir: false,
@@ -49,7 +51,7 @@ const withVite: Bundler = async (tool, entry, external) => {
       // The names that all versions of Vite know.
       ...({
         commonjsOptions: { include: /./ },
-        rollupOptions: { external, output: { inlineDynamicImports: true } },
+        rollupOptions: { external, output },
       } as object),
     },
   });
