@@ -1,4 +1,5 @@
 import { cases } from './cases';
+import { rightRaft, slowestTempting } from './exercise-case';
 import { holdSimjs, mm1Simjs } from './peer-simjs';
 import { processorMs } from './processor';
 import { reportSec } from './report-case';
@@ -10,6 +11,8 @@ export const nodeCases: typeof cases = {
   'kinds-1000-simjs': () => holdSimjs(),
   'verdict-bad': () => slowestVerdict(false),
   'verdict-good': () => slowestVerdict(true),
+  'exercise-tempting': slowestTempting,
+  'exercise-raft': rightRaft,
   'mm1-simjs': mm1Simjs,
   report: reportSec,
   'simjs-processor': () => holdSimjs(processorMs),

@@ -109,6 +109,8 @@ export function singleRows(stage: Stage): SingleRow[] {
     onCores(stage, 'report on ten parts', 'report', REPORT_SEC),
     verdict(stage, 'bad', 1),
     verdict(stage, 'good', 5),
+    exercise(stage, 'tempting', 'slowest tempting solution is told, 1 core', 1, 3),
+    exercise(stage, 'raft', '100 seeds of a right Raft, 2 cores', 2, 20),
     lookups(stage),
     runs('Raft from start to second leader, with hash and promises', 'raft-search', 5_000),
     runs('Raft from start to second leader, with windows and trace too', 'raft-whole', 4_000),
@@ -167,6 +169,17 @@ function rebuild({ setting }: Stage): SingleRow {
     measure: async () => {
       const seconds = await inNode(setting)('rebuild');
       return { says: `${seconds.toFixed(2)} s`, met: seconds < REBUILD_SEC };
+    },
+  };
+}
+
+function exercise(stage: Stage, id: string, what: string, cores: number, goalSec: number): SingleRow {
+  return {
+    name: `exercises: ${what}, Node`,
+    goal: `< ${goalSec} s`,
+    measure: async () => {
+      const seconds = (await inNode(stage.setting)(`exercise-${id}`)) / cores;
+      return { says: `${seconds.toFixed(1)} s`, met: seconds < goalSec };
     },
   };
 }

@@ -7,8 +7,8 @@ import { shrinkFailure, type RunJobs } from './shrinking';
 import { inOrder } from './threads';
 import type { Checking, CheckOptions, CheckPlan, CheckThread, Failure } from './types';
 
-/** With fewer answers than this share, runs show next to nothing. */
-const LEAST_ANSWERED = 0.1;
+/** With fewer answers than this share, a run shows next to nothing. */
+const LEAST_ANSWERED = 0.05;
 
 /** Rejects when a thread does. */
 export async function check(
@@ -23,9 +23,9 @@ export async function check(
 
 class Check {
   private now: Checking;
-  /** The seeds that have been run, and the sum of their answered shares. */
+  /** The seeds that have been run, and those of them with hardly any answer. */
   private done = 0;
-  private answered = 0;
+  private silent = 0;
   private doubt = '';
   private readonly exercise: Exercise;
   private readonly options: CheckOptions;
@@ -102,7 +102,7 @@ class Check {
     await this.run(jobs, ({ trial, failure, doubt, answered }) => {
       const index = this.done++;
       const first = known ? null : failure;
-      this.answered += answered;
+      if (answered < LEAST_ANSWERED) this.silent++;
       if (doubt) this.doubt ||= `Seed ${trial.seed}: ${doubt}`;
       this.tell({
         seeds: this.now.seeds.with(index, failure ? 'failed' : doubt ? 'unsure' : 'held'),
@@ -114,15 +114,14 @@ class Check {
   }
 
   private verdict(): Pick<Checking, 'verdict' | 'says'> {
-    const { done, answered, now } = this;
+    const { done, silent, now } = this;
     const runs = counted(now.seeds.length, 'run');
     if (done < now.seeds.length) return { verdict: 'open', says: `Stopped after ${done} of ${runs}.` };
-    const doubt =
-      this.doubt ||
-      (answered < LEAST_ANSWERED * done ? 'Under faults, hardly any request was answered.' : '');
-    return doubt
-      ? { verdict: 'unsure', says: `No verdict after ${runs}. ${doubt}` }
-      : { verdict: 'passed', says: `No failure in ${runs}.` };
+    if (this.doubt) return { verdict: 'unsure', says: `No verdict after ${runs}. ${this.doubt}` };
+    // A storm can silence right code too, but only every second seed is one.
+    const note = silent > 0 ? ` In ${silent} of them, hardly any request was answered.` : '';
+    if (silent > done / 2) return { verdict: 'unsure', says: `No verdict after ${runs}.${note}` };
+    return { verdict: 'passed', says: `No failure in ${runs}.${note}` };
   }
 }
 

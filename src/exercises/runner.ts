@@ -43,13 +43,12 @@ export function runnerOf(catalogue: Catalogue, plan: CheckPlan): (job: CheckJob)
   };
 }
 
-function doubtOf({ doubt, calm: { asked, answered } }: Memo): string {
-  return (
-    doubt ||
-    (asked >= 20 && answered < asked / 4
-      ? `Only ${answered} of ${asked} requests were answered while nothing failed.`
-      : '')
-  );
+function doubtOf({ doubt, calm }: Memo): string {
+  for (const [node, { asked, answered }] of calm) {
+    if (asked >= 10 && answered < asked / 4)
+      return `${node} answered only ${answered} of ${asked} requests while nothing failed.`;
+  }
+  return doubt;
 }
 
 function failureOf(

@@ -66,6 +66,8 @@ let appliedIndex = 0;
 async function commitRequest(request) {
   // Append the entry to a log, and replicate it.
   // Apply it only when it is committed.
+  // A log gets 400 entries: give each its own key on the disk,
+  // and go back by many when a follower refuses.
   return applyEntry({ term, request });
 }
 

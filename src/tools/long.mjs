@@ -2,7 +2,7 @@
  * `npm run test:long`: the random schedules of the protocols, twenty times as many as in CI, the hit ratios
  * of large caches, requests that wait for many busy servers, every lab with random knobs and faults, random scenarios,
  * what the line says of every fault and of pairs, every experiment without its cause and with five seeds,
- * the references of the challenges with 100 seeds,
+ * the references of the challenges with 100 seeds, the solutions of the exercises and the planted bugs with 1,000,
  * the recovery of every system, the memory that hours of simulated time take, and the package made from a git address.
  */
 import { spawnSync } from 'node:child_process';
@@ -54,6 +54,7 @@ run('src/run/breaking');
 run('steps.test', 'votes.test', 'src/labs/meddling-law.test.ts', 'src/labs/beats.test.ts');
 run('src/labs/recovery-law.test.ts');
 run('src/challenges/twenty.test.ts');
+run('src/exercises/course.test.ts', 'src/exercises/planted.test.ts');
 // By themselves: what other tests leave behind would count too.
 run('src/worker/memory.test.ts', 'src/cli/memory.test.ts');
 run('src/cli/package.test.ts');

@@ -22,3 +22,16 @@ export async function checked(exercise: string, program: Program, options?: Chec
   const run = await runnerFor(exercise, program);
   return check({ exercise, program }, [(job) => Promise.resolve(run(job))], options);
 }
+
+/** As it is first told, before shrinking. */
+export async function firstFailure(
+  exercise: string,
+  program: Program,
+  seeds?: number,
+): Promise<Checking['failure']> {
+  let isTold = false;
+  const onChange = ({ failure }: Checking): void => {
+    isTold = failure !== null;
+  };
+  return (await checked(exercise, program, { seeds, onChange, isStopped: () => isTold })).failure;
+}

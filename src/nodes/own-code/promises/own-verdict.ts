@@ -93,7 +93,7 @@ export const invariant = defineInvariant<Memo>({
     isBroken: false,
     doubt: '',
     judged: 0,
-    calm: { asked: 0, answered: 0 },
+    calm: new Map(),
     claims: new Map(),
     faultUs: -1,
     excuse: '',

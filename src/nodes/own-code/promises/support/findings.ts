@@ -54,8 +54,8 @@ export function wrongAnswer(memo: Memo, clients: SeenNode, world: SeenWorld): Fo
   const isCalmAt = (us: number): boolean =>
     !isFaulty && (memo.faultUs < 0 || us >= memo.faultUs + RECOVERY_US);
   if (isCalmAt(op.askedUs) && op.askedUs >= RECOVERY_US) {
-    memo.calm.asked++;
-    if (isServed(op)) memo.calm.answered++;
+    const { asked = 0, answered = 0 } = memo.calm.get(op.node) ?? {};
+    memo.calm.set(op.node, { asked: asked + 1, answered: answered + Number(isServed(op)) });
   }
   const known: Known = {
     ops,

@@ -20,8 +20,8 @@ export type Memo = {
   doubt: string;
   /** The operations that have been judged. */
   judged: number;
-  /** Those that were asked well apart from any fault, and the answered ones among them. */
-  calm: { asked: number; answered: number };
+  /** By node: those that were asked well apart from any fault, and the answered ones among them. */
+  calm: Map<string, { asked: number; answered: number }>;
   /** The first claim about each thing. */
   claims: Map<string, Happened & { readonly value: string; readonly line: number }>;
   /** When a fault last began or ended; −1 before the first. */

@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest';
+import { ASK_UNTIL_US, UNTIL_US } from '../nodes/own-code/rules';
+import { Searcher } from '../run/searching/search';
+import { builtIn } from '../scenario/parts';
+import { check } from './check';
+import { aimOf } from './faults';
+import { scenarioOf } from './scenario';
+import { checked, exerciseNamed, runnerFor } from './testing/checks';
+import { js, rightSolution, temptingSolution } from './testing/solutions';
+import type { Checking, CheckThread } from './types';
+
+const plan = { exercise: 'ids', program: temptingSolution('ids') };
+
+describe('a check', { timeout: 60_000 }, () => {
+  it('tells a failure before it shrinks it, with the same result on any number of threads', async () => {
+    const run = await runnerFor('ids', plan.program);
+    const threads = [9, 0, 3].map(
+      (ms): CheckThread =>
+        (job) =>
+          new Promise((resolve) => setTimeout(resolve, ms, run(job))),
+    );
+    const told: Checking[] = [];
+    const options = { seeds: 12, runsAll: true };
+    const result = await check(plan, threads, { ...options, onChange: (now) => told.push(now) });
+    expect(result).toEqual(await checked('ids', plan.program, options));
+    expect(told.find(({ failure }) => failure)?.phase).toBe('seeds');
+    expect(result.failure?.inputs).toMatchObject([{ action: 'crash' }]);
+    expect(result.seeds).not.toContain('waits');
+  });
+
+  it('shrinks a storm to a few faults', async () => {
+    const { failure, drawnFaults } = await checked('election', temptingSolution('election'));
+    expect(failure?.inputs.length).toBeLessThan(Math.min(drawnFaults, 5));
+  });
+
+  it('tries kept failures first, and counts those that are gone', async () => {
+    const { failure } = await checked('ids', plan.program);
+    const options = { kept: failure ? [failure] : [], seeds: 1 };
+    expect(await checked('ids', plan.program, options)).toMatchObject({ failure, seeds: ['waits'], gone: 0 });
+    expect(await checked('ids', rightSolution('ids'), options)).toMatchObject({
+      says: 'No failure in 1 run.',
+      gone: 1,
+    });
+  });
+
+  it('is no pass when it was stopped', async () => {
+    let held = 0;
+    const result = await checked('ids', rightSolution('ids'), {
+      onChange: ({ seeds }) => (held = seeds.indexOf('waits')),
+      isStopped: () => held === 3,
+    });
+    expect(result).toMatchObject({ phase: 'done', verdict: 'open', says: 'Stopped after 3 of 100 runs.' });
+  });
+
+  it('is no pass when hardly anything was answered', async () => {
+    const sulks = `const isAgain = node.disk.get('began'); node.disk.set('began', true);
+      node.on('generate', () => isAgain && Date.now() < 9000 ? node.error(11) : { id: node.id + performance.now() });`;
+    const { verdict, says } = await checked('ids', js(sulks));
+    expect([verdict, says]).toEqual([
+      'unsure',
+      expect.stringMatching(/^No verdict .* n\d answered only \d+ of \d+ requests/),
+    ]);
+  });
+
+  it('tells of runs whose faults left hardly any answer', async () => {
+    const run = await runnerFor('ids', rightSolution('ids'));
+    const thread: CheckThread = (job) => Promise.resolve({ ...run(job), answered: job.seed > 2 ? 0 : 1 });
+    expect((await check(plan, [thread], { seeds: 3 })).says).toBe(
+      'No failure in 3 runs. In 1 of them, hardly any request was answered.',
+    );
+    expect((await check(plan, [thread], { seeds: 5 })).verdict).toBe('unsure');
+  });
+
+  it('passes on the error of a thread', async () => {
+    await expect(check(plan, [() => Promise.reject(new Error('busy'))])).rejects.toThrow('busy');
+  });
+
+  it('spares the clients, and ends all faults in time', async () => {
+    const run = await runnerFor('election', rightSolution('election'));
+    const inputs = Array.from({ length: 20 }, (_, seed) => run({ seed, untilUs: 0 }).trial.inputs).flat();
+    expect(new Set(inputs.map(({ action }) => action)).size).toBe(6);
+    expect(
+      inputs.filter(
+        ({ untilUs, target }) => (untilUs ?? Infinity) > ASK_UNTIL_US || !/^(n[123]\W*)+$/.test(target),
+      ),
+    ).toEqual([]);
+  });
+
+  it('shares its faults with the search of the labs', async () => {
+    const exercise = exerciseNamed('ids');
+    const run = await runnerFor('ids', plan.program);
+    const outcome = {
+      id: 'wrong',
+      title: '',
+      help: '',
+      when: { invariant: 'own-verdict' },
+      aim: aimOf(exercise),
+    };
+    const searcher = new Searcher(builtIn, {
+      scenario: scenarioOf(exercise, plan.program),
+      knobs: {},
+      outcome,
+      untilUs: UNTIL_US,
+      maxFaults: 20,
+      healed: true,
+    });
+    const seeds = [1, 2, 3, 4, 5, 6];
+    const times = seeds.map((seed) => searcher.tryOut(seed)?.atUs);
+    expect(times).toEqual(seeds.map((seed) => run({ seed }).failure?.atUs));
+    expect(times.some(Boolean)).toBe(true);
+  });
+});

@@ -1,0 +1,60 @@
+/** The ten exercises, with their right and tempting solutions. */
+import { existsSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { exercises, starterOf } from './list';
+import { checked, exerciseNamed, firstFailure, runnerFor } from './testing/checks';
+import { js, rightSolution, temptingSolution } from './testing/solutions';
+import type { ExerciseId } from './titles';
+
+const IS_LONG = process.env.FAULTLINE_LONG !== undefined;
+
+/** The sentence, and behind it that of the cause. */
+const TOLD: Record<ExerciseId, RegExp> = {
+  echo: /^c1 sent "hello 1" to n1 and got back nothing\./,
+  ids: /^(n\d) gave the id "\1-1" at .* \1 had given it at .* \1 crashed here/,
+  spread: /^Your nodes sent [\d,]+ messages for \d+ operations by [\d.]+ s, and do not stop\./,
+  broadcast:
+    /^n\d never got the value (\d+), which n\d confirmed .* sent \1 to n\d here, once\. It never arrived\./,
+  thrift: /^Your nodes need 2\d\.\d messages for an operation\. The limit is 20\./,
+  counter: /some were counted twice\. n\d sent “more/,
+  cas: /some were lost\. .* It replaced a write of n\d/,
+  register: /^c\d+ (read|found) .*, but .* had .* here/,
+  election: /^Term \d+ has two leaders: .* here/,
+  raft: /^c\d+ (read|found) .*, but .* had .* here/,
+};
+
+describe.each(exercises)(
+  '$id',
+  { timeout: IS_LONG ? 3_600_000 : 120_000 },
+  ({ id, task, lab, starter, seeds }) => {
+    it('has a short task and a lab', () => {
+      expect(task.split(/\s+/).length).toBeLessThanOrEqual(120);
+      expect(existsSync(`src/labs/${lab}/lab.ts`)).toBe(true);
+    });
+
+    it('has a starter that runs, and does not pass', async () => {
+      expect(['answer', 'limit']).toContain((await firstFailure(id, js(starter)))?.kind);
+    });
+
+    it('passes the right solution', async () => {
+      const { says } = await checked(id, rightSolution(id), { seeds: IS_LONG ? 10 * seeds : seeds / 5 });
+      expect(says).toMatch(/^No failure in [\d,]+ runs\./);
+    });
+
+    it('tells what is wrong with the tempting one, in a run that its inputs give again', async () => {
+      const failure = await firstFailure(id, temptingSolution(id));
+      expect([failure?.says, failure?.cause?.says].join(' ')).toMatch(TOLD[id]);
+      const { seed = 0, inputs = [] } = failure ?? {};
+      const run = await runnerFor(id, temptingSolution(id));
+      expect(run({ seed, inputs, isCalm: true }).failure).toEqual(failure);
+    });
+  },
+);
+
+it('goes on with the earlier draft, and adds the store for Raft', async () => {
+  const [broadcast, raft] = ['broadcast', 'raft'].map(exerciseNamed);
+  expect(starterOf(broadcast, '// mine')).toBe('// mine');
+  expect(starterOf(broadcast, exerciseNamed('spread').starter)).toBe(broadcast.starter);
+  const failure = await firstFailure('raft', js(starterOf(raft, rightSolution('election').source)));
+  expect(failure?.says).toMatch(/says that entry 1 is/);
+});

@@ -1,0 +1,27 @@
+/** The search finds subtle bugs of Raft. `npm run test:long` prints the table of docs/exercises.md. */
+import { expect, it } from 'vitest';
+import { checked, firstFailure } from './testing/checks';
+import { PLANTED, raftWith, type PlantedBug } from './testing/planted';
+
+const bugs = Object.keys(PLANTED) as PlantedBug[];
+
+it('finds most planted bugs within 15 seeds', { timeout: 400_000 }, async () => {
+  let found = 0;
+  for (const bug of bugs) if (await firstFailure('raft', raftWith(bug), 15)) found++;
+  expect(found).toBeGreaterThan(bugs.length / 2);
+});
+
+it.runIf(process.env.FAULTLINE_LONG)(
+  'finds all within 1,000, and most within 100 with three faults or fewer',
+  { timeout: 3_600_000 },
+  async () => {
+    let simple = 0;
+    for (const bug of bugs) {
+      const { failure, drawnFaults } = await checked('raft', raftWith(bug), { seeds: 1_000 });
+      if (!failure) throw new Error(`Not found: a Raft that ${bug}.`);
+      process.stdout.write(`| ${bug} | ${failure.seed} | ${drawnFaults} | ${failure.inputs.length} |\n`);
+      if (failure.seed <= 100 && failure.inputs.length <= 3) simple++;
+    }
+    expect(simple).toBeGreaterThan(bugs.length / 2);
+  },
+);

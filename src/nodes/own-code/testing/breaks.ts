@@ -1,0 +1,13 @@
+/** Runs in which the promises of this room break. */
+import { Simulation } from '../../../kernel/simulation';
+import { buildModel } from '../../../scenario/build';
+import { builtIn } from '../../../scenario/parts';
+import type { Breaks } from '../../testing/breaks';
+import { twoNodes } from './programs';
+
+export const breaks: Breaks = {
+  'own-verdict': () => {
+    const model = buildModel(builtIn, twoNodes("node.agree('the leader', node.id)"), {}, 1, ['own-verdict']);
+    return new Simulation(model).happenings.invariantsBroken > 0;
+  },
+};
