@@ -74,7 +74,8 @@ async function commitRequest(request) {
 // Call this on every node, for each committed entry in order.
 function applyEntry(entry) {
   // The run fails if another node applies another entry here.
-  node.agree(\`entry \${++appliedIndex}\`, entry);
+  const what = Object.values(entry.request ?? {}).join(' ');
+  node.agree(\`entry \${++appliedIndex}\`, \`\${what} of term \${entry.term}\`);
   if (!entry.request) return {};
   const { type, key, value, from, to } = entry.request;
   const held = storeValues.get(key);

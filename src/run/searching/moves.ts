@@ -183,19 +183,40 @@ function lateVotes(dice: Dice): Move[] {
   ]);
 }
 
-/** A leader keeps a minority, whose answers arrive when it may lead again. Its successor soon crashes. */
+/**
+ * No side has a majority for a while, so the leader piles up work that will be undone. Its successor soon crashes, and
+ * old answers arrive when the first may lead again.
+ */
 function lateAnswers(dice: Dice): Move[] {
-  return rounds(() => [
-    dice.move('partition', dice.sides(dice.aim.nodes.length >> 1), dice.ms(350, 550), {
-      cue: 'leader',
-      afterMs: dice.ms(50, 250),
-    }),
-    dice.move('latency', '$1->$0', 600, { at: 'same', args: [dice.ms(500, 1_000) * US_PER_MS] }),
-    dice.move('crash', '$0', dice.ms(300, 600), { cue: 'leader', afterMs: dice.ms(50, 200) }),
-  ]);
+  const half = dice.aim.nodes.length >> 1;
+  return rounds(() => {
+    const stallMs = dice.ms(800, 1_600);
+    return [
+      dice.move('partition', dice.sides(half), stallMs + 250, { cue: 'leader', afterMs: dice.ms(150, 300) }),
+      dice.move('crash', `$${half}`, stallMs, { at: 'same' }),
+      dice.move('latency', '$1->$0', 450, {
+        at: 'same',
+        afterMs: stallMs - 200,
+        args: [dice.ms(600, 900) * US_PER_MS],
+      }),
+      dice.move('crash', '$0', dice.ms(300, 600), { cue: 'leader', afterMs: dice.ms(150, 300) }),
+    ];
+  });
 }
 
-const STORMS = [churn, hunt, hunt, contest, lateVotes, lateAnswers];
+/** Leaders are cut off in turns: one at once, and the next when it has just caught up on the work of earlier ones. */
+function seesaw(dice: Dice): Move[] {
+  return rounds(() =>
+    [dice.ms(40, 160), 0].map((afterMs) =>
+      dice.move('partition', dice.sides(dice.aim.nodes.length >> 1), dice.ms(450, 650), {
+        cue: 'leader',
+        afterMs,
+      }),
+    ),
+  );
+}
+
+const STORMS = [churn, hunt, seesaw, contest, lateVotes, lateAnswers];
 
 /**
  * Short stretches of the moves, the shortest and latest first. Without the others they hit other nodes at other times,
