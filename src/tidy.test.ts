@@ -122,6 +122,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
     ...'class design file list/index make result types verdict words'
       .split(' ')
       .map((name) => `challenges/${name}`),
+    'nodes/own-code/guest/watchdog',
     // Beats as data.
     'labs/beats',
     'labs/routes',
@@ -170,6 +171,12 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   ],
   // Views may import the types of node data from the `shown.ts` of a room, and nothing else of that room.
   'app/views': ['types:nodes/*/shown'],
+  // The page leads a check, and workers make its runs.
+  'app/code': [
+    ...'check code-file lab list scenario types'.split(' ').map((name) => `exercises/${name}`),
+    'nodes/own-code/rules',
+    'types:nodes/own-code/shown',
+  ],
   // Instruments know no system: only the data that all rooms share.
   'app/instruments': ['types:nodes/serving/shown'],
 };

@@ -8,6 +8,7 @@ import { pathOf } from './share/address';
 const LabPage = part('The lab', async () => (await import('./running')).LabPage);
 const OwnPage = part('Your system', async () => (await import('./own/page')).OwnPage);
 const ChallengesPage = part('The challenges', async () => (await import('./challenges/page')).ChallengesPage);
+const CodePage = part('The exercises', async () => (await import('./code/page')).CodePage);
 const InterviewPage = part('The interview', async () => (await import('./interview/page')).InterviewPage);
 const ClassPage = part('The page of a class', async () => (await import('./guide/class/page')).ClassPage);
 
@@ -31,6 +32,9 @@ export function App() {
         </Route>
         <Route path="/challenges/*?">
           <ChallengesPage />
+        </Route>
+        <Route path="/code/*?">
+          <CodePage />
         </Route>
         <Route path="/class">
           <ClassPage />

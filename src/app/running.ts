@@ -5,6 +5,6 @@ export { Drop } from './gallery/drop';
 export { Playing } from './gallery/playing';
 export { ProgressBar } from './progress/progress-bar';
 export { reportRun } from './run/report';
-export { LabPage } from './shell/lab-page';
+export { LabPage, RunPage } from './shell/lab-page';
 
 keepFocus(document.getElementById('root') ?? document.body);

@@ -4,6 +4,7 @@
  */
 import type { TrialPlan } from '../challenges/seed';
 import type { Admitted, Tried } from '../challenges/types';
+import type { CheckAnswer, CheckJob, CheckPlan } from '../exercises/types';
 import type { Plain } from '../kernel/plain';
 import type { BreakingPlan, Job, JobResult } from '../run/breaking/jobs';
 import type { ChartData } from '../run/measuring/charts';
@@ -153,6 +154,9 @@ export interface Requests extends StoryRequests {
   /** Checks a design for a challenge, and runs its trials with one seed. */
   admit: { ask: TrialPlan; answer: Admitted };
   trySeed: { ask: TrialPlan & { seed: number }; answer: Tried[] };
+  /** Prepares a check of own code, and makes one of its runs. */
+  openCheck: { ask: { plan: CheckPlan }; answer: null };
+  checkJob: { ask: { job: CheckJob }; answer: CheckAnswer };
   /** The right answers to the questions of a guide. Like the next two, it makes runs of its own. */
   rights: { ask: GuideAsk; answer: Rights };
   /** Judges the goal of a stop with these knobs. */
@@ -243,6 +247,8 @@ export type FromWorker =
   | Frame
   /** A sign of life while a run is being opened, or while a step of a task takes long. */
   | { type: 'busy'; run: RunId }
+  /** Own code runs; this is sent repeatedly between its events. With false, the worker is free again. */
+  | { type: 'guest'; isRunning: boolean }
   /** Code is being loaded for some time; this is sent repeatedly. With false, the loading has ended. */
   | { type: 'loading'; loading: boolean }
   | { type: 'failed'; run: RunId; problem: string };

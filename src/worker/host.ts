@@ -17,6 +17,7 @@ import { EditProblem } from '../run/history/log';
 import { ScenarioProblem } from '../scenario/build';
 import { formatInput } from '../scenario/words';
 import type { Breaking, BreakingMessage } from './breaking';
+import type { CheckMessage, Checks } from './checks';
 import { buffersOf } from './frame';
 import { glance } from './glances';
 import type { HostOptions } from './host-options';
@@ -24,7 +25,7 @@ import type { JudgingMessage } from './judging';
 import { loading, NotLoaded } from './loading';
 import type { LongTasks } from './long-tasks';
 import { openedOf } from './opened';
-import { Line, loadFor, PARTS } from './parts';
+import { CHECKS, Line, loadFor, PARTS } from './parts';
 import { answerAbout } from './questions';
 import { finite, messageOf, Refused } from './refused';
 import type { Searches, SearchMessage } from './searches';
@@ -59,6 +60,7 @@ type AboutRun = Exclude<
   | { type: 'open' | 'close' | 'stop' | 'prepare' | 'readFile' }
   | SearchMessage
   | BreakingMessage
+  | CheckMessage
   | SweepMessage
   | TaskMessage
   | JudgingMessage
@@ -72,6 +74,7 @@ export class Host {
   /** Created with the first of their requests. */
   private searches: Searches | null = null;
   private breaking: Breaking | null = null;
+  private checks: Checks | null = null;
   private sweeps: Sweeps | null = null;
   private tasks: Tasks | null = null;
   private longTasks: LongTasks | null = null;
@@ -171,6 +174,10 @@ export class Host {
       case 'breakingJob':
         this.breaking ??= new PARTS.breaking.code.Breaking();
         return this.breaking.answer(message, this.options.clockMs);
+      case 'openCheck':
+      case 'checkJob':
+        this.checks ??= new CHECKS.code.Checks();
+        return this.checks.answer(message, this.sayLoading);
       case 'openSweep':
       case 'sweepRun':
         this.sweeps ??= new PARTS.sweeps.code.Sweeps(this.options.clockMs);
@@ -212,7 +219,7 @@ export class Host {
       case 'switchBranch':
         return this.openLongTasks().switchBranch(run, message.branch);
       case 'runTo':
-        return this.openLongTasks().runTo(run, message.until, message.withinUs);
+        return this.openLongTasks().runTo(run, message.until, run.within(message.withinUs));
       case 'still':
         return PARTS.stills.code.stillFor(run, message, this.sayLoading);
       case 'insides':
@@ -304,7 +311,7 @@ export class Host {
     const { position, outcome } = await this.openLongTasks().runTo(
       run,
       { kind: 'meaningful', node: focus },
-      LOOKED_FOR_US,
+      run.within(LOOKED_FOR_US),
     );
     return { position, moved: outcome !== 'missed' };
   }
@@ -350,7 +357,7 @@ export class Host {
       const slice = (): void => {
         try {
           if (this.runs.get(run.id) !== run) resolve(false);
-          else if (run.happen(() => run.session.advance(us, SLICE_MS), true)) resolve(true);
+          else if (run.happen(() => run.session.advance(run.reach(us), SLICE_MS), true)) resolve(true);
           else {
             if (clockMs() - shownAtMs >= SHOWN_EVERY_MS) {
               shownAtMs = clockMs();

@@ -1,7 +1,10 @@
 /// <reference lib="webworker" />
 /** Entry of the worker: connects the host to the messages of the page. */
+import { guardGuests } from '../nodes/own-code/guest/watchdog';
 import type { ToWorker } from '../protocol/messages';
 import { Host } from './host';
+import type { HostOptions } from './host-options';
+import { lifeSigns } from './life-signs';
 import { warmUp } from './warm-up';
 
 declare const self: DedicatedWorkerGlobalScope;
@@ -16,14 +19,16 @@ function later(action: () => void): void {
   channel.port2.postMessage(null);
 }
 
-const host = new Host({
+const options: HostOptions = {
   post: (message, transfer) => {
     self.postMessage(message, (transfer ?? []) as ArrayBuffer[]);
   },
   clockMs: () => performance.now(),
   later,
   loadClaims: async (lab) => (await import('../labs/claims')).loadClaims(lab),
-});
+};
+const host = new Host(options);
+guardGuests(lifeSigns(options));
 
 /** The first request opens a run. The engine warms up while the code for it is being loaded. */
 let warm = false;

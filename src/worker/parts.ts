@@ -56,6 +56,9 @@ export const PARTS = {
   telling: new Part(() => import('./teller')),
 };
 
+/** Not among the parts that a talk loads in advance: no lab needs it. */
+export const CHECKS = new Part(() => import('./checks'));
+
 /** Loads all code that a request needs, at the same time. Returns null when it is already loaded. */
 export function loadFor(message: RequestMessage, say: (loading: boolean) => void): Promise<unknown> | null {
   const load = startLoading(message);
@@ -94,6 +97,9 @@ function loadCode(message: RequestMessage): Promise<unknown> | null {
     case 'searchSeeds':
     case 'shrinkHit':
       return PARTS.searches.load();
+    case 'openCheck':
+    case 'checkJob':
+      return CHECKS.load();
     case 'task':
       return PARTS.tasks.load();
     case 'step':

@@ -27,10 +27,13 @@ const COUNTS_EVERY_MS = 250;
 /** Words that have not come are asked for again after so many real milliseconds. */
 const WORDS_AGAIN_MS = 5_000;
 const US_PER_MS = 1_000;
+/** The images of own code and the history of its clients grow with the run. */
+const END_OF_PROGRAMS_US = 60_000_000;
 
 export class ShownRun {
   readonly id: RunId;
   readonly session: Session;
+  private readonly endUs: number;
   private targetUs: number;
   private tickedAtMs = 0;
   private speed = 1;
@@ -74,6 +77,17 @@ export class ShownRun {
     const budgetBytes = (): number => BUDGET_BYTES / Math.max(1, open.size);
     this.session = new Session(builtIn, spec, { clockMs, budgetBytes });
     this.targetUs = 0;
+    this.endUs = spec.scenario.programs ? END_OF_PROGRAMS_US : Infinity;
+  }
+
+  /** This time, or the end of the run if that comes first. */
+  reach(us: number): number {
+    return Math.min(us, this.endUs);
+  }
+
+  /** As much of a duration as the run has left. */
+  within(us: number): number {
+    return Math.min(us, Math.max(1, this.endUs - this.session.playheadUs));
   }
 
   get position(): Position {
@@ -101,7 +115,7 @@ export class ShownRun {
     const factor = adaptive && elapsedMs > 0 ? this.adapt(elapsedMs) : 1;
     this.targetUs = Math.max(
       playheadUs,
-      Math.min(untilUs, Math.round(playheadUs + elapsedUs * speed * factor)),
+      Math.min(this.reach(untilUs), Math.round(playheadUs + elapsedUs * speed * factor)),
     );
   }
 
@@ -164,6 +178,8 @@ export class ShownRun {
   /** The reason why the run cannot continue from its playhead, in a sentence; null when it can. */
   get stopped(): string | null {
     const { sim, branch } = this.session;
+    if (this.session.playheadUs >= this.endUs)
+      return 'A run of own code ends at 60 s. Go back, or start over.';
     if (this.end?.inputs !== branch.inputs) return null;
     const { event, message } = this.end.stop;
     return event === sim.world.events + 1 ? message : null;
@@ -190,6 +206,7 @@ export class ShownRun {
   /** Handles the next event, or undoes the last one. Returns false when there is none. */
   stepEvent(back: boolean): boolean {
     const { session } = this;
+    if (!back && session.playheadUs >= this.endUs) return false;
     return this.happen(() => (back ? session.stepEventBack() : session.stepEvent()), false);
   }
 
@@ -197,7 +214,7 @@ export class ShownRun {
   seek(us: number, events?: number): void {
     const { session } = this;
     this.happen(() => {
-      if (events === undefined) session.seek(us);
+      if (events === undefined) session.seek(this.reach(us));
       else session.returnTo(events, us);
     }, undefined);
   }

@@ -51,7 +51,7 @@ export function ReportHost() {
 }
 
 /** The keyboard commands of a lab, its dialogs, and the area for dropped files. */
-export function Dialogs() {
+export function Dialogs({ drop = <FileDrop /> }) {
   const open = useDialogs((dialogs) => dialogs.open);
   useEffect(() => {
     const end = listenToKeys();
@@ -66,7 +66,7 @@ export function Dialogs() {
   }, []);
   return (
     <>
-      <FileDrop />
+      {drop}
       {open === 'palette' && <Palette />}
       {open === 'help' && <Help />}
       {open === 'guide' && <GuideMaker />}

@@ -16,7 +16,6 @@ import {
   Zap,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { Chip } from '../../ui/chip';
 import { openBreaking, openHelp, openPalette, openTrouble } from '../commands/dialogs';
@@ -27,6 +26,7 @@ import { formatNumber, formatSpeed, formatWithUnit } from '../format';
 import { themeInForce, toggleTheme, usePrefs } from '../prefs';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
+import { isInLab } from '../share/title';
 import { editCopy } from '../shell/edit-copy';
 import { showPanel, WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
@@ -45,7 +45,7 @@ export function More() {
   const selection = useLab((state) => state.selection);
   const marks = useLab((state) => state.marks.length);
   const outcomes = useLab((state) => state.lab?.outcomes?.length) ?? 0;
-  const isLab = useLab(({ labId }) => labId !== OWN_LAB);
+  const isLab = useLab(isInLab);
   const wide = useMedia(WIDE);
   const spaceTime = useLab((state) => state.lab?.views.includes('space-time') === true);
   return (

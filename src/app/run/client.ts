@@ -2,6 +2,7 @@
  * The connection of the page to its worker: it sends requests and ticks, receives answers and frames, and detects a
  * worker that hangs or loads slowly.
  */
+import { KEPT_BUSY, WATCHDOG_MS } from '../../nodes/own-code/guest/watchdog';
 import type {
   Answer,
   Frame,
@@ -71,6 +72,8 @@ export class WorkerClient {
   private lookedAtMs = performance.now();
   private broken = false;
   private loading = false;
+  /** Since when own code has kept the worker from its messages; Infinity while it does not. */
+  private guestSinceMs = Infinity;
 
   constructor(events: ClientEvents) {
     this.events = events;
@@ -91,6 +94,11 @@ export class WorkerClient {
   /** Tells whether a tick has been sent that no frame has answered yet. */
   get ticking(): boolean {
     return this.tickSinceMs > 0;
+  }
+
+  /** Own code has held the worker for a while. Many slow events can do so for long, and raise no alarm. */
+  get isHeld(): boolean {
+    return performance.now() - this.guestSinceMs > LOOK_EVERY_MS;
   }
 
   /** The number of requests so far; null while one has no answer yet. */
@@ -132,6 +140,8 @@ export class WorkerClient {
       this.loaded = true;
       this.noteLoading(false);
     } else if (message.type === 'loading') this.noteLoading(message.loading);
+    else if (message.type === 'guest')
+      this.guestSinceMs = message.isRunning ? Math.min(this.guestSinceMs, this.heardAtMs) : Infinity;
     else if (message.type === 'frame') {
       if (message.run === this.ticked) this.tickSinceMs = 0;
       this.events.onFrame(message);
@@ -161,6 +171,12 @@ export class WorkerClient {
     if (!this.loaded) this.noteLoading(true);
     const slept = nowMs - this.lookedAtMs > 2 * LOOK_EVERY_MS;
     this.lookedAtMs = nowMs;
+    if (this.guestSinceMs < Infinity) {
+      // The workers of a hidden tab may get no time.
+      if (slept || document.hidden) this.heardAtMs = nowMs;
+      if (nowMs - this.heardAtMs > WATCHDOG_MS) this.breakDown(KEPT_BUSY);
+      return;
+    }
     if (slept) {
       if (this.tickSinceMs > 0) this.tickSinceMs = nowMs;
       for (const waiting of this.waiting.values()) waiting.sinceMs = nowMs;
@@ -177,6 +193,8 @@ export class WorkerClient {
 
   private breakDown(problem: string): void {
     if (this.broken) return;
+    if (problem === KEPT_BUSY)
+      for (const { reject } of this.waiting.values()) reject(new RequestProblem(problem, true));
     this.close();
     this.events.onBroken(problem);
   }

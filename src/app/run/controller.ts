@@ -1,4 +1,5 @@
 /** Controls the run on screen: it opens the run, lets time pass, and carries out the user's actions. */
+import { KEPT_BUSY } from '../../nodes/own-code/guest/watchdog';
 import type { Act, Answer, Frame, Requests, RequestType, RunId, RunSpec } from '../../protocol/messages';
 import { createLog } from '../../run/history/log';
 import type { Lab } from '../../scenario/types';
@@ -7,6 +8,7 @@ import { isMissing, WorkerClient } from './client';
 import { PinnedRun } from './pinned-run';
 import { FrameBus } from './frame-bus';
 import { remember, rememberLeaving } from './history';
+import { hasHung, noteHung } from './hung';
 import { RunLife } from './life';
 import { type RunStart, changesBy, keptSelection, placeOf, positionOf, startOf } from './place';
 import { tellMissing, tellRefusal } from './refusal';
@@ -90,6 +92,10 @@ export class RunController {
   /** Ends the run on screen, so that nothing of it is visible while another lab is loading. */
   leave(): void {
     this.leavings++;
+    if (this.client?.isHeld) {
+      this.client.close();
+      this.client = null;
+    }
     this.life.send({ type: 'pause' });
     rememberLeaving(this.place());
     this.stopOpening();
@@ -108,6 +114,10 @@ export class RunController {
    * @returns whether it was opened
    */
   async open({ spec, at = null, playing = true, name = null, placed }: RunStart): Promise<boolean> {
+    if (hasHung(spec.scenario)) {
+      this.fail(KEPT_BUSY);
+      return false;
+    }
     const run = ++this.runs;
     const wasPlaying = this.playing;
     this.stopOpening();
@@ -172,7 +182,11 @@ export class RunController {
       },
       onBroken: (problem) => {
         this.client = null;
-        if (client.loaded) this.replaceWorker(problem);
+        const { lab } = useLab.getState();
+        if (problem === KEPT_BUSY && lab) {
+          noteHung(lab.scenario);
+          this.fail(problem);
+        } else if (client.loaded) this.replaceWorker(problem);
       },
       onLoading: (loading) => {
         useLab.setState({ loading });
@@ -181,14 +195,18 @@ export class RunController {
     return client;
   }
 
+  private fail(failure: string): void {
+    this.life.send({ type: 'fail' });
+    useLab.setState({ failure });
+  }
+
   /** Replaces a worker that has failed or hangs. The new worker continues the run at its position. */
   private replaceWorker(problem: string): void {
     const nowMs = performance.now();
     this.breaks = [...this.breaks.filter((ms) => nowMs - ms < 60_000), nowMs];
     const place = this.place();
     if (!place || this.breaks.length > BREAKS_ALLOWED) {
-      this.life.send({ type: 'fail' });
-      useLab.setState({ failure: `The simulation stopped: ${problem}` });
+      this.fail(`The simulation stopped: ${problem}`);
       return;
     }
     this.run = 0;
@@ -203,8 +221,6 @@ export class RunController {
   place(): RunPlace | null {
     return placeOf(useLab.getState(), this.frames.latest);
   }
-
-  // Time
 
   play(): void {
     this.life.send({ type: 'play' });
@@ -270,8 +286,6 @@ export class RunController {
     this.alarm = { atUs, action };
   }
 
-  // Jumps to other times.
-
   /** Goes to a time, or to the moment after a number of events. During a jump, only the latest request is kept. */
   async seek(us: number, events?: number): Promise<void> {
     const busy = this.seekTo !== null;
@@ -313,8 +327,6 @@ export class RunController {
     this.play();
   }
 
-  // Inputs to the run.
-
   /** Gives the run an input at the current time. In the past this starts a branch, and the old future is kept. */
   async act(act: Act): Promise<void> {
     if (this.comeBack) await this.comeBack();
@@ -354,8 +366,6 @@ export class RunController {
     const spec = { ...place.spec, knobs: knobs ?? knobsNow(useLab.getState()), log: createLog() };
     await this.openInstead('start over', { spec, playing: this.life.value !== 'paused' });
   }
-
-  // Requests.
 
   /** Sends a request about the run on screen. A refusal is shown to the user, and the result is null. */
   async ask<T extends RequestType>(

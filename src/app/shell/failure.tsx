@@ -12,7 +12,7 @@ export function Failure({ text }: { text: string }) {
       <p>{text}</p>
       {lab && (
         <Button look="primary" onClick={openHome}>
-          Open the lab
+          {lab.scenario.programs ? 'Run it again' : 'Open the lab'}
         </Button>
       )}
     </main>

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import { TipProvider } from '../../ui/tip-provider';
 import { Dialogs } from '../commands/dialog-host';
 import { Guard } from '../loading/guard';
@@ -30,8 +30,23 @@ const Stage = part('The stage', async () => (await import('../stage/stage')).Sta
 
 /** The page of one lab: whole, on a stage, or in a frame of another page. */
 export function LabPage({ labId, own }: { labId: string; own?: OwnBar & { load: () => Promise<Entry> } }) {
-  const [[form, ...options]] = useState(() => formOf(location.hash));
+  const [[form]] = useState(() => formOf(location.hash));
   const problem = useArrival(labId, form !== 'embed', own?.load);
+  return <RunPage labId={labId} own={own} problem={problem} />;
+}
+
+interface RunPageProps {
+  labId: string;
+  own?: OwnBar;
+  problem?: string | null;
+  /** These replace the taker of dropped files, and all that is below the bar. */
+  drop?: ReactElement;
+  children?: ReactElement;
+}
+
+/** The page around a run, whoever opens that. */
+export function RunPage({ labId, own, problem, drop, children }: RunPageProps) {
+  const [[form, ...options]] = useState(() => formOf(location.hash));
   const failure = useLab((state) => problem ?? state.failure);
   const isOnStage = useOnStage(({ isOn }) => isOn) && failure === null;
   const wide = useMedia(WIDE);
@@ -65,13 +80,13 @@ export function LabPage({ labId, own }: { labId: string; own?: OwnBar & { load: 
               </Guard>
             </div>
             <Guard what="The lab">
-              {failure !== null ? <Failure text={failure} /> : wide ? <Workbench /> : <Phone />}
+              {children ?? (failure !== null ? <Failure text={failure} /> : wide ? <Workbench /> : <Phone />)}
             </Guard>
           </>
         )}
         <Guard what="The dialog">
           <LiveRegion />
-          <Dialogs />
+          <Dialogs drop={drop} />
         </Guard>
       </div>
     </TipProvider>

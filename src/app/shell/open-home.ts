@@ -1,5 +1,6 @@
 import { openingKnobs } from '../beats/store';
 import { controller } from '../run/controller';
+import { forgetHung } from '../run/hung';
 import { useLab } from '../run/store';
 import { useShare } from '../share/state';
 
@@ -7,5 +8,7 @@ import { useShare } from '../share/state';
 export function openHome(): void {
   const { labId, lab } = useLab.getState();
   const own = useShare.getState().home?.lab ?? lab;
-  if (own) void controller.openLab(labId, own, null, openingKnobs());
+  if (!own) return;
+  forgetHung(own.scenario);
+  void controller.openLab(labId, own, null, openingKnobs());
 }

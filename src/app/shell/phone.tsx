@@ -1,5 +1,5 @@
 import { Dialog } from 'radix-ui';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { classes } from '../../ui/classes';
 import { useBeatPlace } from '../beats/store';
 import { useSize } from '../charts/use-size';
@@ -23,7 +23,7 @@ const LINE_PX = 180;
 const ROOM_FOR_CHART_PX = 680;
 
 /** A narrow screen: picture, line and time from top to bottom. The line stays in sight, and a tool is a sheet below. */
-export function Phone() {
+export function Phone({ line }: { line?: ReactNode }) {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isLed);
   const open = useSheet((state) => state.open);
@@ -56,8 +56,8 @@ export function Phone() {
           <div ref={effect} className={styles.effect}>
             <Guard what="The line below the picture">
               {hasGuide && <GuideCard />}
-              {!isGuided && chartPx === 0 && picturePx + LINE_PX > roomPx && <ClientsRow />}
-              {!isGuided && <SpeakingLine />}
+              {!isGuided && !line && chartPx === 0 && picturePx + LINE_PX > roomPx && <ClientsRow />}
+              {!isGuided && (line ?? <SpeakingLine />)}
               {!isGuided && <ReplayPlace />}
             </Guard>
           </div>

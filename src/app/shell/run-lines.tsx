@@ -1,9 +1,9 @@
-import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { DismissButton } from '../../ui/dismiss-button';
 import { useOpenedRun } from '../breaking/opened';
 import { part } from '../loading/part';
 import { useLab } from '../run/store';
+import { isInLab } from '../share/title';
 import { backToMyRun, useTrouble } from '../run/trouble';
 import { Line } from '../share/moment-bar';
 import { openHome } from './open-home';
@@ -17,7 +17,7 @@ const OpenedLine = part(
 /** One line each for why the run does not go on, and for what the last search has found. */
 export function RunLines() {
   const stopped = useLab((state) => state.stopped);
-  const isLab = useLab(({ labId }) => labId !== OWN_LAB);
+  const isLab = useLab(isInLab);
   const loading = useLab((state) => state.loading);
   const isOpened = useOpenedRun(({ opened }) => opened !== null);
   return (

@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { useSize } from '../charts/use-size';
 import { GuideCard } from '../guide/lazy-card';
 import { isLed, useGuide } from '../guide/store';
@@ -9,7 +9,7 @@ import { ReplayPlace } from '../why/replay-places';
 import styles from './shell.module.css';
 
 /** Below the picture: the line that speaks, and the run over time, or the card of a guide. */
-export function TimeSheet() {
+export function TimeSheet({ line }: { line?: ReactNode }) {
   const hasGuide = useGuide(({ guide }) => guide !== null);
   const isGuided = useGuide(isLed);
   const time = useRef<HTMLDivElement>(null);
@@ -17,9 +17,9 @@ export function TimeSheet() {
   return (
     <div className={styles.timeSheet} style={{ ['--timeline' as string]: `${timePx}px` }}>
       {hasGuide && <GuideCard />}
-      <Guard what="The line below the picture">{!isGuided && <SpeakingLine />}</Guard>
+      <Guard what="The line below the picture">{!isGuided && (line ?? <SpeakingLine />)}</Guard>
       <div ref={time}>
-        <Guard what="The timeline">{!isGuided && <Transport />}</Guard>
+        <Guard what="The timeline">{!isGuided && <Transport isShort={line !== undefined} />}</Guard>
       </div>
       {!isGuided && <ReplayPlace />}
     </div>

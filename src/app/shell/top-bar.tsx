@@ -21,7 +21,9 @@ import { useMedia } from './use-media';
 /** What an own system brings to the bar. */
 export interface OwnBar {
   name: ReactNode;
-  tools: ReactNode;
+  tools?: ReactNode;
+  /** The steps of a course. They take the room of the badge, and of all tools but *More*. */
+  steps?: ReactNode;
 }
 
 /** The lab's name, which is the menu of labs, the tools, and sharing. */
@@ -46,14 +48,15 @@ export function TopBar({ labId, own }: { labId: string; own?: OwnBar }) {
         <BrandMark />
       </Link>
       <h1 className={styles.name}>{own?.name ?? <LabsMenu title={labTitle(labId)} wide={wide} />}</h1>
+      {own?.steps}
       <Notices>
         {!own && <ArrivalLine />}
         <Lacks />
-        <PromiseBadge />
+        {!own?.steps && <PromiseBadge />}
       </Notices>
       {wide ? (
         <>
-          <ToolButtons hasStory={!own} />
+          <ToolButtons own={own} />
           <span className={styles.rule} />
           <Button look="ghost" onClick={share}>
             <Share2 size={16} aria-hidden="true" /> Share
@@ -111,23 +114,25 @@ const BUTTONS: readonly { id: ToolId; title: string; leadsTo?: readonly ToolId[]
 ];
 
 /** A button for each tool: it opens the tool, and closes it again. */
-function ToolButtons({ hasStory }: { hasStory: boolean }) {
+function ToolButtons({ own }: { own?: OwnBar }) {
   const tools = usePrefs((prefs) => prefs.tools);
   return (
     <nav className={styles.tools} aria-label="Tools">
-      {BUTTONS.filter(({ id }) => hasStory || id !== 'story').map(({ id, title, leadsTo = [] }) => (
-        <Button
-          key={id}
-          look="ghost"
-          aria-pressed={tools.some((tool) => tool === id || leadsTo.includes(tool))}
-          onClick={() => {
-            if (tools.includes(id)) closeTool(id);
-            else openTool(id);
-          }}
-        >
-          {title}
-        </Button>
-      ))}
+      {BUTTONS.filter(({ id }) => (own?.steps ? id === 'more' : !own || id !== 'story')).map(
+        ({ id, title, leadsTo = [] }) => (
+          <Button
+            key={id}
+            look="ghost"
+            aria-pressed={tools.some((tool) => tool === id || leadsTo.includes(tool))}
+            onClick={() => {
+              if (tools.includes(id)) closeTool(id);
+              else openTool(id);
+            }}
+          >
+            {title}
+          </Button>
+        ),
+      )}
     </nav>
   );
 }

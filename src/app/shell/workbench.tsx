@@ -1,10 +1,10 @@
-import { Fragment } from 'react';
-import { OWN_LAB } from '../../scenario/types';
+import { Fragment, type ReactNode } from 'react';
 import { Group, Panel, Separator } from '../../ui/panels';
 import { Guard } from '../loading/guard';
 import { ToolPanel } from '../panels/tool-panel';
 import { usePrefs } from '../prefs';
 import { useLab } from '../run/store';
+import { isInLab } from '../share/title';
 import { ViewArea } from '../views/view-area';
 import { usePanelSizes } from './panel-sizes';
 import styles from './shell.module.css';
@@ -14,8 +14,8 @@ import { TimeSheet } from './time-sheet';
 const OF_LABS = ['story', 'code', 'interview'];
 
 /** A wide screen: the picture with the time below it, and the open tools at the right. Sizes are remembered. */
-export function Workbench() {
-  const isLab = useLab(({ labId }) => labId !== OWN_LAB);
+export function Workbench({ line }: { line?: ReactNode }) {
+  const isLab = useLab(isInLab);
   const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !OF_LABS.includes(id));
   const columns = usePanelSizes('faultline.tools', ['middle', ...tools]);
   return (
@@ -25,7 +25,7 @@ export function Workbench() {
           <Guard what="The system">
             <ViewArea />
           </Guard>
-          <TimeSheet />
+          <TimeSheet line={line} />
         </div>
       </Panel>
       {tools.map((id) => (

@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { OWN_LAB } from '../../scenario/types';
 import { Button } from '../../ui/button';
 import { classes } from '../../ui/classes';
 import { ActionButtons } from '../canvas/action-buttons';
@@ -8,6 +7,7 @@ import { GuideChart } from '../guide/guide-chart';
 import { lookOf, useGuide } from '../guide/store';
 import { followLine } from '../line/held-line';
 import { useLab } from '../run/store';
+import { isInLab } from '../share/title';
 import { Notices } from '../shell/notices';
 import { StoryChart } from '../story-chart/story-chart';
 import { BarePicture } from '../views/bare-picture';
@@ -90,7 +90,7 @@ export function Stage() {
 const SHOWN_MS = 5_000;
 
 function Controls({ stage }: { stage: RefObject<HTMLElement | null> }) {
-  const isOwn = useLab(({ labId }) => labId === OWN_LAB);
+  const isOwn = !useLab(isInLab);
   const hasTalk = useTalk(({ stops }) => stops.length > 0) || !isOwn;
   const [isShown, setShown] = useState(true);
   useEffect(() => {

@@ -38,6 +38,9 @@ export const LOW: Heights = {
   all: 188,
 };
 
+/** Without lanes. */
+export const SHORT: Heights = { ...LOW, lanes: 106, foot: 110, times: 124, all: 128 };
+
 /** The foot of a lane, and how high its line rises. @param count the lanes that share the room */
 export function laneBox(
   index: number,

@@ -5,7 +5,7 @@ import { useLab } from '../run/store';
 import { useMedia } from '../shell/use-media';
 import { feedStory } from './feed';
 import { cachesOf } from './lanes';
-import { LOW, TALL } from './layout';
+import { LOW, SHORT, TALL } from './layout';
 import { Numbers } from './numbers';
 import { usePointed } from '../line/pointed';
 import { pictureOf } from './picture';
@@ -20,6 +20,8 @@ interface StoryChartProps {
   children?: ReactNode;
   /** Only the requests are shown, from the start of the run, and nothing can be dragged. */
   isBare?: boolean;
+  /** It has no lanes, so that a higher line finds room above it. */
+  isShort?: boolean;
 }
 
 /** Narrower than this the chart has the low heights, as on a phone. */
@@ -29,7 +31,7 @@ const NARROW = 480;
  * The requests of the run at the time they were asked, with what the user did and how the system felt. It is the
  * timeline, too.
  */
-export function StoryChart({ children, isBare = false }: StoryChartProps) {
+export function StoryChart({ children, isBare = false, isShort = false }: StoryChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const width = size?.width ?? 0;
@@ -49,11 +51,11 @@ export function StoryChart({ children, isBare = false }: StoryChartProps) {
   const left = useLab((state) => Math.max(0, state.spec ? (beatNumber() ?? 0) - 1 : 0));
   const opened = useLab((state) => state.opened);
   const subject = useMemo(
-    () => subjectOf(lab, cachesOf(opened), beats, staged, left),
-    [lab, opened, beats, staged, left],
+    () => ({ ...subjectOf(lab, cachesOf(opened), beats, staged, left), ...(isShort && { lanes: [] }) }),
+    [lab, opened, beats, staged, left, isShort],
   );
   const isGuided = useLab((state) => staged !== null || (isCalm(state) && useBeats.getState().isOffered));
-  const heights = isLow ? LOW : TALL;
+  const heights = isShort ? SHORT : isLow ? LOW : TALL;
   useEffect(() => {
     useStoryChart.setState({ width, isWhole: isBare });
   }, [width, isBare]);

@@ -11,10 +11,10 @@ import { TimeTools, ToolsButton } from './time-tools';
 import styles from './transport.module.css';
 
 /** The run over time, with the clock and the buttons that move it; below them, when asked for, the further tools. */
-export function Transport() {
+export function Transport({ isShort = false }) {
   return (
     <footer className={styles.transport} aria-label="Time">
-      <StoryChart>
+      <StoryChart isShort={isShort}>
         <Clockwork />
       </StoryChart>
       <TimeTools />

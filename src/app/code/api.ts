@@ -1,0 +1,47 @@
+/** What the code of a node can use: the list for completion, and for *What node can do*. */
+type Entry = readonly [name: string, parameters: string, says: string];
+
+export const API: readonly Entry[] = [
+  [
+    'node.on',
+    '(type, (body, from) => …)',
+    'Handles a type of message. If the sender waits, the object that you return is the answer. The handler may be `async`.',
+  ],
+  [
+    'node.send',
+    '(to, { type, … })',
+    'Sends a message, and expects no answer. Messages are JSON: write a Set as `[...set]`.',
+  ],
+  [
+    'node.rpc',
+    '(to, { type, … }, timeoutMs = 1000)',
+    'Sends a message; `await` gives the answer. It throws an error with a `code`, which is 0 after a timeout.',
+  ],
+  ['node.id', '', 'The name of this node, such as `"n1"`.'],
+  ['node.ids', '', 'The names of all nodes.'],
+  ['node.peers', '', 'The names of all other nodes.'],
+  [
+    'node.error',
+    '(code, text)',
+    '`throw` it to answer with an error. 11: not available now. 20: no such key. 22: another value. These say that nothing has changed; 0 and 13 leave that open.',
+  ],
+  ['node.disk.set', '(key, value)', 'Stores JSON that survives a crash. It is safe at once.'],
+  ['node.disk.get', '(key)', 'The stored value, or `undefined`.'],
+  ['node.show', '(() => ({ … }))', 'Shows your variables on the card of the node, and after a click on it.'],
+  ['node.role', '(name)', 'Writes a role, such as `"leader"`, on the card and into the timeline.'],
+  [
+    'node.agree',
+    '(about, value)',
+    'A claim. The run fails when any node, at any time, claims another value about the same thing.',
+  ],
+  ['sleep', '(ms)', '`await` it to wait. Other messages are handled meanwhile.'],
+  ['setTimeout', '(action, ms)', 'Calls the function once, later.'],
+  ['setInterval', '(action, ms)', 'Calls the function again and again.'],
+  ['clearTimeout', '(timer)', 'Cancels a timeout.'],
+  ['clearInterval', '(timer)', 'Ends an interval.'],
+  ['console.log', '(…values)', 'Writes to the log of the node. Click the node to read it.'],
+  ['Math.random', '()', 'The same seed gives the same numbers.'],
+  ['Date.now', '()', 'The simulated clock of this node, in milliseconds.'],
+  ['performance.now', '()', 'Simulated milliseconds, to measure a duration.'],
+  ['structuredClone', '(value)', 'A deep copy.'],
+];

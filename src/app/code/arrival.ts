@@ -1,0 +1,76 @@
+/** Opens an exercise with the code that its address asks for: that of a link, the draft, or the starter. */
+import type { Exercise } from '../../exercises/list';
+import { CODE_LAB, type Program } from '../../scenario/types';
+import type { SetFrame } from '../film/shot';
+import { closeTool, openTool, usePrefs } from '../prefs';
+import { controller } from '../run/controller';
+import { notify, useLab } from '../run/store';
+import { formOf, pathOf } from '../share/address';
+import { linkedCode } from '../share/linked-code';
+import { useShare } from '../share/state';
+import { WIDE } from '../shell/sheet';
+import { keptCode, starterFor } from './drafts';
+import { guardDraft } from './editing';
+import { stopCheck } from './run-check';
+import { CALM, useCode } from './store';
+import { followFindings, leaveRun, watch } from './watching';
+
+/** A frame of another page does not get the visitor's draft. */
+function ownCode(exercise: Exercise): Program {
+  if (formOf(location.hash)[0] !== 'embed') return keptCode(exercise.id) ?? starterFor(exercise);
+  const film = window.frameElement?.hasAttribute('data-film') ? (window.frameElement as SetFrame) : null;
+  return film?.shot.lab.scenario.programs?.main ?? { language: 'js', source: exercise.starter };
+}
+
+async function arrive(exercise: Exercise): Promise<void> {
+  const { hash } = location;
+  const read = await linkedCode(hash, exercise.id);
+  if (hash !== location.hash || !pathOf(hash).startsWith(`/${CODE_LAB}${exercise.id}`)) return;
+  const linked = read?.ok ? read.value : null;
+  const program = linked?.program ?? ownCode(exercise);
+  stopCheck();
+  useCode.setState(({ visit }) => ({
+    exercise,
+    program,
+    linked,
+    visit: visit + 1,
+    check: null,
+    tab: linked?.moment ? 'run' : 'code',
+  }));
+  const { seed, log } = linked?.moment ?? { ...CALM, log: null };
+  const inputs = log?.branches.find(({ id }) => id === log.current)?.inputs ?? [];
+  await watch({ program, trial: { seed, inputs }, failure: null }, log ? 'linked' : 'paused');
+  if (read?.ok === false) notify(read.problem, 'bad');
+}
+
+/** *Inspect* is open while a node is selected, unless another tool is. */
+function followSelection(): () => void {
+  let hasOpened = false;
+  return useLab.subscribe(({ selection }, before) => {
+    if (selection === before.selection) return;
+    if (selection?.kind === 'node' && matchMedia(WIDE).matches && usePrefs.getState().tools.length === 0) {
+      hasOpened = true;
+      openTool('inspect');
+    } else if (!selection && hasOpened) {
+      hasOpened = false;
+      closeTool('inspect');
+    }
+  });
+}
+
+/** @returns a function that leaves the exercise */
+export function enterExercise(exercise: Exercise): () => void {
+  const follow = (): void => void arrive(exercise);
+  const ends = [guardDraft(exercise.id), followFindings(), followSelection()];
+  controller.prepare();
+  follow();
+  window.addEventListener('hashchange', follow);
+  return () => {
+    window.removeEventListener('hashchange', follow);
+    stopCheck();
+    leaveRun();
+    for (const end of ends) end();
+    useShare.setState({ hasArrived: false });
+    useCode.setState({ exercise: null, check: null, watched: null });
+  };
+}

@@ -1,0 +1,211 @@
+/** The left half: the task, the editor, and *Check*. */
+import { ChevronDown, Play } from 'lucide-react';
+import { useRef, useState } from 'react';
+import { Link } from 'wouter';
+import type { Exercise } from '../../exercises/list';
+import { Button } from '../../ui/button';
+import type { MenuGroup } from '../../ui/menu';
+import { saveBlob } from '../export/save';
+import { MenuButton } from '../loading/menus';
+import { part } from '../loading/part';
+import { isDraftUnstored, keptCode, starterFor } from './drafts';
+import { edit, replaceCode, takeFiles, takeLinkedCode } from './editing';
+import { runCalmly, runCheck } from './run-check';
+import { useCode } from './store';
+import { Api, Hints, Task } from './task';
+
+const Editor = part('The editor', async () => (await import('./editor')).Editor, { waiting: <PlainCode /> });
+
+function PlainCode() {
+  return <pre tabIndex={0}>{useCode(({ program }) => program.source)}</pre>;
+}
+
+const HELPS = ['A hint', 'What node can do'] as const;
+const LANGUAGES = { js: 'JavaScript', ts: 'TypeScript' };
+
+export function Desk({ exercise }: { exercise: Exercise }) {
+  const visit = useCode((code) => code.visit);
+  const [hasTask, setHasTask] = useState(() => useCode.getState().linked === null);
+  const [help, setHelp] = useState<(typeof HELPS)[number] | null>(null);
+  return (
+    <section className="code-desk" aria-label="Task and code">
+      <div className="code-row">
+        <h2>{exercise.title}</h2>
+        <Button
+          look="ghost"
+          size="small"
+          aria-expanded={hasTask}
+          onClick={() => {
+            setHasTask(!hasTask);
+          }}
+        >
+          {hasTask ? 'Fold the task' : 'Show the task'}
+        </Button>
+        <CodeMenu exercise={exercise} />
+      </div>
+      <section className="code-prose" aria-label="Task" tabIndex={0}>
+        {hasTask ? <Task exercise={exercise} /> : <p>{exercise.summary}</p>}
+      </section>
+      <Origin id={exercise.id} />
+      <div className="code-editor">
+        <Editor key={visit} />
+      </div>
+      <div className="code-row code-foot">
+        <Button
+          look="primary"
+          data-main-button
+          aria-keyshortcuts="Control+Enter Meta+Enter"
+          onClick={() => void runCheck()}
+        >
+          <Play size={16} aria-hidden="true" /> Check
+        </Button>
+        <span>Ctrl + Enter</span>
+        {HELPS.map((title) => (
+          <Button
+            key={title}
+            look={help === title ? 'chosen' : 'ghost'}
+            aria-expanded={help === title}
+            onClick={() => {
+              setHelp(help === title ? null : title);
+            }}
+          >
+            {title}
+          </Button>
+        ))}
+      </div>
+      {help && (
+        <section
+          key={help}
+          ref={bringInSight}
+          className="code-prose code-help"
+          aria-label={help}
+          tabIndex={0}
+        >
+          {help === 'A hint' ? <Hints exercise={exercise} /> : <Api />}
+        </section>
+      )}
+    </section>
+  );
+}
+
+function bringInSight(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Says so when the code in the editor is not stored. */
+function Origin({ id }: { id: string }) {
+  const linked = useCode((code) => code.linked);
+  const isUnstored = useCode(() => isDraftUnstored(id));
+  if (!linked)
+    return (
+      isUnstored && (
+        <div className="code-origin">
+          <p>This browser has not stored your code.</p>
+          <Button
+            size="small"
+            onClick={() => {
+              save(id);
+            }}
+          >
+            Save as a file
+          </Button>
+        </div>
+      )
+    );
+  return (
+    <div className="code-origin">
+      <p>
+        <b>Code from a link</b>
+        {linked.name && (
+          <>
+            , by <bdi>{linked.name}</bdi>
+          </>
+        )}
+        . Changes here are not kept.
+      </p>
+      <Button size="small" onClick={takeLinkedCode}>
+        Make it my draft
+      </Button>
+      <Link href={`/code/${id}`}>Go to my draft</Link>
+    </div>
+  );
+}
+
+function save(id: string): void {
+  const { source, language } = useCode.getState().program;
+  saveBlob(new Blob([source]), `${id}.${language}`);
+}
+
+function CodeMenu({ exercise }: { exercise: Exercise }) {
+  const language = useCode(({ program }) => program.language);
+  const field = useRef<HTMLInputElement>(null);
+  const groups = (): MenuGroup[] => {
+    const replaced = keptCode(exercise.id, 'replaced');
+    return [
+      {
+        title: 'Language',
+        items: (['js', 'ts'] as const).map((id) => ({
+          id,
+          title: LANGUAGES[id],
+          note: id === 'ts' ? 'Types are removed, not checked.' : undefined,
+          chosen: { of: 'one', is: id === language },
+          run: () => {
+            edit({ language: id });
+          },
+        })),
+      },
+      {
+        title: 'Code',
+        items: [
+          { id: 'run', title: 'Run it without faults', run: runCalmly },
+          { id: 'open', title: 'Open a file…', run: () => field.current?.click() },
+          {
+            id: 'save',
+            title: 'Save as a file',
+            run: () => {
+              save(exercise.id);
+            },
+          },
+          {
+            id: 'starter',
+            title: 'Back to the starter',
+            run: () => {
+              replaceCode(starterFor(exercise), 'This is the starter again.');
+            },
+          },
+          {
+            id: 'replaced',
+            title: 'Bring back the replaced code',
+            disabled: !replaced,
+            run: () => {
+              if (replaced) replaceCode(replaced, 'The earlier code is back.');
+            },
+          },
+        ],
+      },
+    ];
+  };
+  return (
+    <>
+      <MenuButton
+        align="end"
+        groups={groups}
+        button={
+          <Button size="small">
+            File · {LANGUAGES[language]} <ChevronDown size={14} aria-hidden="true" />
+          </Button>
+        }
+      />
+      <input
+        ref={field}
+        type="file"
+        accept=".js,.mjs,.cjs,.ts,.mts,.cts"
+        hidden
+        onChange={({ currentTarget }) => {
+          takeFiles([...(currentTarget.files ?? [])]);
+          currentTarget.value = '';
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,49 @@
+/** Marked lines of the editor, each with a sentence below it. They move with their text. */
+import { StateEffect, StateField, type Text } from '@codemirror/state';
+import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
+
+interface Mark {
+  line: number;
+  says: string;
+}
+
+class Sentence extends WidgetType {
+  private readonly says: string;
+
+  constructor(says: string) {
+    super();
+    this.says = says;
+  }
+
+  toDOM(): HTMLElement {
+    return Object.assign(document.createElement('div'), { className: 'code-said', textContent: this.says });
+  }
+}
+
+const setMarks = StateEffect.define<DecorationSet>();
+
+export const markedLines = StateField.define<DecorationSet>({
+  create: () => Decoration.none,
+  update(marks, { effects, changes, startState }) {
+    for (const effect of effects) if (effect.is(setMarks)) return effect.value;
+    // A mark ends when its line is edited.
+    const filter = (at: number): boolean => {
+      const { from, to } = startState.doc.lineAt(at);
+      return changes.touchesRange(from, to) === false;
+    };
+    return marks.update({ filter }).map(changes);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+/** The effects that show these marks, and bring the first into sight. */
+export function marking(doc: Text, marks: readonly Mark[]): StateEffect<unknown>[] {
+  const ranges = marks
+    .filter(({ line }) => Number.isInteger(line) && line >= 1 && line <= doc.lines)
+    .flatMap(({ line, says }) => [
+      Decoration.line({ class: 'code-marked' }).range(doc.line(line).from),
+      Decoration.widget({ widget: new Sentence(says), block: true, side: 1 }).range(doc.line(line).to),
+    ]);
+  const scroll = ranges.slice(0, 1).map(({ from }) => EditorView.scrollIntoView(from, { yMargin: 72 }));
+  return [setMarks.of(Decoration.set(ranges, true)), ...scroll];
+}

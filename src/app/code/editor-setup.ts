@@ -1,0 +1,97 @@
+/** How CodeMirror behaves here: colours, completion and keys. */
+import {
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+  ifNotIn,
+  type CompletionSource,
+} from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { localCompletionSource } from '@codemirror/lang-javascript';
+import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import type { Extension } from '@codemirror/state';
+import { EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
+import { tags } from '@lezer/highlight';
+import { API } from './api';
+
+const COLOURS = HighlightStyle.define([
+  { tag: tags.keyword, color: 'var(--r3)' },
+  { tag: [tags.string, tags.regexp], color: 'var(--code-string)' },
+  { tag: [tags.number, tags.bool, tags.null], color: 'var(--ok)' },
+  {
+    tag: [
+      tags.function(tags.variableName),
+      tags.function(tags.propertyName),
+      tags.function(tags.definition(tags.variableName)),
+      tags.className,
+      tags.typeName,
+    ],
+    color: 'var(--code-name)',
+  },
+  { tag: tags.comment, color: 'var(--ink2)' },
+]);
+
+const completeApi: CompletionSource = (context) => {
+  const typed = context.matchBefore(/([\w$]+\.)*[\w$]*/);
+  if (!typed || (typed.text === '' && !context.explicit)) return null;
+  if (/[^.]\.$/.test(context.state.sliceDoc(Math.max(0, typed.from - 2), typed.from))) return null;
+  const options = API.filter(([name]) => name.startsWith(typed.text)).map(([label, detail, says]) => ({
+    label,
+    detail,
+    info: says.replaceAll('`', ''),
+  }));
+  return { from: typed.from, options };
+};
+
+const DAY_MS = 86_400_000;
+
+/** Tab passes through the editor until another key or a click shows that the user means to write. */
+const passingTab = EditorView.domEventHandlers({
+  focus: (_event, view) => {
+    view.setTabFocusMode(DAY_MS);
+  },
+  click: (_event, view) => {
+    view.setTabFocusMode(false);
+  },
+  // The page opens a dropped file in place of the code.
+  drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0,
+});
+
+const leavingByEscape = EditorView.domEventObservers({
+  keyup: ({ key }, view) => {
+    if (key === 'Escape') view.setTabFocusMode(DAY_MS);
+  },
+});
+
+export const SETUP: Extension = [
+  lineNumbers(),
+  highlightSpecialChars(),
+  history(),
+  indentOnInput(),
+  bracketMatching(),
+  closeBrackets(),
+  syntaxHighlighting(COLOURS),
+  autocompletion({
+    icons: false,
+    override: [
+      ifNotIn(['String', 'LineComment', 'BlockComment', 'VariableDefinition'], completeApi),
+      localCompletionSource,
+    ],
+  }),
+  keymap.of([
+    { key: 'Tab', run: acceptCompletion },
+    ...closeBracketsKeymap,
+    ...defaultKeymap,
+    ...historyKeymap,
+    indentWithTab,
+  ]),
+  passingTab,
+  leavingByEscape,
+  EditorView.lineWrapping,
+  EditorView.contentAttributes.of({
+    'aria-label': 'Code of your node',
+    'aria-describedby': 'code-keys',
+    tabindex: '0',
+  }),
+];

@@ -1,0 +1,219 @@
+/** Below the picture: the result of the check. While the learner steps or acts, the line of the labs speaks. */
+import { ArrowRight, Rewind, Square, StepBack } from 'lucide-react';
+import { useLocation } from 'wouter';
+import { exercises, type Exercise } from '../../exercises/list';
+import type { Checking } from '../../exercises/types';
+import { Button } from '../../ui/button';
+import { useBarPlace } from '../canvas/bar-place';
+import { formatWithUnit } from '../format';
+import { SpeakingLine } from '../line/speaking-line';
+import { Words } from '../line/words';
+import { useHistory } from '../run/history';
+import { takeStep } from '../run/steps';
+import { useLab } from '../run/store';
+import { isSameCode } from './drafts';
+import { HandIn } from './hand-in';
+import { runCheck, stopCheck, watchSeed } from './run-check';
+import { SeedStrip } from './seed-strip';
+import { isCalm, useCode, type Check, type Finding } from './store';
+import { explain, goToCause, goToFailure, watch } from './watching';
+import { captionOf, faultsOf, leadOf, partsOf, runsMade, standingOf } from './words';
+
+const MORE_SEEDS = 1_000;
+
+export function Verdict({ exercise }: { exercise: Exercise }) {
+  const { check, watched, program } = useCode();
+  const isAtThing = useBarPlace((bar) => bar.isAtThing);
+  const isLooking = useLab(
+    ({ step, selection }) =>
+      step !== null || (!isAtThing && selection !== null && selection.kind !== 'message'),
+  );
+  const hasActed = useHistory(({ past }) => past.length > 0);
+  const now = check?.now;
+  const own = watched && (!check || isSameCode(check.program, watched.program)) ? watched : null;
+  const failure = check?.problem ? null : (own?.failure ?? now?.failure);
+  const cause = useLab(({ position }) => (failure?.cause?.events === position.events ? failure.cause : null));
+  const standing = standingOf(check, exercise);
+  const isOlder = !isSameCode(program, (check ?? watched)?.program ?? program);
+  const older = watched && !isSameCode(program, watched.program) && (
+    <span className="code-older">The run shows older code</span>
+  );
+  const stop = check?.isRunning && (
+    <Button onClick={stopCheck}>
+      <Square size={14} aria-hidden="true" /> Stop
+    </Button>
+  );
+  if (isLooking || hasActed)
+    return (
+      <section className="code-verdict" aria-label="Verdict">
+        {older}
+        <div className="code-brief">
+          <p>{cause?.says ?? failure?.says ?? standing}</p>
+          {stop}
+          {(failure ?? check) && (
+            <Button onClick={() => void goToFailure()}>
+              Back to the {own?.failure ? 'failure' : 'result'}
+            </Button>
+          )}
+        </div>
+        <SpeakingLine />
+      </section>
+    );
+  const hasStrip = now && (runsMade(now) > 0 || (check.isRunning && !(failure && isCalm(failure))));
+  return (
+    <section className="code-verdict" aria-label="Verdict">
+      {older}
+      <div className="code-head">
+        <p
+          role="status"
+          aria-busy={check?.isRunning === true && !failure}
+          data-is={check?.problem ? 'problem' : isOlder ? 'open' : (now?.verdict ?? 'open')}
+        >
+          {failure ? (
+            <>
+              <b>{leadOf(failure)}</b> <Words parts={partsOf(failure)} />
+            </>
+          ) : (
+            standing
+          )}
+        </p>
+        {now && <Numbers now={now} />}
+      </div>
+      <div className="code-buttons">
+        {failure && failure === own?.failure && <Ways failure={failure} />}
+        {check && <OtherRun check={check} />}
+        {now?.verdict === 'passed' && <Passed exercise={exercise} now={now} isOlder={isOlder} />}
+        {stop}
+      </div>
+      {hasStrip && (
+        <>
+          <SeedStrip now={now} shown={own && !isCalm(own.trial) ? own.trial.seed : null} />
+          <small>{captionOf(check, own)}</small>
+        </>
+      )}
+      {!check && !failure && (
+        <small>
+          If a run fails, it opens here at that moment. You can also press play, and crash a node or cut a
+          link by hand.
+        </small>
+      )}
+    </section>
+  );
+}
+
+/** How many seeds fail, or else the figures of the run without faults beside their limits. */
+function Numbers({ now }: { now: Checking }) {
+  const failed = now.seeds.filter((is) => is === 'failed').length;
+  if (failed > 0)
+    return (
+      <ul className="code-numbers">
+        <li data-bad="true">
+          <b>{failed}</b> of {runsMade(now)} seeds {failed === 1 ? 'breaks' : 'break'} it
+        </li>
+      </ul>
+    );
+  if (now.figures.length === 0 || (now.failure && now.failure.kind !== 'limit')) return null;
+  return (
+    <ul className="code-numbers" aria-label="Figures without faults">
+      {now.figures.map(({ id, title, unit, value, limit, isMinimum }) => (
+        <li key={id} data-bad={isMinimum ? value < limit : value > limit}>
+          <span>
+            <b>{formatWithUnit(value, unit)}</b> at {isMinimum ? 'least' : 'most'}{' '}
+            {formatWithUnit(limit, unit)}
+          </span>{' '}
+          {title}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The ways from a failure to its cause. */
+function Ways({ failure }: { failure: Finding }) {
+  const isThere = useLab(({ opened, position }) => !opened || position.events === failure.events);
+  const refusal = useLab(({ opened }) => (opened ? null : 'The run is being opened.'));
+  const { cause, atUs, line } = failure;
+  return (
+    <>
+      {cause && (
+        <Button
+          className="code-go"
+          title={cause.says}
+          refusal={refusal}
+          onClick={() => void goToCause(cause)}
+        >
+          <Rewind size={16} aria-hidden="true" /> Go to that moment
+        </Button>
+      )}
+      {line > 0 && (
+        <Button
+          className="code-narrow"
+          onClick={() => {
+            useCode.setState({ tab: 'code' });
+          }}
+        >
+          Go to line {line}
+        </Button>
+      )}
+      {atUs > 0 && (
+        <>
+          <Button refusal={refusal} onClick={() => void takeStep('step', true)}>
+            <StepBack size={16} aria-hidden="true" /> Step back
+          </Button>
+          <Button refusal={refusal} onClick={() => void explain(failure)}>
+            Why?
+          </Button>
+        </>
+      )}
+      {!isThere && <Button onClick={() => void goToFailure()}>Back to the failure</Button>}
+    </>
+  );
+}
+
+/** The run that the verdict is about, while another one is on screen. */
+function OtherRun({ check: { now, program, isRunning } }: { check: Check }) {
+  const shown = useCode(({ watched }) => watched?.failure);
+  const unsure = now?.verdict === 'unsure' ? now.seeds.indexOf('unsure') : -1;
+  if (now && unsure >= 0)
+    return (
+      <Button
+        onClick={() => {
+          watchSeed(now.firstSeed + unsure);
+        }}
+      >
+        Watch seed {now.firstSeed + unsure}
+      </Button>
+    );
+  const failure = now?.failure;
+  if (!failure || failure === shown || (isRunning && now.phase === 'shrinking')) return null;
+  return (
+    <Button onClick={() => void watch({ program, trial: failure, failure })}>
+      {shown?.seed === failure.seed ? 'Simpler run' : `Seed ${failure.seed}`}, with {faultsOf(failure)}
+    </Button>
+  );
+}
+
+function Passed({ exercise, now, isOlder }: { exercise: Exercise; now: Checking; isOlder: boolean }) {
+  const [, go] = useLocation();
+  const { program, linked } = useCode();
+  const next = exercises.at(exercise.number);
+  if (isOlder) return <Button onClick={() => void runCheck()}>Check the new code</Button>;
+  return (
+    <>
+      <Button
+        className="code-go"
+        onClick={() => {
+          go(next ? `/code/${next.id}` : '/code');
+        }}
+      >
+        {next ? `Next: ${next.title}` : 'All exercises'} <ArrowRight size={16} aria-hidden="true" />
+      </Button>
+      <Button
+        onClick={() => void runCheck({ firstSeed: now.firstSeed + now.seeds.length, seeds: MORE_SEEDS })}
+      >
+        1,000 more
+      </Button>
+      {!linked && <HandIn exercise={exercise.id} program={program} />}
+    </>
+  );
+}
