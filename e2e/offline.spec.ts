@@ -39,6 +39,9 @@ test('after a visit every lab opens without a network', async ({ browser, baseUR
   await page.goto('/#/web-attacks');
   await isAlive(page);
   await expect(await openView(page, 'SQL bench')).toContainText('SQLite finds 5 rows');
+  await page.goto('/#/code/ids');
+  await page.getByRole('textbox', { name: 'Code of your node' }).press('Control+Enter');
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('gave the id');
   await context.close();
 });
 

@@ -10,7 +10,7 @@ import { FrameBus } from './frame-bus';
 import { remember, rememberLeaving } from './history';
 import { hasHung, noteHung } from './hung';
 import { RunLife } from './life';
-import { type RunStart, changesBy, keptSelection, placeOf, positionOf, startOf } from './place';
+import { type RunStart, keptSelection, placeOf, startOf, storeFrame, storePosition } from './place';
 import { tellMissing, tellRefusal } from './refusal';
 import { ABOUT_STORAGE, EMPTY_RUN, knobsNow, notify, useLab, type RunPlace } from './store';
 import { Ticker } from './ticker';
@@ -230,7 +230,7 @@ export class RunController {
   pause(): void {
     const wasPlaying = this.playing;
     this.life.send({ type: 'pause' });
-    this.storePosition();
+    storePosition(this.frames.latest);
     // While the run continues, the data beside the messages are slightly older than the messages.
     if (wasPlaying) this.tick(0);
   }
@@ -258,7 +258,7 @@ export class RunController {
     this.frames.emit(frame);
     const nowMs = performance.now();
     const due = jumped || !this.playing || nowMs - this.storedAtMs > STORE_EVERY_MS;
-    this.takeChanges(frame, due);
+    storeFrame(frame, due);
     if (frame.stopped !== null && this.playing) this.life.send({ type: 'pause' });
     this.pinnedRun.follow(this.client, frame.position.us, due, this.playing ? useLab.getState().speed : 0);
     if (due) this.storedAtMs = nowMs;
@@ -267,18 +267,6 @@ export class RunController {
       this.alarm = null;
       action();
     }
-  }
-
-  private takeChanges(frame: Frame, due: boolean): void {
-    const change = changesBy(frame, useLab.getState());
-    if (due) Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });
-    if (Object.keys(change).length > 0) useLab.setState(change);
-    for (const sentence of frame.refusals) notify(sentence, 'warn');
-  }
-
-  private storePosition(): void {
-    const { latest } = this.frames;
-    if (latest) useLab.setState({ ...positionOf(latest), nextUs: latest.nextUs });
   }
 
   /** Calls back once at a time, which no tick jumps over. A new alarm or another run replaces it. */

@@ -3,7 +3,7 @@ import type { Frame, InputLog, Position, RunSpec } from '../../protocol/messages
 import { changeBranch, createLog } from '../../run/history/log';
 import type { Lab } from '../../scenario/types';
 import { goingOn } from './same-run';
-import { useLab, type LabState, type RunPlace } from './store';
+import { notify, useLab, type LabState, type RunPlace } from './store';
 
 /**
  * Adds the position in the file to a sentence about an error. The path leads to a part of the scenario or to a knob.
@@ -21,7 +21,7 @@ export interface RunStart {
 }
 
 /** The part of a frame that the store keeps. */
-export function positionOf(frame: Frame) {
+function positionOf(frame: Frame) {
   const { position, headUs, realSpeed, detail } = frame;
   return { position, headUs, realSpeed, detail };
 }
@@ -41,7 +41,7 @@ export function startOf(
 }
 
 /** The changes by a frame besides the position. A frame holds only new data. */
-export function changesBy(frame: Frame, state: LabState): Partial<LabState> {
+function changesBy(frame: Frame, state: LabState): Partial<LabState> {
   const change: Partial<LabState> = {};
   if (frame.faces.length > 0) {
     change.faces = { ...state.faces, ...Object.fromEntries(frame.faces.map((face) => [face.id, face])) };
@@ -57,6 +57,18 @@ export function changesBy(frame: Frame, state: LabState): Partial<LabState> {
     change.invariants = frame.invariants;
   }
   return change;
+}
+
+/** @param due the position is stored too */
+export function storeFrame(frame: Frame, due: boolean): void {
+  const change = changesBy(frame, useLab.getState());
+  if (due) Object.assign(change, positionOf(frame), { invariants: frame.invariants, nextUs: frame.nextUs });
+  if (Object.keys(change).length > 0) useLab.setState(change);
+  for (const sentence of frame.refusals) notify(sentence, 'warn');
+}
+
+export function storePosition(latest: Frame | null): void {
+  if (latest) useLab.setState({ ...positionOf(latest), nextUs: latest.nextUs });
 }
 
 /** The current run with its present position. */
