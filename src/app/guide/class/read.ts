@@ -35,7 +35,12 @@ async function sourceOf(file: File): Promise<Source> {
   }
 }
 
-async function read(sources: Source[], pool: WorkerPool, onWay: (done: number) => void): Promise<Reading> {
+async function read(
+  sources: Source[],
+  pool: WorkerPool,
+  onWay: (done: number) => void,
+  signal: AbortSignal,
+): Promise<Reading> {
   const gathered = await gather(sources);
   const { piles, unread, notes } = gathered;
   const [client] = pool.clients;
@@ -62,6 +67,8 @@ async function read(sources: Source[], pool: WorkerPool, onWay: (done: number) =
   tables.push(
     ...(await challengeTables(gathered, (challenge, design) => judgeIn(pool, challenge, design), onWay)),
   );
+  if (gathered.exercises.length > 0)
+    tables.push(...(await (await import('../../code/class')).codeTables(gathered, onWay, signal)));
   return { tables, unread, notes, done: null };
 }
 
@@ -71,15 +78,16 @@ export function useReading(text: string, files: readonly File[]): Reading {
   useEffect(() => {
     if (isEmpty) return undefined;
     let pool: WorkerPool | null = null;
-    let isNewest = true;
+    const ending = new AbortController();
+    const { signal } = ending;
     const onWay = (done: number): void => {
-      if (isNewest) setReading((now) => ({ ...now, done }));
+      if (!signal.aborted) setReading((now) => ({ ...now, done }));
     };
     const begin = async (): Promise<Reading> => {
       onWay(0);
       const own = (pool = poolOfTwo());
       const sources = [{ name: 'Pasted text', text }, ...(await Promise.all(files.map(sourceOf)))];
-      return read(sources, own, onWay).finally(() => {
+      return read(sources, own, onWay, signal).finally(() => {
         own.end();
       });
     };
@@ -90,11 +98,11 @@ export function useReading(text: string, files: readonly File[]): Reading {
           unread: ['The lab of these results could not be loaded. Reload the page, and paste them again.'],
         }))
         .then((all) => {
-          if (isNewest) setReading(all);
+          if (!signal.aborted) setReading(all);
         });
     }, READ_AFTER_MS);
     return () => {
-      isNewest = false;
+      ending.abort();
       clearTimeout(timer);
       pool?.end();
     };

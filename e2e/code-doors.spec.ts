@@ -1,0 +1,55 @@
+/** Own code on its ways into the page and out of it. */
+import type { Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { barriers, command, drop, expect, test } from './support';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your node' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' });
+const SIM = 'src/tools/sim.mjs';
+
+test('a pass is ticked on the map, handed in, and checked again in the table of a class', async ({
+  page,
+}) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('/#/');
+  await page.getByRole('link', { name: 'Exercise 1: Echo', exact: true }).click();
+  await editor(page).fill("node.on('echo', (mine) => mine);");
+  await page.keyboard.press('Control+Enter');
+  await button(page, 'Hand in or share…').click();
+  await page.getByLabel('Your name').fill('Zoë');
+  await button(page, 'Copy as link').click();
+  await expect(button(page, 'Copy as link')).toBeHidden();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+
+  await page.goto('/#/');
+  await expect(page.getByRole('link', { name: 'Exercise 1: Echo, passed' })).toBeVisible();
+  expect(await barriers(page, 'nav[aria-label="Exercises"]')).toEqual([]);
+  await page.goto('/#/class');
+  await page.getByLabel('Results', { exact: true }).fill(link);
+  await expect(page.getByRole('row', { name: /Zoë/ })).toContainText('passed: No failure in 10 runs.');
+  await page.goto(link);
+  await expect(editor(page)).toContainText('(mine) => mine');
+  await expect(page.getByText(/Zoë/)).toBeVisible();
+});
+
+test('a failure goes from the command line to the page and back, with the same hash', async ({ page }) => {
+  const words = [SIM, 'test', 'ids', 'src/exercises/testing/solutions/ids.tempting.js', '--json'];
+  const { stdout } = spawnSync(process.execPath, words, { encoding: 'utf8' });
+  const { link, says, traceHash } = JSON.parse(stdout) as Record<string, string>;
+  await page.goto(`/${new URL(link).hash}`);
+  await expect(verdict(page)).toContainText(says);
+  const saving = page.waitForEvent('download');
+  await command(page, 'Save this run as a recording');
+  const path = await (await saving).path();
+  const recording = readFileSync(path, 'utf8');
+  expect(JSON.parse(recording)).toMatchObject({ lab: 'code/ids', hash: traceHash });
+  await expect(page.getByText('Made by another version')).toBeHidden();
+  expect(execFileSync(process.execPath, [SIM, 'run', path], { encoding: 'utf8' })).toContain(traceHash);
+
+  await page.goto('/#/');
+  await expect(page.locator('.react-flow__node[data-id="lb"]')).toBeVisible();
+  await drop(page, recording);
+  await expect(verdict(page)).toContainText(says);
+});
