@@ -34,7 +34,7 @@ export function Found({ text, hits }: { text: string; hits: readonly Hit[] }) {
           </>
         )}
       </p>
-      {best !== undefined && (
+      {best !== undefined && !page && (
         <ol className={styles.best} aria-label="Best matches">
           {hits.slice(0, SHOWN).map(({ lab, by }) => (
             <li key={lab.id}>
