@@ -173,7 +173,7 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'app/views': ['types:nodes/*/shown'],
   // The page leads a check, and workers make its runs.
   'app/code': [
-    ...'check code-file lab list scenario types'.split(' ').map((name) => `exercises/${name}`),
+    ...'check class code-file lab list scenario types'.split(' ').map((name) => `exercises/${name}`),
     'nodes/own-code/rules',
     'types:nodes/own-code/shown',
   ],

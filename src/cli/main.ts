@@ -147,7 +147,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 start().catch((error: unknown) => {
-  note(error instanceof Error ? (alarmIn(error) ?? error).message : String(error));
+  note(error instanceof Error ? (alarmIn(error)?.message ?? error.message) : String(error));
   const expected = error instanceof Error && ['UsageError', 'ScenarioProblem'].includes(error.name);
   process.exitCode = expected ? 2 : 1;
 });

@@ -47,7 +47,9 @@ export async function sweepLab(
     throw new UsageError('--shard needs --json: merge joins the lines of all shards.');
   checkSweep(host.catalogue, sweep.plan);
   if (options.json === true)
-    await makeRuns(host, sweep, [], (summary) => write(`${JSON.stringify(summary)}\n`));
+    await makeRuns(host, sweep, [], (summary) => {
+      write(`${JSON.stringify(summary)}\n`);
+    });
   else await printTable(host, sweep, found.charts ?? PLAIN_CHARTS);
 }
 
