@@ -1,15 +1,37 @@
 /** An exercise with a learner's code, as a lab for the page. */
+import { FAULT_SETS, UNTIL_US } from '../nodes/own-code/rules';
+import type { Outcome } from '../scenario/outcome';
 import { ownLab } from '../scenario/own-lab';
 import type { Lab, Program } from '../scenario/types';
+import { aimOf } from './faults';
 import type { Exercise } from './list';
 import { PROMISES, scenarioOf } from './scenario';
 
+/** The first of these that the exercise has is offered. */
+const BREAKS = [
+  { fault: 'crash', does: 'crash n1', says: 'Crash n1, and see what it still knows after a restart.' },
+  { fault: 'partition', does: 'isolate n1', says: 'Cut n1 off, and see what it misses.' },
+  { fault: 'pause', does: 'pause n1', says: 'Pause n1, and see what the others do meanwhile.' },
+];
+
 export function labOf(exercise: Exercise, program: Program): Lab {
+  const { title, actions }: { title: string; actions: readonly string[] } = FAULT_SETS[exercise.faults];
+  const { does, says } = BREAKS.find(({ fault }) => actions.includes(fault)) ?? BREAKS[0];
+  const nodes = exercise.nodes === 1 ? 'One node runs' : `${exercise.nodes} nodes run`;
+  const failure: Outcome = {
+    id: PROMISES[0],
+    title: 'A failure of your code',
+    help: `A wrong answer or an error, with ${title}.`,
+    when: { invariant: PROMISES[0] },
+    untilSec: UNTIL_US / 1e6,
+    aim: aimOf(exercise),
+  };
   return {
     ...ownLab(scenarioOf(exercise, program)),
+    invitation: { is: `${nodes} your code. Clients ask for 7 s, and once more at 10 s.`, try: says },
+    firstBreak: does,
     knobs: [],
     mainKnobs: [],
-    opensAtSec: 0,
-    invariants: PROMISES,
+    outcomes: [failure],
   };
 }

@@ -33,6 +33,7 @@ export type {
   Sent,
   Told,
 } from './exchange';
+export type { Finding } from './finding';
 export type { Sampling } from './gauges';
 export { mix32, murmur3 } from './hash';
 export { takesDown } from './input';
@@ -76,7 +77,7 @@ export { definePolicy, PASS, REFUSE, type AnyPolicyKind, type Before, type Polic
 export type { Probe, ProbeAnswer, ProbeQuestion, SelfReport } from './probe';
 export { forEachPending, NO_EVENT, type EventHandle } from './queue';
 export { createStreams, nextUniform, streamOffset } from './random';
-export type { Letter, Step, StepWords, Wording } from './steps';
+export { unlinked, type Letter, type Step, type StepWords, type Wording } from './steps';
 export type { Task } from './tasks';
 export type { Absence, Acted, Answers, Harm, Tells, Trouble } from './tells';
 export { US_PER_MS, US_PER_S } from './time';

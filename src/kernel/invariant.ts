@@ -1,4 +1,5 @@
 import type { Picture, Shown } from './contract';
+import type { Finding } from './finding';
 import { ENTRY_KINDS, type EntryKind, type TraceEntry } from './trace';
 import type { SeenWorld } from './kinds';
 import type { World } from './world';
@@ -17,8 +18,8 @@ export const STATE_CHANGED = OCCASIONS.indexOf('state');
 export const REQUEST_SENT = OCCASIONS.indexOf('request');
 export const REPLY_DELIVERED = OCCASIONS.indexOf('reply');
 
-/** An event by its number, or the first event of a microsecond. */
-export type Blamed = number | { atUs: number };
+/** An event by its number, the first event of a microsecond, or the arrival or loss of a message. */
+export type Blamed = number | { atUs: number } | { event: number; link: number; number: number };
 
 /**
  * A promise that is checked during the run. Its memo is plain data and part of every checkpoint, so a check may use
@@ -47,6 +48,8 @@ export interface Invariant<M = unknown> {
    * causes too.
    */
   blames?: (memo: M) => readonly Blamed[];
+  /** For a promise that is about one case: that case, once it is found. */
+  finding?: (memo: M) => Finding | null;
   /** The picture that a view draws of what the promise has counted. */
   picture?: Picture<Shown, M>;
 }
@@ -111,14 +114,16 @@ export function showPromise({ picture }: AnyInvariant, memo: unknown): ShownProm
   return picture === undefined || drawn === null ? undefined : { name: picture.name, picture: drawn };
 }
 
+type Run = { model: { readonly invariants: readonly AnyInvariant[] }; world: Readonly<World> };
+
+/** The case that a promise has found so far. */
+export function findingIn({ model, world }: Run): Finding | null {
+  const index = model.invariants.findIndex(({ finding }) => finding);
+  return index < 0 ? null : (model.invariants[index].finding?.(world.invariants[index].memo) ?? null);
+}
+
 /** The standings of all invariants of a run. */
-export function standings({
-  model,
-  world,
-}: {
-  model: { readonly invariants: readonly AnyInvariant[] };
-  world: Readonly<World>;
-}): InvariantStanding[] {
+export function standings({ model, world }: Run): InvariantStanding[] {
   return model.invariants.map((invariant, index) => {
     const { memo, brokenAtUs, brokenAtEvent } = world.invariants[index];
     const says = invariant.says(memo);

@@ -3,7 +3,7 @@
  * the trace or its hash, and they are made only while somebody listens.
  */
 import type { SeenNode } from './kinds';
-import type { NodeId } from './message';
+import type { Named, NodeId } from './message';
 import type { Simulation } from './simulation';
 
 /** What a node has just done, in the words of its protocol. */
@@ -35,6 +35,11 @@ export function tell<F>({ heard, world }: Simulation, me: NodeId, say: Wording<F
   if (step) heard.push(step);
 }
 
+/** What a user has written may have braces, which are no links. They come back when the links are made. */
+export function unlinked(text: string): string {
+  return text.replaceAll('{', '\uff5b').replaceAll('}', '\uff5d');
+}
+
 /** A message as it is shown on its wire. */
 export interface Letter {
   /** Its name in the protocol: `RequestVote`. */
@@ -55,4 +60,10 @@ export interface StepWords<M> {
   messages?: Readonly<Record<string, string>>;
   /** The sender's kind is asked first, then the receiver's. Without an answer, the letter has the first fields of the body. */
   letter?(message: M): Letter | null;
+  /** In place of `events`, where the words depend on the data of a timer. */
+  timer?(timer: Named): string;
+  /** For messages that a user's code has made: their ends, content and place in the code. Their loss is a step. */
+  quote?(message: M): { from: string; to: string; what: string; where: string } | null;
+  /** Such a message as a text, which is shown in place of its body. */
+  whole?(message: M): string | null;
 }

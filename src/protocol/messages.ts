@@ -305,6 +305,8 @@ export interface MessageDetails {
   arrivesAtUs: number;
   bytes: number;
   body: Plain;
+  /** In place of the body. */
+  text?: string;
   /** The journey of the message's request so far. */
   spans: { node: string; name: string; fromUs: number; toUs: number }[];
 }

@@ -40,6 +40,13 @@ export const DROP_WORDS: Readonly<Record<LossReason, string>> = {
   input: 'dropped by hand',
 };
 
+/** The message of an entry in the words of the user's code that has made it; else null. */
+export function quoteOf({ nodes, nodeIndex }: Model, { kind, subject }: TraceEntry) {
+  if (kind !== 'deliver' && kind !== 'send' && kind !== 'drop') return null;
+  const message = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
+  return nodes[nodeIndex.get(message.from) ?? 0].kind.steps?.quote?.(message) ?? null;
+}
+
 /** A trace entry in words; null for entries without a description. */
 export function describe(
   model: Model,
@@ -48,11 +55,14 @@ export function describe(
   const node =
     entry.node >= 0 && entry.kind !== 'drop' && entry.kind !== 'send' ? model.nodes[entry.node].id : null;
   const id = node ?? '';
+  const quoted = quoteOf(model, entry);
   switch (entry.kind) {
     case 'deliver': {
       const message = entry.subject as Message;
       return {
-        text: `${id} gets ${withArticle(aboutMessage(message))} from ${message.from}`,
+        text: quoted
+          ? `${quoted.to} gets ${quoted.what} from ${quoted.from}${quoted.where}`
+          : `${id} gets ${withArticle(aboutMessage(message))} from ${message.from}`,
         tone: toneOf(message),
         node,
       };
@@ -60,14 +70,21 @@ export function describe(
     case 'send': {
       const message = entry.subject as Message;
       return {
-        text: `${message.from} sends ${message.to} ${withArticle(aboutMessage(message))}`,
+        text: quoted
+          ? `${quoted.from} sends ${quoted.what} to ${quoted.to}${quoted.where}`
+          : `${message.from} sends ${message.to} ${withArticle(aboutMessage(message))}`,
         tone: 'muted',
         node: message.from,
       };
     }
     case 'drop': {
       const { message, why } = entry.subject as LostMessage;
-      const text = `the ${aboutMessage(message)} from ${message.from} to ${message.to} is lost: ${DROP_WORDS[why]}`;
+      const { what, from, to, where } = quoted ?? {
+        ...message,
+        what: `the ${aboutMessage(message)}`,
+        where: '',
+      };
+      const text = `${what} from ${from}${where} to ${to} is lost: ${DROP_WORDS[why]}`;
       return { text, tone: 'bad', node: message.to };
     }
     case 'timer':
@@ -108,7 +125,8 @@ function toneOf(message: Message): Tone {
 export function ownEventWords(model: Model, node: number, subject: Named | CallTimer): string {
   const { name } = subject;
   const general = `{me} is done with its ${spell(name)}`;
-  if (!('purpose' in subject)) return model.nodes[node].kind.steps?.events?.[name] ?? general;
+  const { steps } = model.nodes[node].kind;
+  if (!('purpose' in subject)) return steps?.timer?.(subject) ?? steps?.events?.[name] ?? general;
   const policy = subject.policy.replaceAll('-', ' ');
   return {
     giveUp: '{me} gives a call up: no answer in time',

@@ -1,4 +1,5 @@
 /** Makes a lab of an own system: its knobs, charts and first break follow from its nodes. Pure. */
+import { withOwnCode } from './code-lab';
 import type { ChartSeries, ChartSpec, Lab, LabKnob, Scenario, ScenarioNode } from './types';
 
 const POOL = ['workers', 'serviceTimeMs', 'queueCapacity'];
@@ -58,7 +59,7 @@ export function ownLab(scenario: Scenario, original: Lab | null = null): Lab {
     experiments: [],
     code: [],
   };
-  return original ? asCopy(own, original) : own;
+  return original ? asCopy(own, original) : withOwnCode(own);
 }
 
 function partsOf({ nodes }: Scenario): Part[] {

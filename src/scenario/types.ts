@@ -213,6 +213,8 @@ export interface Opening {
   isColumn?: boolean;
   /** The number of entries of `cards` in each column, from left to right. Without it the places in the scenario decide. */
   columns?: readonly number[];
+  /** For a few nodes that all talk to each other: their ids in one row, or in two that face each other. */
+  rows?: readonly (readonly string[])[];
   /** The cards that start opened. */
   opened?: readonly OpenedCard[];
   /** Links that nothing uses with the knobs of this picture. They are not drawn. */

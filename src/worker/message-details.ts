@@ -13,6 +13,7 @@ export function messageDetails(session: Session, linkIndex: number, number: numb
   if (!link || !found) return null;
   const { message, arrivesAtUs } = found;
   const { title, fields } = letterOf(session.model, message);
+  const text = session.model.nodes[link.from].kind.steps?.whole?.(message);
   return {
     name: `${linkName(sim, link)}#${number}`,
     type: message.type,
@@ -26,6 +27,7 @@ export function messageDetails(session: Session, linkIndex: number, number: numb
     arrivesAtUs,
     bytes: message.bytes,
     body: message.body,
+    ...(text && { text }),
     spans: spansOf(session, message.request),
   };
 }

@@ -10,7 +10,7 @@ import { useFloating } from './use-floating';
 export function MainValues({ id }: { id: string }) {
   const details = useInspection(id);
   const isAtThing = useBarPlace((bar) => bar.isAtThing);
-  if (!details || details.main.length === 0) return null;
+  if (!details || details.texts || details.main.length === 0) return null;
   const values = (
     <dl aria-label={`State of ${id}`} data-main-values>
       {mainRows(details.main).map(([name, value]) => (

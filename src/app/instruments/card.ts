@@ -4,7 +4,7 @@ import { readingOf, stateOf } from '../canvas/card-words';
 import type { Box } from '../canvas/geometry';
 import type { Size } from '../charts/use-size';
 import { drawerOf, instrumentsOf } from './drawers';
-import { group, text, type Mark, type Type } from './marks';
+import { box, group, text, type Ink, type Mark, type Type } from './marks';
 import { withStrip } from './strip';
 import { fitted, paragraph, saidMarks, saidWidth, saidWords, widthOf } from './type';
 
@@ -35,27 +35,34 @@ interface Head {
   state: string;
   stateType: Type;
   said: Said | null;
+  /** The state is a role, on a chip of this colour. */
+  chip?: Ink;
 }
 
 /** A fault takes the place of the settings. */
 function headOf({ face, fault, insides, width }: CardAsk): Head {
-  const { noun = '', setting = '', said }: Partial<Inside> = insides.cards[face.id] ?? {};
+  const { noun = '', setting = '', chip = '', said }: Partial<Inside> = insides.cards[face.id] ?? {};
   const [state, tone] = stateOf(face, fault);
   const { value, unit } = face.headline;
   const isFaulty = face.life === 'down' || tone === 'chosen';
   return {
     id: noun !== '' && width >= 260 ? `${noun} ${face.id}` : face.id,
-    state: isFaulty ? state : setting,
-    stateType: isFaulty ? { ink: 'you', isBold: true, size: 15 } : {},
+    state: isFaulty ? state : chip || setting,
+    stateType: isFaulty
+      ? { ink: 'you', isBold: true, size: 15 }
+      : chip
+        ? { size: 12, ink: face.leads ? 'on-acc' : 'ink' }
+        : {},
+    ...(!isFaulty && chip && { chip: face.leads ? 'acc' : 'line2' }),
     said: face.life === 'down' ? null : (said ?? { value: readingOf(value, unit), says: unit }),
   };
 }
 
-function headOnTop({ id, state, stateType, said }: Head, size: Size): [Mark[], Box] {
+function headOnTop({ id, state, stateType, said, chip }: Head, size: Size): [Mark[], Box] {
   const [y, left, right] = [headY(size), PAD + BESIDE.glyph, size.width - PAD - BESIDE.button];
   const nameEnd = left + widthOf(id, NAME) + 12;
   const large = size.height < LOW.height ? 18 : 24;
-  const saidRoom = said ? saidWidth(said, large) + 12 : 0;
+  const saidRoom = said && !(chip && saidWords(said) === '') ? saidWidth(said, large) + 12 : 0;
   const marks: Mark[] = [text(id, { x: left, y }, NAME)];
   let below = y + large / 2 + 6;
   const isBeside = nameEnd + saidRoom <= right + 12;
@@ -66,6 +73,12 @@ function headOnTop({ id, state, stateType, said }: Head, size: Size): [Mark[], B
     right - nameEnd - (isBeside ? saidRoom : 0),
     stateType,
   );
+  if (chip && beside.length > 0)
+    marks.push(
+      box({ x: nameEnd - 6, y: y - 9, width: widthOf(state, stateType) + 12, height: 20 }, 10, {
+        fill: chip,
+      }),
+    );
   marks.push(...beside);
   // A fault is always told. The settings get a line of their own only where the card is high.
   if (beside.length === 0 && state !== '' && (stateType.isBold || size.height >= 2.5 * LOW.height)) {

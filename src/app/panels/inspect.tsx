@@ -13,7 +13,7 @@ import { WhyButton } from '../why/why-button';
 import { ExperimentItem } from './experiment-item';
 import { Knob } from './knob';
 import styles from './panels.module.css';
-import { PlainTree } from './plain-tree';
+import { PlainText, PlainTree } from './plain-tree';
 import { mainRows } from './plain-words';
 import { RunFacts } from './run-facts';
 import { useInspection } from './use-inspection';
@@ -76,6 +76,12 @@ function NodePanel({ id }: { id: string }) {
         <WhyButton ask={{ about: 'node', node: id }} about={`The last change of ${id}`} />
       </header>
       {face.note !== '' && <p>{face.note}</p>}
+      {details?.texts?.map((one) => (
+        <section key={one.title} className={styles.section}>
+          <b>{one.title}</b>
+          <PlainText {...one} />
+        </section>
+      ))}
       {details && <State details={details} />}
       <Numbers details={details} />
       {details && <Inside details={details} />}
@@ -289,7 +295,11 @@ function MessageFacts({ details }: { details: MessageDetails }) {
           <span>{value}</span>
         </p>
       ))}
-      {details.body !== null && <PlainTree value={details.body} />}
+      {details.text ? (
+        <PlainText title="JSON" text={details.text} />
+      ) : (
+        details.body !== null && <PlainTree value={details.body} />
+      )}
     </section>
   );
 }

@@ -29,3 +29,12 @@ export function PlainTree({ value, depth = 3 }: { value: Plain; depth?: number }
     </dl>
   );
 }
+
+/** A text of a user's code, letter for letter. */
+export function PlainText({ title, text }: { title: string; text: string }) {
+  return (
+    <pre className={styles.text} role="group" aria-label={title} tabIndex={0}>
+      {text}
+    </pre>
+  );
+}

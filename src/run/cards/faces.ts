@@ -2,6 +2,7 @@
 import { askedBetween } from '../../kernel/asked';
 import type { AnyNodeKind, Face, MachineView, Reading, Shown, Tone } from '../../kernel/contract';
 import { quantile } from '../../kernel/histogram';
+import { findingIn } from '../../kernel/invariant';
 import type { ParamValues } from '../../kernel/params';
 import type { Plain } from '../../kernel/plain';
 import { policyKind } from '../../kernel/policies';
@@ -35,6 +36,8 @@ export interface ShownFace {
   headline: { value: number | string; unit: string; help: string };
   chip: { text: string; tone: Tone } | null;
   leads?: boolean;
+  /** A failure names it: as the node at which it shows, or as another one. */
+  named?: 'first' | 'other';
   meters: {
     label: string;
     text: number | string;
@@ -60,9 +63,11 @@ export function showFace(sim: Simulation, node: SimNode, playheadUs: number): Sh
     : { headline: { value: '', unit: '', help: '' }, meters: [] };
   const read = (value: number | string | Reading): number | string =>
     typeof value === 'object' ? readMetric(sim, node.id, value, playheadUs) : value;
+  const named = findingIn(sim)?.nodes.findIndex(({ id }) => id === node.id) ?? -1;
   return {
     id: node.id,
     life,
+    ...(named >= 0 && { named: named === 0 ? 'first' : 'other' }),
     died: node.died,
     ...(isKilled(node) && { killed: true }),
     sinceUs: node.sinceUs,
@@ -171,6 +176,7 @@ export interface NodeDetails {
   params: { name: string; value: number | string | boolean; original: number | string | boolean }[];
   /** The state of the node as its kind describes it, and that of its policies. */
   state: Plain;
+  texts?: { title: string; text: string }[];
   /** The few values that matter most; none while it is down. */
   main: [name: string, value: Plain][];
   policies: { key: string; id: string; title: string; state: Plain }[];

@@ -6,6 +6,7 @@ import type { SimNode } from '../../kernel/world';
 import type { KindInside, Names, Watched } from '../../nodes/serving/insides/contract';
 import type { Inside, Instrument, Piece, Wire } from '../../nodes/serving/insides/instruments';
 import { countOf, meanOf, rateOf } from '../measuring/metrics-of';
+import { foundIn } from '../history/found';
 import { PastTrace } from '../history/past';
 import type { Session } from '../session';
 
@@ -45,7 +46,7 @@ function named({ model, sim }: Session, name: string): SimNode[] {
 function watch(
   session: Session,
   node: SimNode,
-  shared: Pick<Watched, 'names' | 'recent' | 'shows' | 'members' | 'asked'>,
+  shared: Pick<Watched, 'names' | 'recent' | 'shows' | 'members' | 'asked' | 'finding'>,
 ): Watched {
   const { model, sim, playheadUs: nowUs, spec } = session;
   const { metrics } = sim.world;
@@ -134,6 +135,7 @@ export function lentIn(shows: readonly string[] = []): string[] {
 export function showInsides(session: Session, { cards, ...wish }: InsidesAsk): ShownInsides {
   let entries: TraceEntry[] | undefined;
   const recent = (): TraceEntry[] => (entries ??= recentOf(session));
+  const finding = foundIn(session);
   const shown: Record<string, Inside> = {};
   const wires: ShownInsides['wires'][number][] = [];
   for (const { id, shows = [] } of cards) {
@@ -141,7 +143,7 @@ export function showInsides(session: Session, { cards, ...wish }: InsidesAsk): S
     const node = members.find(({ up }) => up) ?? members.at(0);
     const kind = node && session.catalogue.inside?.(node.kind);
     if (!node || !kind) continue;
-    const asked = watch(session, node, { ...wish, recent, shows, members });
+    const asked = watch(session, node, { ...wish, recent, shows, members, finding });
     const [lender, name] = lentIn(shows);
     const lent = session.catalogue.inside?.(lender)?.lends?.[name];
     if (lent) {

@@ -34,6 +34,7 @@ export function inspectNode(sim: Simulation, node: SimNode, playheadUs: number):
       original: original[name],
     })),
     state,
+    ...(kind.texts && { texts: kind.texts(node) }),
     main: node.up ? mainValues(sim, node, state, policies) : [],
     policies,
     machines: machinesOf(sim, node),

@@ -1,4 +1,5 @@
 /** *Why?* as a story: chooses one request of the last seconds, and tells it in three or four captions. */
+import { findingIn } from '../../kernel/invariant';
 import { US_PER_S } from '../../kernel/time';
 import type { Clip } from '../history/log';
 import type { Traced } from '../history/past';
@@ -29,6 +30,8 @@ const QUESTIONS: Readonly<Record<Exclude<Fate, 'wrong'>, string>> = {
 /** @returns null when there is nothing to replay */
 export function replayOf(traced: Traced, ask: ReplayAsk): Replay | null {
   const { untilUs, about, not = [], isAnswered = false } = ask;
+  // The case of a promise is no single request: its chains of causes tell it.
+  if (about?.about === 'event' && findingIn(traced.sim)) return null;
   const { events, nowUs } = traced.sim.world;
   const earliestUs = Math.max(
     0,

@@ -4,6 +4,7 @@ import type { CallTimer, NextEvent } from '../../kernel/events';
 import type { Edge } from '../../kernel/faults';
 import type { LostMessage, Message, Named } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
+import { unlinked } from '../../kernel/steps';
 import type { TraceEntry } from '../../kernel/trace';
 import { done, undone } from '../telling/deed-words';
 import { describe, DROP_WORDS, ownEventWords, spell } from '../words';
@@ -49,12 +50,7 @@ function deedOf(model: Model, { input, ends }: Pick<Edge, 'input' | 'ends'>): st
   if (input.action === 'heal') return 'all faults are healed';
   const ended = ends ? input.action : ENDED_BY[input.action];
   const parts = ended === undefined ? done(model, input) : undone({ ...input, action: ended });
-  return parts.map(({ text, link }) => (link ? `{${text}}` : plain(text))).join('');
-}
-
-/** What a user has typed may have braces, which are no links. */
-function plain(text: string): string {
-  return text.replaceAll('{', '\uff5b').replaceAll('}', '\uff5d');
+  return parts.map(({ text, link }) => (link ? `{${text}}` : unlinked(text))).join('');
 }
 
 /** A machine that stays in its state has nothing to tell. */
@@ -79,9 +75,10 @@ function entryWords(model: Model, entry: TraceEntry): string {
   }
   if (entry.kind === 'invariant') {
     const { title, says } = entry.subject as { title: string; says: string };
-    return plain(`“${title}” no longer holds. ${says}`);
+    if (model.invariants.some((one) => one.finding && one.title === title)) return unlinked(says);
+    return unlinked(`“${title}” no longer holds. ${says}`);
   }
-  return plain(describe(model, entry)?.text ?? '');
+  return unlinked(describe(model, entry)?.text ?? '');
 }
 
 function modeWords(model: Model, { node, subject }: TraceEntry, modes: Heard['modes']): string {
@@ -97,6 +94,6 @@ function modeWords(model: Model, { node, subject }: TraceEntry, modes: Heard['mo
   const whose =
     about === ''
       ? me
-      : `the ${model.policies.get(policy ?? '')?.title.toLowerCase() ?? plain(policy ?? about)} of ${me}`;
+      : `the ${model.policies.get(policy ?? '')?.title.toLowerCase() ?? unlinked(policy ?? about)} of ${me}`;
   return `${whose} goes from “${was}” to “${is}”`;
 }

@@ -10,6 +10,7 @@ import { letterOf } from './letters';
 import { Scout, type Heard } from './scout';
 import { stopAfter, stopOfNotice, stopUpTo, type Stop } from './stops';
 import type { NextStep, StepSize, ToldStep } from './told-step';
+import { TRAIL, trailFor } from './trail';
 
 /** A step of the protocol, and the number of events after which the run stands at it. */
 interface Landing {
@@ -19,14 +20,22 @@ interface Landing {
 
 /** Goes to the next step of the protocol. Null when there is none: the run then stays where it is. */
 export function stepOn(session: Session, follows: string | null): ToldStep | null {
-  const stop = stopAfter(session, session.sim.world.events, follows);
+  const { events } = session.sim.world;
+  const trail = trailFor(session, follows);
+  const ahead = trail.find((event) => event > events);
+  if (ahead) return land(session, onTrail(session, trail, ahead));
+  const stop = stopAfter(session, events, offTrail(follows));
   return stop && land(session, landingAt(session, stop));
 }
 
 /** Goes back to the last step of the protocol, or to the start. Null at the start. */
-export function stepBack(session: Session, follows: string | null): ToldStep | null {
+export function stepBack(session: Session, followed: string | null): ToldStep | null {
   const { events, nowUs } = session.sim.world;
   if (events === 0) return null;
+  const trail = trailFor(session, followed);
+  const behind = trail.findLast((event) => event < events);
+  if (behind) return land(session, onTrail(session, trail, behind));
+  const follows = offTrail(followed);
   const isBetween = session.playheadUs > nowUs;
   for (let stop = stopUpTo(session, events, follows); ; stop = stopUpTo(session, stop.event - 1, follows)) {
     const landing = landingAt(session, stop);
@@ -48,7 +57,7 @@ export function stepThrough(session: Session, atUs: number): ToldStep | null {
 /** Stands at the last step up to the playhead, with the next letter on its wire. The run does not go back for it. */
 export function stepHere(session: Session, follows: string | null): ToldStep {
   const { events } = session.sim.world;
-  const landing = landingAt(session, stopUpTo(session, events, follows));
+  const landing = landingAt(session, stopUpTo(session, events, offTrail(follows)));
   return land(session, { ...landing, events: Math.max(events, landing.events) });
 }
 
@@ -56,9 +65,38 @@ export function stepHere(session: Session, follows: string | null): ToldStep {
 export function tellStep(session: Session, size: StepSize, follows: string | null): ToldStep {
   const { model, sim } = session;
   const { events } = sim.world;
-  if (size === 'protocol') return landingAt(session, stopUpTo(session, events, follows), events).told;
+  const trail = size === 'protocol' && follows === TRAIL ? trailFor(session, follows) : [];
+  if (trail.includes(events)) return onTrail(session, trail, events).told;
+  if (size === 'protocol')
+    return landingAt(session, stopUpTo(session, events, offTrail(follows)), events).told;
   const heard = events === 0 ? null : new Scout(session, events - 1).next();
   return { size, event: events, parts: partsOf(model, heard), follows, next: nextOf(model, sim.peek()) };
+}
+
+const offTrail = (follows: string | null): string | null => (follows === TRAIL ? null : follows);
+
+/** The run stands just after this event: the next one of the trail may be seconds away. */
+function onTrail(session: Session, trail: readonly number[], event: number): Landing {
+  const { model } = session;
+  const number = trail.indexOf(event) + 1;
+  const then = trail.at(number);
+  const trigger = then
+    ? new Scout(session, then - 1).peek()
+    : (stopAfter(session, event, null)?.trigger ?? null);
+  const next = nextOf(model, trigger);
+  const isUnsent = trigger?.kind === 'deliver' && trigger.cause > event;
+  const lead = then ? `Step ${number} of ${trail.length} to the failure` : 'The failure';
+  const parts = say`${lead}: ${partsOf(model, new Scout(session, event - 1).next())}`;
+  return {
+    events: event,
+    told: {
+      size: 'protocol',
+      event,
+      parts,
+      follows: TRAIL,
+      next: next && isUnsent ? { ...next, letter: null } : next,
+    },
+  };
 }
 
 /**
@@ -104,13 +142,15 @@ function land(session: Session, { events, told }: Landing): ToldStep {
 
 function partsOf(model: Model, heard: Heard | null): ToldPart[] {
   if (!heard) return [{ text: 'Nothing has happened yet.' }];
-  const sentences = eventWords(model, heard).map((words) => capital(model, words).replace(/[.]?$/, '.'));
+  const sentences = eventWords(model, heard).map((words) => capital(model, words).replace(/(?<![.?])$/, '.'));
   return withLinks(sentences.join(' '));
 }
 
-/** Names of nodes keep their small letter. */
+/** Names of nodes and clients keep their small letter. */
 function capital({ nodeIndex }: Model, words: string): string {
-  return nodeIndex.has(words.split(/[ :’]/)[0]) ? words : words.charAt(0).toUpperCase() + words.slice(1);
+  return nodeIndex.has(words.split(/[ :’]/)[0]) || /^[a-z]\d/.test(words)
+    ? words
+    : words.charAt(0).toUpperCase() + words.slice(1);
 }
 
 function nextOf(model: Model, next: NextEvent): NextStep | null {

@@ -52,7 +52,9 @@ export function fill(
 export function withLinks(sentence: string): ToldPart[] {
   return sentence
     .split(/[{}]/)
-    .map((text, i) => (i % 2 === 1 ? node(text) : { text }))
+    .map((text, i) =>
+      i % 2 === 1 ? node(text) : { text: text.replaceAll('\uff5b', '{').replaceAll('\uff5d', '}') },
+    )
     .filter(({ text }) => text !== '');
 }
 
@@ -67,7 +69,8 @@ export function nodes(ids: readonly string[]): ToldPart[] {
 /** The sentence with a capital letter, unless it begins with a name. */
 export function capital(parts: readonly ToldPart[]): ToldPart[] {
   const [first, ...rest] = parts;
-  if (parts.length === 0 || (first.link && 'node' in first.link)) return [...parts];
+  if (parts.length === 0 || (first.link && 'node' in first.link) || /^[a-z]\d/.test(first.text))
+    return [...parts];
   return [{ ...first, text: first.text.charAt(0).toUpperCase() + first.text.slice(1) }, ...rest];
 }
 

@@ -2,6 +2,7 @@
 import { unaffectedBy } from '../../kernel/contract';
 import { meanOf, quantile } from '../../kernel/histogram';
 import { takesDown } from '../../kernel/input';
+import { findingIn } from '../../kernel/invariant';
 import { US_PER_MS, US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { absenceWords } from './absence';
@@ -48,9 +49,14 @@ export const RULES: readonly Rule[] = [
   unnoticed,
 ];
 
-/** A promise that broke since the deed, and not long ago. */
+/** A promise that broke since the deed, and not long ago. A single case is told whole, and stays. */
 export function brokenPromise(facts: Facts): Said | null {
   const { look } = facts;
+  const found = findingIn({ model: look.session.model, world: look.world });
+  if (found && found.atUs >= look.atUs) {
+    const parts = say`${found.says.replace(/\.$/, '')} ${link('(see why)', { event: found.event })}`;
+    return { rule: 'promise', tone: 'bad', parts };
+  }
   const broken = newestBreak(look);
   if (!broken || look.nowUs - broken.atUs >= PROMISE_US) return null;
   const parts = say`${broken.parts} ${link('(see the first case)', { event: broken.event })}`;

@@ -2,6 +2,7 @@
  * Reasons, in addition to causes: why a message was lost, why no answer came, why a call was refused. The cause of an
  * event is the event that scheduled it. Its reason explains why it ended in this way.
  */
+import type { Blamed } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
 import { parseLinkTarget, parseSides, takesDown } from '../../kernel/input';
 import type { LostMessage, Message, Named } from '../../kernel/message';
@@ -43,8 +44,18 @@ function reasonsOfBreak(past: PastTrace, entry: TraceEntry): TraceEntry[] {
     );
   };
   return blamed
-    .flatMap((one) => list(typeof one === 'number' ? entryOf(one) : firstEntryAt(past, one.atUs)))
+    .flatMap((one) => list(typeof one === 'number' ? entryOf(one) : blamedEntry(past, one)))
     .filter(({ event }) => event < entry.event);
+}
+
+export function blamedEntry(past: PastTrace, blamed: Blamed): TraceEntry | undefined {
+  if (typeof blamed === 'number') return past.entriesOf(blamed)?.at(0);
+  if ('atUs' in blamed) return firstEntryAt(past, blamed.atUs);
+  return past.entriesOf(blamed.event)?.find(({ kind, subject }) => {
+    if (kind !== 'drop' && kind !== 'deliver') return false;
+    const { link, number } = kind === 'drop' ? (subject as LostMessage).message : (subject as Message);
+    return link === blamed.link && number === blamed.number;
+  });
 }
 
 /** The most events that are replayed to reach a time. */

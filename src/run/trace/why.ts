@@ -55,6 +55,8 @@ export interface Why {
 
 /** The limit of steps in a chain. */
 const MOST_STEPS = 120;
+/** A case has several chains, and none may use up the steps of the others. */
+const MOST_IN_CASE = 12;
 /** The greatest depth of reasons for reasons. */
 const MOST_DEPTH = 4;
 const TOO_OLD = 'What came before lies too far back to be replayed.';
@@ -131,7 +133,12 @@ class Explanation {
     const drafts: Draft[] = [];
     let entry = first;
     let part = firstPart;
+    const isCase = this.past.traced.model.invariants.some(({ finding }) => finding);
     while (drafts.length < MOST_STEPS) {
+      if (isCase && drafts.length >= MOST_IN_CASE) {
+        this.cut = TOO_LONG;
+        break;
+      }
       const head = this.headOf(entry);
       if (head === null) break;
       const known = this.told.has(entry.event);

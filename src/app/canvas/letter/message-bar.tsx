@@ -5,7 +5,7 @@ import type { MessageDetails, Plain } from '../../../protocol/messages';
 import { classes } from '../../../ui/classes';
 import { messageActions } from '../../commands/actions';
 import { formatSpan } from '../../format';
-import { PlainTree } from '../../panels/plain-tree';
+import { PlainText, PlainTree } from '../../panels/plain-tree';
 import { select, useLab } from '../../run/store';
 import { THUMB } from '../../shell/sheet';
 import { useMedia } from '../../shell/use-media';
@@ -42,7 +42,7 @@ function Opened({
 }) {
   const { from, to, letter } = details;
   const card = useRef<HTMLDivElement>(null);
-  const [isWhole, setWhole] = useState(false);
+  const [isWhole, setWhole] = useState(details.text !== undefined);
   const isThumb = useMedia(THUMB);
   const isLetter = useLab(({ step }) => isSame(message, step?.next?.letter));
   const waitUs = useLab(({ position }) => details.arrivesAtUs - position.us);
@@ -105,7 +105,11 @@ function Opened({
           </div>
           {isWhole && (
             <div className={styles.whole} role="group" aria-label="All fields" tabIndex={0}>
-              <PlainTree value={wholeOf(details)} depth={4} />
+              {details.text ? (
+                <PlainText title="JSON" text={details.text} />
+              ) : (
+                <PlainTree value={wholeOf(details)} depth={4} />
+              )}
             </div>
           )}
         </div>

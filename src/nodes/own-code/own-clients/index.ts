@@ -10,7 +10,7 @@ import {
   US_PER_S,
   type Context,
 } from '../../../kernel/index';
-import { envelope, envelopeIn } from '../messages';
+import { envelope } from '../messages';
 import {
   ASK_FROM_US,
   ASK_UNTIL_US,
@@ -20,11 +20,13 @@ import {
   TIMEOUT_US,
   WORKLOADS,
 } from '../rules';
+import { jsonOf, noteMeaning } from '../words';
 import { bodyOf, readAnswer } from '../workloads/answers';
 import { gridOf } from '../workloads/broadcast';
 import { workloads } from '../workloads/by-name';
 import { isServed, type Answer, type Ask, type Op } from '../workloads/operation';
 import { itemsOf, OWN_CLIENTS, type ClientsState } from './state';
+import { sayAnswer, sayTimeout, steps } from './steps';
 
 const MOST_PER_SEC = 100;
 /** Some bugs show only when logs are short or long. The seeds take these factors of the rate in turns. */
@@ -165,17 +167,21 @@ export const kind = defineNode({
       );
     },
     timeout: (ctx, state, { data }) => {
+      ctx.step(sayTimeout, state.open.get(data as number)?.op);
       end(ctx, state, data as number, NO_ANSWER, ctx.nowUs - TIMEOUT_US);
     },
   },
   onMessage: (ctx, state, message) => {
     failRequests(ctx, state, message);
-    const body = bodyOf(envelopeIn(message.body)?.json ?? '{}');
+    ctx.step(sayAnswer, jsonOf(message));
+    const body = bodyOf(jsonOf(message));
     const id = typeof body.in_reply_to === 'number' ? body.in_reply_to : 0;
     const asked = state.open.get(id)?.op.ask.type;
     if (asked)
       end(ctx, state, id, readAnswer(body, asked, workloads[ctx.params.workload].fields), message.sentAtUs);
   },
   inspect: ({ open, durable: { asked, answered } }) => ({ asked, answered, waiting: open.size }),
+  steps,
+  noteMeaning,
   unaffectedBy: { slow: 'does no work of its own', skew: 'compares no clocks' },
 });

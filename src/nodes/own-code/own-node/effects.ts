@@ -43,7 +43,13 @@ export function carryOut(ctx: Ctx, state: OwnState, effect: Effect): void {
       break;
     case 'take role':
       if (effect.text === state.role) break;
-      ctx.changeMode({ event: 'role', from: state.role, to: effect.text, guard: '', refused: [] });
+      ctx.changeMode({
+        event: 'role',
+        from: state.role || 'no role',
+        to: effect.text || 'no role',
+        guard: '',
+        refused: [],
+      });
       state.role = effect.text;
       break;
     case 'fail':

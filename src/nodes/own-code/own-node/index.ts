@@ -9,14 +9,16 @@ import {
   type Timer,
 } from '../../../kernel/index';
 import { mayGoOn } from '../flood';
-import { readEffects } from '../guest/effects';
+import { readEffects, type Effect } from '../guest/effects';
 import { GuestStopped, LIMITS, pastLimit } from '../guest/limits';
 import { begin, NO_PAST, tell } from '../guest/past';
 import type { Program } from '../guest/program';
 import { CLIENTS, envelopeIn, type Envelope } from '../messages';
+import { noteMeaning } from '../words';
 import { carryOut } from './effects';
-import { face, inspect } from './look';
+import { face, inspect, texts } from './look';
 import { OWN_NODE, TO_ITSELF, type OwnState, type OwnTimer } from './state';
+import { sayEvent, sayStopped, steps, type Came } from './steps';
 
 const params = {
   nodes: ref({
@@ -32,15 +34,28 @@ type Ctx = Context<typeof params>;
 const BYTES_OF_EFFECT = 64;
 
 /** Gives the guest an event: its boot, a message or a timer. */
-function run(ctx: Ctx, state: OwnState, letter: 'b' | 'm' | 't', rest: string | number): void {
-  if (state.bug) return;
+function run(
+  ctx: Ctx,
+  state: OwnState,
+  letter: 'b' | 'm' | 't',
+  rest: string | number,
+  came: Came = letter === 'm' ? String(rest) : null,
+): void {
+  if (state.bug) {
+    ctx.step(sayStopped, came);
+    return;
+  }
+  const fact = { came, done: [] as Effect[], hasStopped: false };
   try {
     if (letter === 'b') state.past = begin(ctx.id, (ctx.tables as { program: Program }).program);
     const told = tell(state.past, `${letter}${ctx.clockUs()} ${rest}`, ctx.isRecorded);
     state.past = told.past;
     const effects = readEffects(told.effects);
     spend(ctx, told.polls, Math.max(told.effects.length, BYTES_OF_EFFECT * effects.length));
-    for (const effect of effects) carryOut(ctx, state, effect);
+    for (const effect of effects) {
+      carryOut(ctx, state, effect);
+      fact.done.push(effect);
+    }
   } catch (error) {
     if (!(error instanceof GuestStopped)) throw error;
     state.bug = { says: `${ctx.id} ${error.message}`, line: error.line };
@@ -48,7 +63,9 @@ function run(ctx: Ctx, state: OwnState, letter: 'b' | 'm' | 't', rest: string | 
     state.timers.clear();
     ctx.log(error.message);
     ctx.stateChanged();
+    fact.hasStopped = true;
   }
+  ctx.step(sayEvent, fact);
 }
 
 /** The limits that all nodes of a run share. */
@@ -58,18 +75,18 @@ function spend(ctx: Ctx, polls: number, bytes: number): void {
   if ((spent.bytes += bytes) > LIMITS.effectBytesOfRun) throw pastLimit('effectBytesOfRun');
 }
 
-function handle(ctx: Ctx, state: OwnState, letter: 'm' | 't', rest: string | number): void {
+function handle(ctx: Ctx, state: OwnState, letter: 'm' | 't', rest: string | number, timer?: Timer): void {
   if (!mayGoOn(ctx)) return;
   if (state.claims.length > 0) state.claims = [];
   state.handled++;
-  run(ctx, state, letter, rest);
+  run(ctx, state, letter, rest, timer);
 }
 
 function fire(ctx: Ctx, state: OwnState, timer: Timer): void {
   const { id, ms } = timer.data as OwnTimer;
   if (timer.name === 'interval' && mayGoOn(ctx)) state.timers.set(id, ctx.repeatTimer(timer, ms * US_PER_MS));
   else state.timers.delete(id);
-  handle(ctx, state, 't', id);
+  handle(ctx, state, 't', id, timer);
 }
 
 export const kind = defineNode({
@@ -120,5 +137,9 @@ export const kind = defineNode({
   },
   face,
   inspect,
+  texts,
+  steps,
+  noteMeaning,
+  tells: { leads: { mode: 'leader', says: 'leads' } },
   unaffectedBy: { slow: 'takes no time for its work' },
 });

@@ -10,10 +10,11 @@ import type {
 } from '../../../kernel/index';
 import { isFlooded } from '../flood';
 import { CLIENTS } from '../messages';
-import { OWN_CLIENTS } from '../own-clients/state';
+import { itemsOf, OWN_CLIENTS } from '../own-clients/state';
 import { OWN_NODE } from '../own-node/state';
 import { ASK_UNTIL_US } from '../rules';
 import type { Verdict } from '../shown';
+import { blames, finding } from './support/case';
 import { causeOf } from './support/cause';
 import { excuseFor, hasFault, type Fault } from './support/fairness';
 import { clashOfClaims, flood, wrongAnswer } from './support/findings';
@@ -43,14 +44,17 @@ function observe(
     // A message is lost when it is sent, or when it should arrive, or by an input, which has no cause.
     const sender = message.sentAtUs === atUs ? event : cause || event;
     if (message.from !== CLIENTS && message.to !== CLIENTS)
-      appendToLog(memo.passages, { $shared: true, message, event: sender, isLost });
+      appendToLog(memo.passages, { $shared: true, message, event: sender, ended: event, isLost });
   }
 }
 
-function note(memo: Memo, found: Found, excuse: string): void {
-  const cause = causeOf(found, memo);
+function note(memo: Memo, world: SeenWorld, found: Found, excuse: string): void {
+  const { passage, ...cause } = causeOf(found, memo) ?? { passage: undefined };
+  const others = itemsOf(memo.passages).filter((one) => one !== passage && one.event === passage?.event);
+  memo.sentThen = passage ? [passage, ...others] : [];
+  memo.foundAt = { event: world.events, atUs: world.nowUs };
   const says = excuse ? `${found.says} That does not count: ${excuse}.` : found.says;
-  memo.found = { ...found, ...(cause && { cause }), says, nodes: [...new Set(found.nodes)] };
+  memo.found = { ...found, ...('says' in cause && { cause }), says, nodes: [...new Set(found.nodes)] };
   memo.isBroken = excuse === '';
 }
 
@@ -63,12 +67,17 @@ function check(memo: Memo, world: SeenWorld, only: number): boolean {
       : node === clientsOf(world)
         ? wrongAnswer(memo, node, world)
         : clashOfClaims(memo, node, world);
-    if (found) note(memo, found, memo.excuse);
-    if (bug && (!found || memo.excuse)) note(memo, { ...bug, kind: 'error', nodes: [node.id] }, '');
+    if (found) note(memo, world, found, memo.excuse);
+    if (bug && (!found || memo.excuse)) note(memo, world, { ...bug, kind: 'error', nodes: [node.id] }, '');
   }
   if (!memo.isBroken && memo.found?.kind !== 'limit' && isFlooded(world)) {
     const isLate = (hasFault(world) ? world.nowUs : memo.faultUs) > ASK_UNTIL_US;
-    note(memo, flood(memo, world), memo.excuse || (isLate ? 'the faults of this exercise end by 7 s' : ''));
+    note(
+      memo,
+      world,
+      flood(memo, world),
+      memo.excuse || (isLate ? 'the faults of this exercise end by 7 s' : ''),
+    );
   }
   return !memo.isBroken;
 }
@@ -90,6 +99,8 @@ export const invariant = defineInvariant<Memo>({
   on: ['state', 'input', 'node', 'deliver', 'drop'],
   init: () => ({
     found: null,
+    foundAt: { event: 0, atUs: 0 },
+    sentThen: [],
     isBroken: false,
     doubt: '',
     judged: 0,
@@ -103,6 +114,7 @@ export const invariant = defineInvariant<Memo>({
   observe,
   check,
   says,
-  blames: ({ found }) => [...new Set([found?.earlier, found?.cause].flatMap((one) => one?.events ?? []))],
+  blames,
+  finding,
   picture,
 });

@@ -2,7 +2,7 @@
  * How a kind shows its inside: in the file `inside.ts` of its folder, which is loaded when a card of the kind is opened.
  * These functions change nothing and draw no random number, so a moment looks the same however the run came there.
  */
-import type { KindName, Message, SeenNode, SeenWorld, TraceEntry } from '../../../kernel/index';
+import type { Finding, KindName, Message, SeenNode, SeenWorld, TraceEntry } from '../../../kernel/index';
 import type { Inside, Instrument, Piece, Wire } from './instruments';
 
 /** The words that a lab gives to the numbers of the engine. */
@@ -33,6 +33,8 @@ export interface Watched<P = unknown> {
   shows: readonly string[];
   /** The request that *Why?* replays. A card that follows one case follows this one. */
   asked?: number;
+  /** The failure of the run, also for somebody who has gone back from it. */
+  finding?: Finding | null;
   /** The entries of the last few thousand events of all nodes, the oldest first. */
   recent: () => readonly TraceEntry[];
   /** The count of a metric of its nodes, or else of the run, in the last microseconds. */

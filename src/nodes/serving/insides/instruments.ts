@@ -10,6 +10,7 @@ import type { Screen } from './screen';
 import type { Seats } from './seats';
 import type { Slots } from './slots';
 import type { Lanes, Parts, Shares } from './tries';
+import type { Values } from './values';
 import type { Vessel } from './vessel';
 
 /** Each is drawn by the folder of its name in `app/instruments`. */
@@ -28,6 +29,7 @@ export type Instrument =
   | Seats
   | Shares
   | Slots
+  | Values
   | Vessel;
 
 /** A request, message or item with an identity. It looks the same on a wire and in every instrument. */
@@ -60,6 +62,8 @@ export type Inside = {
   /** It stands before an id that says little: `lock server`. */
   noun?: string;
   strip?: Strip;
+  /** Its role, in place of the settings. */
+  chip?: string;
   /** The settings that matter, in a few words: `8 places, evicts by LRU`. */
   setting?: string;
   said?: Said;

@@ -2,8 +2,10 @@
 import { envelopeIn } from '../../messages';
 import { itemsOf } from '../../own-clients/state';
 import { shown } from '../../workloads/answers';
-import type { Cause, Finding } from '../../workloads/operation';
+import type { Cause as Earlier, Finding } from '../../workloads/operation';
 import type { Memo, Passage } from './memo';
+
+type Cause = Earlier & { passage?: Passage };
 
 export function causeOf(finding: Finding, memo: Memo): Cause | undefined {
   const { symptom, earlier, nodes } = finding;
@@ -30,8 +32,10 @@ function crashOf(nodes: readonly string[], afterEvent: number, { crashes }: Memo
   );
 }
 
-function sent({ message, event }: Passage, rest: string, what = `“${shown(message.type)}”`): Cause {
+function sent(passage: Passage, rest: string, what = `“${shown(passage.message.type)}”`): Cause {
+  const { message, event } = passage;
   return {
+    passage,
     says: `${message.from} sent ${what} to ${message.to} here${rest}`,
     atUs: message.sentAtUs,
     events: event,

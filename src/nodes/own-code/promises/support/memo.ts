@@ -2,10 +2,11 @@
 import type { AppendLog, Message, Shared } from '../../../../kernel/index';
 import type { Cause, Finding } from '../../workloads/operation';
 
-/** A message between two nodes that has arrived or was lost. `event` sent it. */
+/** A message between two nodes that has arrived or was lost. `event` sent it, and it ended in the event `ended`. */
 export type Passage = Shared & {
   readonly message: Message;
   readonly event: number;
+  readonly ended: number;
   readonly isLost: boolean;
 };
 
@@ -15,6 +16,9 @@ export type Found = Finding & { kind: 'answer' | 'error' | 'limit'; line: number
 
 export type Memo = {
   found: Found | null;
+  foundAt: { event: number; atUs: number };
+  /** The message that explains it, and then the others of the same event. */
+  sentThen: Passage[];
   isBroken: boolean;
   /** The sentence of a check that gave up. */
   doubt: string;

@@ -1,0 +1,63 @@
+/** A few cards that all talk to each other, in rows that face each other. The lines run in the room between them. */
+import { barFor } from './bars';
+import { reversed } from './curves';
+import { betweenMembers } from './ring-lines';
+import type { Part } from './things';
+import type { Picture, PictureLink, PictureNode, Room } from './types';
+
+const INSET = 10;
+const CLOSED = { width: 124, height: 76 };
+const OPENED = { width: 290, least: 72, most: 128, phone: 104 };
+const GAP = 36;
+
+/** @returns null unless the rows hold exactly the nodes that are present */
+export function placeFacing(
+  given: readonly (readonly string[])[],
+  nodes: readonly PictureNode[],
+  links: readonly PictureLink[],
+  room: Room,
+): Picture | null {
+  const ids = given.flat();
+  if (ids.length === 0 || nodes.some(({ id, present }) => present !== ids.includes(id))) return null;
+  const rows = room.isPhone ? ids.flatMap((_, i) => (i % 2 === 0 ? [ids.slice(i, i + 2)] : [])) : given;
+  const free = room.height - INSET - (room.corner?.height ?? INSET);
+  const high = room.isPhone
+    ? OPENED.phone
+    : Math.max(OPENED.least, Math.min(OPENED.most, (0.7 * free) / rows.length));
+  const between = room.isPhone ? GAP : Math.max(GAP, Math.min(220, free - rows.length * high));
+  const whole = rows.length * (high + between) - between;
+  const top = INSET + (room.isPhone ? 0 : Math.max(0, free - whole) / 2);
+  const most = Math.max(...rows.map((row) => row.length));
+  const wide = Math.min(OPENED.width, (room.width + GAP) / most - GAP);
+  const parts = rows.flatMap((row, r) =>
+    row.map((id, i): Part => {
+      const isOpened = nodes.some((node) => node.id === id && node.opened);
+      const { width, height } = isOpened ? { width: wide, height: high } : CLOSED;
+      const share = row.length === most && most > 1 ? i / (most - 1) : (i + 0.5) / row.length;
+      const x = share * (room.width - wide) + (wide - width) / 2;
+      // A small card stands back, so that lines pass it.
+      const y =
+        top + r * (high + between) + (high - height) * (rows.length > 1 ? r / (rows.length - 1) : 0.5);
+      return { id, level: isOpened ? 'opened' : 'tile', nodes: [id], x, y, width, height };
+    }),
+  );
+  const ring = {
+    ellipse: { x: 0, y: top, width: room.width, height: whole },
+    cards: new Map(parts.map((part) => [part.id, part])),
+  };
+  const ways = links.map(({ from, to }) =>
+    from < to ? betweenMembers(ring, from, to) : reversed(betweenMembers(ring, to, from)),
+  );
+  const others = (part: Part): Part[] => parts.filter((other) => other !== part);
+  return {
+    cards: parts.map((part) => ({ ...part, bar: barFor(part, others(part), room) })),
+    frames: [],
+    lines: links.flatMap(({ from, to }, i) =>
+      from < to ? { ends: [from, to] as const, curves: ways[i] ?? [] } : [],
+    ),
+    ways,
+    width: room.width,
+    height: room.isPhone ? whole + 2 * INSET : room.height + Math.max(0, whole - free),
+    pans: !room.isPhone && whole > free + 1,
+  };
+}

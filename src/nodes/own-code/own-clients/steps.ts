@@ -1,0 +1,30 @@
+/** What the clients do, in words. */
+import type { Message, StepWords, Wording } from '../../../kernel/index';
+import { endsOf, linked, messageWords, quoted } from '../words';
+import { bodyOf } from '../workloads/answers';
+import type { Op } from '../workloads/operation';
+
+export const steps: StepWords<Message> = {
+  ...messageWords,
+  events: {
+    arrival: 'it is time for the next request of the {me}',
+    final: 'the {me} ask every node once more',
+    again: 'the {me} repeat their last request',
+    timeout: 'one of the {me} stops waiting for its answer',
+  },
+};
+
+export const sayAnswer: Wording<string> = (json) => {
+  const [from, to] = endsOf(json);
+  return json === ''
+    ? null
+    : { says: `${to} gets ${quoted(bodyOf(json))} from ${linked(from)}.`, isMinor: true };
+};
+
+export const sayTimeout: Wording<Op | undefined> = (op) =>
+  op
+    ? {
+        says: `${op.client} gives up: no answer to ${quoted(op.ask)} came from {${op.node}} within 1 s.`,
+        notices: true,
+      }
+    : null;

@@ -1,0 +1,31 @@
+/** The case that a promise has found in a run. It stays known when the user goes back from it. */
+import type { Finding } from '../../kernel/finding';
+import { findingIn, type Blamed } from '../../kernel/invariant';
+import { createRecorder } from '../../kernel/trace';
+import { checkpointAtEvent } from './checkpoints';
+import type { Mark } from './marks';
+import { replayFrom, type Traced } from './past';
+
+export type Found = Finding & { blamed: readonly Blamed[] };
+
+/** By the mark of the broken promise, which goes when the past before it is changed. */
+const known = new WeakMap<Mark, Found | null>();
+
+export function foundIn(traced: Traced): Found | null {
+  const { model, marks, kept } = traced;
+  const index = model.invariants.findIndex(({ finding }) => finding);
+  if (index < 0) return null;
+  const { title, blames } = model.invariants[index];
+  const mark = marks.find(({ kind, text }) => kind === 'broken' && text === title);
+  if (mark && known.has(mark)) return known.get(mark) ?? null;
+  let { sim } = traced;
+  if (mark && sim.world.events < mark.event) {
+    const from = checkpointAtEvent(kept, mark.event);
+    sim = replayFrom(traced, from, createRecorder(1_024));
+    sim.advance(Infinity, mark.event - from.events);
+  }
+  const finding = findingIn(sim);
+  const found = finding && { ...finding, blamed: blames?.(sim.world.invariants[index].memo) ?? [] };
+  if (mark) known.set(mark, found);
+  return found;
+}

@@ -1,0 +1,28 @@
+/** The messages of a user's code that an event has lost, as a step. */
+import type { LostMessage } from '../../kernel/message';
+import type { Model } from '../../kernel/model';
+import { unlinked, type Step } from '../../kernel/steps';
+import type { TraceEntry } from '../../kernel/trace';
+import { nodes, textOf } from '../telling/parts';
+import { DROP_WORDS, quoteOf } from '../words';
+
+const MOST_NAMES = 4;
+
+export function lossSteps(model: Model, entries: readonly TraceEntry[]): Step[] {
+  const lost = entries.flatMap((entry) => {
+    const quote = entry.kind === 'drop' && quoteOf(model, entry);
+    return quote ? { ...quote, why: (entry.subject as LostMessage).why } : [];
+  });
+  if (lost.length === 0) return [];
+  const named = (id: string): string => (model.nodeIndex.has(id) ? `{${id}}` : id);
+  const [{ what, from, where, why }] = lost;
+  const ids = [...new Set(lost.map(({ to }) => named(to)))];
+  const to = ids.length > MOST_NAMES ? `${ids.length} nodes` : textOf(nodes(ids));
+  const sender = entries[0].kind === 'drop' ? ` from ${named(from)}${where}` : '';
+  const which =
+    lost.length > 1 ? `${lost.length} messages to ${to} are` : `${unlinked(what)}${sender} to ${to} is`;
+  const reason = why === 'down' ? `${to} is down` : DROP_WORDS[why];
+  return [
+    { says: `${which} lost${lost.every((one) => one.why === why) ? `: ${reason}` : ''}.`, notices: true },
+  ];
+}

@@ -1,0 +1,63 @@
+/** The few events that led to a failure. From the failure, the step buttons go by these and pass over all others. */
+import type { TraceEntry } from '../../kernel/trace';
+import { foundIn, type Found } from '../history/found';
+import { PastTrace, type Traced } from '../history/past';
+import { blamedEntry, reasonsOf } from '../trace/reasons';
+
+/** The name of this case among those that steps follow. */
+export const TRAIL = 'the failure';
+
+/** So many causes in a row are followed from each event that took part, and so many of the last faults. */
+const MOST = { causes: 4, faults: 3 };
+
+const known = new WeakMap<Found, number[]>();
+
+/**
+ * The events in their order, for somebody who follows them, or who stands at the failure or at what is blamed for it.
+ * Else none.
+ */
+export function trailFor(traced: Traced, follows: string | null): readonly number[] {
+  const found = foundIn(traced);
+  const { events } = traced.sim.world;
+  if (!found || events > found.event) return [];
+  const entrances = [found.event, ...found.blamed, found.messages.at(0)?.event];
+  if (follows !== TRAIL && !entrances.includes(events)) return [];
+  const trail = known.get(found) ?? trailOf(new PastTrace(traced), found);
+  known.set(found, trail);
+  return trail;
+}
+
+function trailOf(past: PastTrace, found: Found): number[] {
+  const blamed = found.blamed.flatMap((one) => blamedEntry(past, one) ?? []);
+  const faults = blamed.flatMap((entry) => (entry.kind === 'drop' ? reasonsOf(past, entry) : []));
+  const events = [
+    ...[found, ...blamed].flatMap(({ event }) => [event, ...causesOf(past, event)]),
+    ...(faults.length > 0 ? faults : circumstances(past, found)).map(({ event }) => event),
+  ];
+  return [...new Set(events)].filter((event) => event > 0 && event <= found.event).sort((a, b) => a - b);
+}
+
+/** They end at a timer, and before the client that has asked: the arrival of its request tells that. */
+function causesOf(past: PastTrace, event: number): number[] {
+  const headOf = (one: number): TraceEntry | undefined => (one > 0 ? past.entriesOf(one)?.at(0) : undefined);
+  const causes: number[] = [];
+  for (let head = headOf(event); head && causes.length < MOST.causes;) {
+    head = headOf(head.cause);
+    if (!head || (head.kind === 'timer' && past.traced.model.nodes[head.node].kind.isSource)) break;
+    causes.push(head.event);
+    if (head.kind === 'timer') break;
+  }
+  return causes;
+}
+
+/** Where no lost message explains it: the last faults, and the last start and change of role of each named node. */
+function circumstances(past: PastTrace, { event, atUs, nodes }: Found): { event: number }[] {
+  const { branch, marks } = past.traced;
+  const last = (id: string, kind: string) =>
+    marks.findLast((mark) => mark.node === id && mark.kind === kind && mark.event <= event) ?? [];
+  const inputs = branch.inputs.filter((input) => input.atUs <= atUs).sort((a, b) => a.atUs - b.atUs);
+  return [
+    ...inputs.slice(-MOST.faults).flatMap((input) => past.entryOfInput(input) ?? []),
+    ...nodes.flatMap(({ id }) => [last(id, 'life'), last(id, 'mode')].flat()),
+  ];
+}
