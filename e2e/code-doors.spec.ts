@@ -16,7 +16,9 @@ test('a pass is ticked on the map, handed in, and checked again in the table of 
   await page.goto('/#/');
   await page.getByRole('link', { name: 'Exercise 1: Echo', exact: true }).click();
   await editor(page).fill("node.on('echo', (mine) => mine);");
-  await page.keyboard.press('Control+Enter');
+  await expect(editor(page)).toHaveText("node.on('echo', (mine) => mine);");
+  await button(page, /^Check$/).click();
+  await expect(verdict(page)).toContainText('No failure in 10 runs');
   await button(page, 'Hand in or share…').click();
   await page.getByLabel('Your name').fill('Zoë');
   await button(page, 'Copy as link').click();

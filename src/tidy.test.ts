@@ -123,6 +123,9 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
       .split(' ')
       .map((name) => `challenges/${name}`),
     'nodes/own-code/guest/watchdog',
+    // The names of the exercises, and the code in a result.
+    'exercises/titles',
+    'exercises/result',
     // Beats as data.
     'labs/beats',
     'labs/routes',
