@@ -62,6 +62,8 @@ function followSelection(): () => void {
 export function enterExercise(exercise: Exercise): () => void {
   const follow = (): void => void arrive(exercise);
   const ends = [guardDraft(exercise.id), followFindings(), followSelection()];
+  // A tool that a lab has left open would hide the task.
+  if (formOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
   controller.prepare();
   follow();
   window.addEventListener('hashchange', follow);

@@ -8,6 +8,10 @@ import type { MenuGroup } from '../../ui/menu';
 import { saveBlob } from '../export/save';
 import { MenuButton } from '../loading/menus';
 import { part } from '../loading/part';
+import { ToolPanel } from '../panels/tool-panel';
+import { closeTool, usePrefs } from '../prefs';
+import { WIDE } from '../shell/sheet';
+import { useMedia } from '../shell/use-media';
 import { isDraftUnstored, keptCode, starterFor } from './drafts';
 import { edit, replaceCode, takeFiles, takeLinkedCode } from './editing';
 import { runCalmly, runCheck } from './run-check';
@@ -25,7 +29,17 @@ const LANGUAGES = { js: 'JavaScript', ts: 'TypeScript' };
 
 export function Desk({ exercise }: { exercise: Exercise }) {
   const visit = useCode((code) => code.visit);
-  const [hasTask, setHasTask] = useState(() => useCode.getState().linked === null);
+  const isWide = useMedia(WIDE);
+  // A tool takes the place of the task, so that the picture keeps its size.
+  const tools = usePrefs((prefs) => prefs.tools);
+  const tool = isWide ? tools.at(-1) : undefined;
+  const [starter] = useState(() => starterFor(exercise).source);
+  // Whoever checks code of their own has read the task, and needs room for the code.
+  const isAtWork = useCode(
+    ({ linked, check }) => linked !== null || (check !== null && check.program.source !== starter),
+  );
+  const [wantsTask, setWantsTask] = useState<boolean>();
+  const hasTask = !tool && (wantsTask ?? !isAtWork);
   const [help, setHelp] = useState<(typeof HELPS)[number] | null>(null);
   return (
     <section className="code-desk" aria-label="Task and code">
@@ -36,16 +50,23 @@ export function Desk({ exercise }: { exercise: Exercise }) {
           size="small"
           aria-expanded={hasTask}
           onClick={() => {
-            setHasTask(!hasTask);
+            if (tool) tools.forEach(closeTool);
+            setWantsTask(!hasTask);
           }}
         >
           {hasTask ? 'Fold the task' : 'Show the task'}
         </Button>
         <CodeMenu exercise={exercise} />
       </div>
-      <section className="code-prose" aria-label="Task" tabIndex={0}>
-        {hasTask ? <Task exercise={exercise} /> : <p>{exercise.summary}</p>}
-      </section>
+      {tool ? (
+        <div className="code-tool">
+          <ToolPanel key={tool} id={tool} />
+        </div>
+      ) : (
+        <section className="code-prose" aria-label="Task" tabIndex={0}>
+          {hasTask ? <Task exercise={exercise} /> : <p>{exercise.summary}</p>}
+        </section>
+      )}
       <Origin id={exercise.id} />
       <div className="code-editor">
         <Editor key={visit} />

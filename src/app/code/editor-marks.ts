@@ -44,6 +44,6 @@ export function marking(doc: Text, marks: readonly Mark[]): StateEffect<unknown>
       Decoration.line({ class: 'code-marked' }).range(doc.line(line).from),
       Decoration.widget({ widget: new Sentence(says), block: true, side: 1 }).range(doc.line(line).to),
     ]);
-  const scroll = ranges.slice(0, 1).map(({ from }) => EditorView.scrollIntoView(from, { yMargin: 72 }));
+  const scroll = ranges.slice(0, 1).map(({ from }) => EditorView.scrollIntoView(from, { y: 'center' }));
   return [setMarks.of(Decoration.set(ranges, true)), ...scroll];
 }

@@ -12,7 +12,7 @@ import { usePanelSizes } from '../shell/panel-sizes';
 import { Phone } from '../shell/phone';
 import { useSheet, WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
-import { Workbench } from '../shell/workbench';
+import { RunColumn } from '../shell/workbench';
 import { enterExercise } from './arrival';
 // As text, because all modules of styles are one file, which every lab loads.
 import css from './code.css?inline';
@@ -74,7 +74,7 @@ function Halves({ exercise }: { exercise: Exercise }) {
     if (sheet !== null) showTab('run');
   }, [sheet]);
   const line = <Verdict exercise={exercise} />;
-  const Run = isWide ? Workbench : Phone;
+  const Run = isWide ? RunColumn : Phone;
   const run = (
     <Guard what="The run">
       {failure === null ? (
@@ -90,11 +90,11 @@ function Halves({ exercise }: { exercise: Exercise }) {
   if (isWide)
     return (
       <Group className="code-halves" orientation="horizontal" {...sizes}>
-        <Panel id="desk" defaultSize="40%" minSize="140px">
+        <Panel id="desk" defaultSize="40%" minSize="340px">
           <Desk exercise={exercise} />
         </Panel>
         <Separator aria-label="Resize the editor" />
-        <Panel id="run" minSize="var(--least-run)">
+        <Panel id="run" minSize="520px">
           {run}
         </Panel>
       </Group>

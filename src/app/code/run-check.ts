@@ -32,6 +32,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
   edit({});
   stopCheck();
   forgetHung(scenario);
+  void controller.comeBack?.();
   controller.pause();
   select(null);
   useLab.setState({ step: null });

@@ -50,6 +50,7 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
         <div className="code-brief">
           <p>{cause?.says ?? failure?.says ?? standing}</p>
           {stop}
+          <StepBackButton />
           {(failure ?? check) && (
             <Button onClick={() => void goToFailure()}>
               Back to the {own?.failure ? 'failure' : 'result'}
@@ -118,13 +119,21 @@ function Numbers({ now }: { now: Checking }) {
       {now.figures.map(({ id, title, unit, value, limit, isMinimum }) => (
         <li key={id} data-bad={isMinimum ? value < limit : value > limit}>
           <span>
-            <b>{formatWithUnit(value, unit)}</b> at {isMinimum ? 'least' : 'most'}{' '}
-            {formatWithUnit(limit, unit)}
+            <b>{formatWithUnit(value, unit)}</b> ({isMinimum ? 'at least' : 'limit'}{' '}
+            {formatWithUnit(limit, unit)})
           </span>{' '}
           {title}
         </li>
       ))}
     </ul>
+  );
+}
+
+function StepBackButton({ refusal }: { refusal?: string | null }) {
+  return (
+    <Button refusal={refusal} onClick={() => void takeStep('step', true)}>
+      <StepBack size={16} aria-hidden="true" /> Step back
+    </Button>
   );
 }
 
@@ -157,9 +166,7 @@ function Ways({ failure }: { failure: Finding }) {
       )}
       {atUs > 0 && (
         <>
-          <Button refusal={refusal} onClick={() => void takeStep('step', true)}>
-            <StepBack size={16} aria-hidden="true" /> Step back
-          </Button>
+          <StepBackButton refusal={refusal} />
           <Button refusal={refusal} onClick={() => void explain(failure)}>
             Why?
           </Button>

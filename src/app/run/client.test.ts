@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { KEPT_BUSY } from '../../nodes/own-code/guest/watchdog';
 import { PROTOCOL_VERSION, type Frame, type FromWorker, type ToWorker } from '../../protocol/messages';
 import { WorkerClient } from './client';
 
@@ -55,6 +56,48 @@ beforeEach(() => {
 afterEach(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
+});
+
+describe('the watchdog', () => {
+  function inOwnCode(hidden = false) {
+    vi.stubGlobal('document', { hidden });
+    const made = clientWithWorker();
+    made.worker.says({ type: 'guest', isRunning: true });
+    return made;
+  }
+
+  it('ends a worker that is silent in own code, and tells its requests why', async () => {
+    const { client, worker, onBroken } = inOwnCode();
+    const asked = client.request('moment', 1, {});
+    vi.advanceTimersByTime(5_000);
+    expect(worker.ended).toBe(false);
+    vi.advanceTimersByTime(1_000);
+    expect(worker.ended).toBe(true);
+    expect(onBroken).toHaveBeenCalledExactlyOnceWith(KEPT_BUSY);
+    await expect(asked).rejects.toThrow(KEPT_BUSY);
+  });
+
+  it('leaves a worker that gives signs of life, or has left own code', () => {
+    const { client, worker } = inOwnCode();
+    for (let sign = 0; sign < 5; sign++) {
+      vi.advanceTimersByTime(4_000);
+      worker.says({ type: 'guest', isRunning: true });
+    }
+    expect(client.isHeld).toBe(true);
+    worker.says({ type: 'guest', isRunning: false });
+    vi.advanceTimersByTime(60_000);
+    expect([worker.ended, client.isHeld]).toEqual([false, false]);
+  });
+
+  it('does not count the time of a hidden or a sleeping tab', () => {
+    const { worker } = inOwnCode(true);
+    vi.advanceTimersByTime(60_000);
+    vi.stubGlobal('document', { hidden: false });
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 60_000);
+    vi.advanceTimersByTime(1_000);
+    clock.mockRestore();
+    expect(worker.ended).toBe(false);
+  });
 });
 
 describe('a request', () => {

@@ -13,20 +13,27 @@ import { TimeSheet } from './time-sheet';
 /** An own system has none of these tools. */
 const OF_LABS = ['story', 'code', 'interview'];
 
+/** The picture with the time below it. @param line stands in place of the line that speaks */
+export function RunColumn({ line }: { line?: ReactNode }) {
+  return (
+    <div className={styles.middle}>
+      <Guard what="The system">
+        <ViewArea />
+      </Guard>
+      <TimeSheet line={line} />
+    </div>
+  );
+}
+
 /** A wide screen: the picture with the time below it, and the open tools at the right. Sizes are remembered. */
-export function Workbench({ line }: { line?: ReactNode }) {
+export function Workbench() {
   const isLab = useLab(isInLab);
   const tools = usePrefs((prefs) => prefs.tools).filter((id) => isLab || !OF_LABS.includes(id));
   const columns = usePanelSizes('faultline.tools', ['middle', ...tools]);
   return (
     <Group className={styles.workbench} orientation="horizontal" {...columns}>
       <Panel id="middle" minSize="480px">
-        <div className={styles.middle}>
-          <Guard what="The system">
-            <ViewArea />
-          </Guard>
-          <TimeSheet line={line} />
-        </div>
+        <RunColumn />
       </Panel>
       {tools.map((id) => (
         <Fragment key={id}>

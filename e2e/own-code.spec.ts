@@ -1,0 +1,192 @@
+/** Writing a node: from the starter to a pass, links with code, drafts, and the watchdog. */
+import type { Page } from '@playwright/test';
+import { barriers, clock, drop, expect, momentLink, node, openLab, seconds, test } from './support';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name }).first();
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Code of your node' });
+const verdict = (page: Page) => page.getByRole('region', { name: 'Verdict' });
+
+async function write(page: Page, source: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
+async function check(page: Page, source: string): Promise<void> {
+  await write(page, source);
+  await page.keyboard.press('Control+Enter');
+}
+
+async function choose(page: Page, name: string): Promise<void> {
+  await button(page, 'File ·').click();
+  await page.getByRole('menu').getByText(name).click();
+}
+
+const ECHO = "node.on('echo', ({ echo }) => ({ echo }));";
+const IDS = `const start = (node.disk.get('starts') ?? 0) + 1;
+node.disk.set('starts', start);
+let count = 0;
+node.on('generate', () => ({ id: [node.id, start, ++count] }));`;
+/** It counts few steps. */
+const BUSY = 'const list = Array(500000).fill(1); for (;;) list.indexOf(2);';
+const STOPPED = 'Your code kept the simulator busy for 5 s';
+
+test('the starter fails, is watched, shared, mended and passed', async ({ page }) => {
+  await page.goto('/#/code');
+  await page.getByRole('link', { name: 'Unique ids' }).click();
+  await button(page, 'Check').click();
+  await expect(verdict(page)).toContainText(/Seed \d+ breaks it: n\d gave the id.* of 100 seeds/);
+  await expect(page.locator('[data-clip]')).toHaveCount(1);
+  await clock(page).toBeGreaterThan(0);
+  const failsAt = await seconds(page);
+  expect(await barriers(page)).toEqual([]);
+  await button(page, 'Go to that moment').click();
+  await clock(page).toBeLessThan(failsAt);
+  await button(page, 'Back to the failure').click();
+  await clock(page).toBe(failsAt);
+  await button(page, 'Share').click();
+  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
+  await page.keyboard.press('Escape');
+  const other = page.getByRole('button', { name: /^Seed \d+: fails/ }).last();
+  await other.click();
+  await expect(other).toHaveAttribute('aria-current', 'true');
+
+  await button(page, 'Why?').click();
+  await write(page, IDS);
+  await page.keyboard.type('// k k');
+  await expect(editor(page)).toContainText('// k k');
+  await expect(verdict(page)).toContainText('older code');
+  await button(page, 'Check').click();
+  await expect(verdict(page)).toContainText('That failure is gone. No failure in 100 runs.');
+  await expect(verdict(page)).toContainText('0 (limit 0)');
+  await expect(page.getByRole('link', { name: 'Unique ids, passed' })).toBeVisible();
+  await button(page, '1,000 more').click();
+  await verdict(page).getByRole('button', { name: 'Stop' }).click();
+  await expect(verdict(page)).toContainText('Stopped after');
+
+  await page.goto(link);
+  await expect(verdict(page)).toContainText('gave the id');
+  await clock(page).toBe(failsAt);
+  await button(page, 'Present').click();
+  await expect(page.getByRole('main', { name: 'Stage' })).toContainText('n1');
+  await page.goto('about:blank');
+  await page.goto(link.replace('/m/', '/embed/m/'));
+  await expect(page.getByRole('link', { name: 'Open in Faultline' })).toHaveAttribute('href', link);
+  await expect(node(page, 'n1')).toBeVisible();
+});
+
+test('the editor completes, keeps its keys, lets Tab go, and shares its draft with another tab', async ({
+  page,
+}) => {
+  await page.goto('/#/code/echo');
+  await write(page, '\n');
+  await page.keyboard.type('f k ? node.pe');
+  await expect(page.getByRole('option', { name: 'node.peers' })).toBeVisible();
+  await clock(page).toBe(0);
+  for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
+  await expect(button(page, 'Check')).toBeFocused();
+  for (const key of ['Shift+Tab', 'Tab']) await page.keyboard.press(key);
+  await expect(button(page, 'Check')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(verdict(page)).toContainText('line 2');
+  await expect(page.locator('.code-marked')).toHaveText('f k ? node.pe');
+  await choose(page, 'Back to the starter');
+  await expect(editor(page)).toContainText("'echo'");
+  await button(page, 'Undo').click();
+  const second = await page.context().newPage();
+  await second.goto('/#/code/echo');
+  await expect(editor(second)).toHaveText('f k ? node.pe');
+  await write(second, '// second');
+  await expect(editor(page)).toHaveText('// second');
+  await second.close();
+});
+
+test('on a phone with a full storage, a file of TypeScript is opened, checked and saved', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 375, height: 812 });
+  await page.goto('/#/code/echo');
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('', 'QuotaExceededError');
+    };
+  });
+  await page.locator('input[accept^=".js,"]').setInputFiles({
+    name: 'mine.ts',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(`type A = 1;\r\n${ECHO}`),
+  });
+  await expect(page.getByText('has not stored your code')).toBeVisible();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
+  expect(file.suggestedFilename()).toBe('echo.ts');
+  expect(await barriers(page)).toEqual([]);
+  await button(page, 'Check').click();
+  await button(page, 'Next: Unique ids').click();
+  await expect(editor(page)).toContainText('generate');
+});
+
+test('code from a link prints only text, and leaves the draft', async ({ page }) => {
+  const markup = '<img src=x data-printed>';
+  const source = `const m = '${markup}'; console.log(m); node.role(m); node.show(() => ({ [m]: m }));\nnode.on('echo', () => { throw new Error(m); });`;
+  await page.goto('/#/code/echo');
+  await write(page, '// mine');
+  await page.goto(momentLink('code/echo', { o: ['js', source], i: [], b: [[[0, 0], 0]], t: [0, 0] }));
+  await expect(page.getByText('Code from a link')).toBeVisible();
+  await button(page, 'Check').click();
+  await expect(verdict(page)).toContainText(markup);
+  await expect(page.locator('.code-said').first()).toContainText(markup);
+  await node(page, 'n1').click({ position: { x: 20, y: 14 } });
+  await expect(page.getByRole('region', { name: 'Inspect', exact: true })).toContainText(markup);
+  await expect(page.locator('[data-printed]')).toHaveCount(0);
+  await page.getByRole('link', { name: 'Go to my draft' }).click();
+  await expect(editor(page)).toHaveText('// mine');
+  await page.goBack();
+  await button(page, 'Make it my draft').click();
+  await page.reload();
+  await expect(editor(page)).toContainText(markup);
+  await choose(page, 'Bring back the replaced code');
+  await expect(editor(page)).toHaveText('// mine');
+});
+
+test('the watchdog ends a check; the text is kept, and a reload does not run it', async ({ page }) => {
+  await page.goto('/#/code/echo');
+  // At its start this code is harmless, so only the stored note can keep it from running.
+  await check(page, `node.on('echo', () => { ${BUSY} });`);
+  await expect(verdict(page)).toContainText(STOPPED);
+  await page.reload();
+  await expect(button(page, 'Run it again')).toBeVisible();
+  await expect(editor(page)).toContainText(BUSY);
+  await check(page, ECHO);
+  await expect(verdict(page)).toContainText('No failure in 10 runs.');
+  await expect(node(page, 'n1')).toBeVisible();
+});
+
+test('the watchdog ends the run of a dropped scenario', async ({ page }) => {
+  await page.goto('/#/build');
+  await page.locator('input[type=file]').first().waitFor({ state: 'attached' });
+  const programs = { main: { language: 'js', source: `await sleep(100); ${BUSY}` } };
+  await drop(
+    page,
+    JSON.stringify({ version: 1, title: 'Busy', programs, nodes: [{ id: 'n1', kind: 'own-node' }] }),
+  );
+  await expect(page.getByRole('main')).toContainText(STOPPED);
+  await openLab(page, 'raft');
+});
+
+test('the gallery and a lab load nothing of this', async ({ page }) => {
+  const asked = new Set<string>();
+  page.on('request', (request) => asked.add(request.url()));
+  const found = async (): Promise<string[]> => {
+    const files = [...asked].filter((url) => /\.(js|css)$/.test(url));
+    const texts = await Promise.all(files.map(async (url) => (await page.request.get(url)).text()));
+    return ['cm-scroller', 'code-desk', 'node.peers', 'quickjs'].filter((mark) =>
+      texts.some((text) => text.includes(mark)),
+    );
+  };
+  await page.goto('/');
+  await expect(page.getByRole('link', { name: 'Write your own' }).first()).toBeVisible();
+  await openLab(page, 'raft');
+  expect(await found()).toEqual([]);
+  await page.goto('/#/code/echo');
+  await expect(editor(page)).toBeVisible();
+  await expect.poll(found).toHaveLength(4);
+});
