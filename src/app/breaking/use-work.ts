@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { sharedAmong, type Ask, type BreakingPlan, type Job, type JobResult } from '../../run/breaking/jobs';
 import type { WorkerClient } from '../run/client';
-import { poolSize, SLICE_MS, WorkerPool } from '../run/worker-pool';
+import { mostWorkers, poolSize, SLICE_MS, WorkerPool } from '../run/worker-pool';
 
 /** More workers take longer to start than they save. */
 const MOST_WORKERS = 8;
@@ -42,7 +42,7 @@ function begin<T>({ plan, lead }: Work<T>, tell: (standing: Standing<T>) => void
     });
   };
   // The run on screen is paused, so its core is free too.
-  const pool = new WorkerPool(Math.min(MOST_WORKERS, poolSize() + 1), fail);
+  const pool = new WorkerPool(Math.min(MOST_WORKERS, mostWorkers(plan.scenario), poolSize() + 1), fail);
   const work = async (): Promise<void> => {
     await Promise.all(pool.clients.map((client) => client.request('openBreaking', PLAN, { plan })));
     const ask = sharedAmong(pool.clients.map((client) => (job) => doJob(client, job)));

@@ -1,11 +1,10 @@
 /** Has workers in the background check a program. */
 import { check } from '../../exercises/check';
 import { exerciseOf } from '../../exercises/list';
+import { scenarioOf } from '../../exercises/scenario';
 import type { Checking, CheckOptions, CheckPlan, CheckThread, Failure } from '../../exercises/types';
-import { poolSize, WorkerPool } from '../run/worker-pool';
+import { mostWorkers, poolSize, WorkerPool } from '../run/worker-pool';
 
-/** A browser has room for about 100 memories of WebAssembly. A worker keeps one for each node. */
-const MOST_GUESTS = 50;
 const MOST_WORKERS = 8;
 
 interface Options extends CheckOptions {
@@ -18,7 +17,8 @@ interface Options extends CheckOptions {
 /** Rejects with a sentence when a worker fails or the watchdog ends one, and after the signal. */
 export async function checkInWorkers(plan: CheckPlan, options: Options = {}): Promise<Checking> {
   const { signal, onFailure } = options;
-  const fitting = Math.floor(MOST_GUESTS / (exerciseOf(plan.exercise)?.nodes ?? 1));
+  const exercise = exerciseOf(plan.exercise);
+  const fitting = mostWorkers(exercise && scenarioOf(exercise, plan.program));
   const problems: string[] = [];
   // The run on screen is paused, so its core is free too.
   const pool = new WorkerPool(Math.min(MOST_WORKERS, fitting, poolSize() + 1), (problem) =>

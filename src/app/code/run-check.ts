@@ -25,7 +25,7 @@ export function stopCheck(): void {
 
 /** @param more further seeds, after a pass */
 export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>): Promise<void> {
-  const { exercise, program, linked } = useCode.getState();
+  const { exercise, program, linked, watched } = useCode.getState();
   if (!exercise) return;
   const { id } = exercise;
   const { scenario } = labOf(exercise, program);
@@ -60,7 +60,7 @@ export async function runCheck(more?: Pick<CheckOptions, 'firstSeed' | 'seeds'>)
     if (signal.aborted) return;
     change({ isRunning: false });
     if (verdict === 'passed' && !linked) tick([exerciseTick(id)]);
-    const isLooking = useCode.getState().watched?.program === program;
+    const isLooking = useCode.getState().watched !== watched;
     if (verdict !== 'failed' && !more && !isLooking)
       await watch({ program, trial: CALM, failure: null }, 'playing');
   } catch (error) {

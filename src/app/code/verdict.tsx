@@ -68,7 +68,9 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
         <p
           role="status"
           aria-busy={check?.isRunning === true && !failure}
-          data-is={check?.problem ? 'problem' : isOlder ? 'open' : (now?.verdict ?? 'open')}
+          data-is={
+            check?.problem ? 'problem' : isOlder ? 'open' : failure ? 'failed' : (now?.verdict ?? 'open')
+          }
         >
           {failure ? (
             <>

@@ -16,8 +16,7 @@ export function standingOf(check: Check | null, { seeds, nodes, faults }: Exerci
   const { now, problem, isRunning } = check;
   if (problem !== null) return problem;
   if (now?.verdict === 'passed') {
-    const says =
-      now.firstSeed > 1 ? `No failure in ${counted(now.firstSeed - 1 + now.seeds.length, 'run')}.` : now.says;
+    const says = now.firstSeed > 1 ? now.says.replace(' runs', ' more runs') : now.says;
     return now.gone > 0 ? `That failure is gone. ${says}` : says;
   }
   if (!isRunning && now?.phase !== 'done')

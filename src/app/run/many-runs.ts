@@ -3,7 +3,7 @@ import type { ChartStretch, RunId, SweepPlan, SweptRun } from '../../protocol/me
 import { runCount } from '../../run/sweeping/sweep-plan';
 import type { ChartSpec } from '../../scenario/types';
 import { RequestProblem, type WorkerClient } from './client';
-import { WorkerPool, poolSize, SLICE_MS } from './worker-pool';
+import { mostWorkers, WorkerPool, poolSize, SLICE_MS } from './worker-pool';
 import { notify } from './store';
 
 /** The runs to make, and the receivers of their results. */
@@ -34,7 +34,7 @@ export function stopManyRuns(): void {
  */
 export async function makeManyRuns(jobs: readonly Job[]): Promise<boolean> {
   stopManyRuns();
-  const own = new WorkerPool(poolSize(), (problem) => {
+  const own = new WorkerPool(Math.min(poolSize(), mostWorkers(jobs[0]?.plan.scenario)), (problem) => {
     notify(`The runs in the background stopped: ${problem}`, 'bad', undefined, 'background');
   });
   pool = own;

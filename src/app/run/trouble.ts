@@ -5,7 +5,7 @@ import { createLog } from '../../run/history/log';
 import { SeedBook, shardOf } from '../../run/searching/seeds';
 import { foundSentence, notFoundSentence, untilUsOf, type Outcome } from '../../scenario/outcome';
 import { RequestProblem, type WorkerClient } from './client';
-import { WorkerPool, poolSize, SLICE_MS } from './worker-pool';
+import { mostWorkers, WorkerPool, poolSize, SLICE_MS } from './worker-pool';
 import { controller } from './controller';
 import { knobsNow, notify, useLab, type RunPlace } from './store';
 
@@ -95,7 +95,7 @@ export async function findTrouble({ outcome, from, runs, maxFaults, healed }: Wi
   const untilUs = untilUsOf(outcome);
   const plan: SearchPlan = { scenario, knobs: knobsNow(state), outcome, untilUs, maxFaults, healed };
   const book = new SeedBook<Hit>(shardOf(from, from + runs - 1, 1, 1), BLOCK);
-  const own = new WorkerPool(poolSize(), (problem) => {
+  const own = new WorkerPool(Math.min(poolSize(), mostWorkers(scenario)), (problem) => {
     notify(`The search stopped: ${problem}`, 'bad', undefined, 'search');
   });
   pool = own;

@@ -1,4 +1,5 @@
 /** Additional workers for work that takes many runs. The run on screen keeps its own worker. */
+import type { Scenario } from '../../scenario/types';
 import { WorkerClient } from './client';
 
 /** A worker reads its messages after this time of work, in milliseconds. */
@@ -29,6 +30,13 @@ export class WorkerPool {
     this.ended = true;
     for (const client of this.clients) client.close();
   }
+}
+
+/** A browser has room for about 100 memories of WebAssembly, and a worker keeps one for each node with a program. */
+const MOST_GUESTS = 56;
+
+export function mostWorkers(scenario?: Scenario): number {
+  return scenario?.programs ? Math.max(1, Math.floor(MOST_GUESTS / scenario.nodes.length)) : Infinity;
 }
 
 /** One worker for each core, except one core for the page itself. */
