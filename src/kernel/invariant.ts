@@ -130,3 +130,8 @@ export function standings({ model, world }: Run): InvariantStanding[] {
     return { id: invariant.id, brokenAtUs, brokenAtEvent, says, shows: showPromise(invariant, memo) };
   });
 }
+
+/** Tells whether a run is checked for one case. Its faults may be those of a search, and not the user's. */
+export function seeksCase({ invariants }: Run['model']): boolean {
+  return invariants.some(({ finding }) => finding);
+}

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NextEvent } from '../kernel/events';
 import type { Message, Named } from '../kernel/message';
-import type { Model } from '../kernel/model';
 import { findInFlight } from '../kernel/network';
 import { isLong } from '../kernel/testing/effort';
 import { US_PER_S } from '../kernel/time';
@@ -19,16 +18,12 @@ import { builtIn } from '../scenario/parts';
 import type { Lab } from '../scenario/types';
 import { openLab, testedLabs } from './testing/open-lab';
 import { runFor } from './testing/runs';
-import { pressNext, saysOf } from './testing/steps';
+import { isPlain, pressNext, saysOf } from './testing/steps';
 
 const labs = await Promise.all(testedLabs.map(({ id }) => openLab(id)));
 const PROTOCOLS = ['circuit-breaker', 'paxos', 'pbft', 'raft', 'saga', 'two-phase-commit', 'zab'];
 const BREAK_US = 2 * US_PER_S + 1;
 const EVENTS = isLong ? 50_000 : 2_500;
-
-/** Names from the code, and the ways in which the engine speaks. */
-const OF_THE_ENGINE =
-  /\b[a-z]+[A-Z]\w*|\w+ done\b(?! with)|is done with its|: \w+ timer|undefined|NaN|\[object|\{me\}|→/;
 
 /** The run of a lab just before its first break, which is healed after four seconds. A breaker needs longer. */
 function broken(lab: Lab): Session {
@@ -43,12 +38,6 @@ function wordless({ model }: Session, next: NonNullable<NextEvent>): string[] {
   const { kind, steps } = model.nodes[next.node].kind;
   const { name } = next.subject as Named;
   return steps?.events?.[name] === undefined ? [`${kind} has no words for ${name}`] : [];
-}
-
-/** The words have none of the engine's, and their links lead to nodes. */
-function isPlain({ nodeIndex }: Model, words: string): boolean {
-  const ids = [...words.matchAll(/\{([^}]*)\}/g)].map(([, id]) => id);
-  return ids.every((id) => nodeIndex.has(id)) && !OF_THE_ENGINE.test(words.replace(/\{[^}]*\}/g, 'x'));
 }
 
 it.each(labs)('every event of $id is told without words of the engine', ({ lab }) => {

@@ -1,4 +1,5 @@
 /** Describes the trace in words: one sentence per row, in the terms of the simulated system. */
+import { seeksCase } from '../kernel/invariant';
 import type { CallTimer } from '../kernel/events';
 import type { ModeChange, Tone } from '../kernel/contract';
 import type { Edge } from '../kernel/faults';
@@ -104,7 +105,7 @@ export function describe(
       return { text: `${id} ${(entry.subject as LifeEntry).what}`, tone: 'warn', node };
     case 'invariant': {
       const { title, says } = entry.subject as { title: string; says: string };
-      return { text: `${title}: broken. ${says}`, tone: 'bad', node: null };
+      return { text: seeksCase(model) ? says : `${title}: broken. ${says}`, tone: 'bad', node: null };
     }
     case 'span':
       return null;
@@ -142,7 +143,8 @@ function describeInput(model: Model, edge: Edge): { text: string; tone: Tone; no
   const words = inputWords(edge.input);
   const { target } = edge.input;
   const node = model.nodeIndex.has(target) ? target : null;
-  return { text: edge.ends ? `you: end of ${words}` : `you: ${words}`, tone: 'chosen', node };
+  const who = seeksCase(model) ? 'a fault' : 'you';
+  return { text: `${who}: ${edge.ends ? 'end of ' : ''}${words}`, tone: 'chosen', node };
 }
 
 function describeMode(

@@ -15,7 +15,8 @@ const MESSAGES: ChartSpec = {
 function openingOf({ nodes }: Scenario): Opening | undefined {
   const own = nodes.filter(({ kind }) => kind === 'own-node').map(({ id }) => id);
   const others = nodes.map(({ id }) => id).filter((id) => !own.includes(id));
-  if (own.length > MOST_OPENED || others.length > 1) return undefined;
+  if (others.length > 1) return undefined;
+  if (own.length > MOST_OPENED) return { crowd: own };
   const rows = [
     [[...others, ...own]],
     [own, others],

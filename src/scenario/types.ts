@@ -215,6 +215,8 @@ export interface Opening {
   columns?: readonly number[];
   /** For a few nodes that all talk to each other: their ids in one row, or in two that face each other. */
   rows?: readonly (readonly string[])[];
+  /** The ids of many such nodes, which stand in a grid. */
+  crowd?: readonly string[];
   /** The cards that start opened. */
   opened?: readonly OpenedCard[];
   /** Links that nothing uses with the knobs of this picture. They are not drawn. */

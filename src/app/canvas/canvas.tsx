@@ -164,7 +164,13 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           minZoom={0.5}
           maxZoom={3}
           nodesConnectable={false}
-          nodesDraggable={own && wide && !picture.headings && !(wish.opening?.columns ?? wish.opening?.rows)}
+          nodesDraggable={
+            own &&
+            wide &&
+            !picture.headings &&
+            !picture.isSparse &&
+            !(wish.opening?.columns ?? wish.opening?.rows)
+          }
           panOnDrag={wide || picture.width > (size?.width ?? 0) + 1}
           preventScrolling={isRoomy}
           nodesFocusable={own}

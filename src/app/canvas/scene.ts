@@ -73,7 +73,7 @@ export function makeScene(
 }
 
 /** The scene of a placed picture. */
-export function sceneOf(links: Opened['links'], { ways, cards, frames }: Picture): Scene {
+export function sceneOf(links: Opened['links'], { ways, cards, frames, lines, isSparse }: Picture): Scene {
   const grids = frames.filter(({ shape }) => shape !== 'ring');
   const covered = [...cards, ...grids.map((frame) => ({ ...frame, id: frame.group }))];
   const groups = covered.flatMap(({ id, nodes }) => nodes.map((node) => [node, id] as const));
@@ -81,7 +81,12 @@ export function sceneOf(links: Opened['links'], { ways, cards, frames }: Picture
   const labelled = links.flatMap(({ from, to }, i) =>
     opened.includes(from) || opened.includes(to) ? [i] : [],
   );
-  return { ...makeScene(links, ways, new Map(groups)), covered, labelled: new Set(labelled) };
+  const scene = { ...makeScene(links, ways, new Map(groups)), covered, labelled: new Set(labelled) };
+  if (!isSparse) return scene;
+  const cables = scene.cables.filter(({ a, b }) =>
+    lines.some(({ ends }) => ends.includes(a) && ends.includes(b)),
+  );
+  return { ...scene, cables, bundles: cables.map((cable) => [cable]) };
 }
 
 /** The curve on which the marks of a link stand: the middle one. */

@@ -35,6 +35,20 @@ function arrowhead(track: Track): Mark {
   return outline([wing(-0.45), [x, y], wing(0.45)], { fill: 'ink2' });
 }
 
+const ON_IT = { shares: [0.5, 0.35, 0.65, 0.2, 0.8], offs: [0, 14, -14, 30, -30, 46] };
+
+/** The last piece, as near to the middle of its wire as there is room. */
+function drawOnWire({ from, to, pieces }: Wire, track: Track, take: (box: Box) => boolean): Mark[] {
+  const piece = pieces.at(-1);
+  const points = ON_IT.shares.map((share) => placeOnTrack(track, share, { x: 0, y: 0 }));
+  const middle = ON_IT.offs
+    .flatMap((off) => points.map(({ x, y }) => ({ x, y: y + off })))
+    .find((point) => piece && take(around(point, pieceWidth(piece) + CLEAR, HEIGHT + CLEAR)));
+  return piece && middle
+    ? [group(`${from} ${to} ${piece.id}`, middle, pieceMarks(piece)), arrowhead(track)]
+    : [];
+}
+
 function drawWire(
   { from, to, pieces, said }: Wire,
   track: Track,
@@ -86,5 +100,7 @@ export function drawWires(wires: readonly Wire[], links: Opened['links'], scene:
     return isIn && !taken.some((other) => touch(box, other)) && taken.push(box) > 0;
   };
   const most = Math.max(1, Math.round(MOST / drawn.length));
-  return drawn.flatMap(({ wire, track }) => drawWire(wire, track, most, take));
+  return drawn.flatMap(({ wire, track }) =>
+    wire.isOnIt ? drawOnWire(wire, track, take) : drawWire(wire, track, most, take),
+  );
 }

@@ -96,7 +96,9 @@ export function More() {
             openTrouble(null);
           }}
         >
-          {outcomes > 0 ? `${outcomes} outcomes worth finding` : 'search for a broken promise'}
+          {outcomes > 0
+            ? `${outcomes} ${outcomes === 1 ? 'outcome' : 'outcomes'} worth finding`
+            : 'search for a broken promise'}
         </Door>
         {isLab && (
           <ToolDoor id="interview" title="Interview" icon={<MessagesSquare size={18} />}>

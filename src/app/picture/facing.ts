@@ -1,14 +1,38 @@
 /** A few cards that all talk to each other, in rows that face each other. The lines run in the room between them. */
+import type { Curve } from '../canvas/geometry';
 import { barFor } from './bars';
-import { reversed } from './curves';
-import { betweenMembers } from './ring-lines';
+import { bent, isClear, middleOf, reversed, straight } from './curves';
+import { betweenMembers, type RingPlan } from './ring-lines';
 import type { Part } from './things';
 import type { Picture, PictureLink, PictureNode, Room } from './types';
 
 const INSET = 10;
 const CLOSED = { width: 124, height: 76 };
-const OPENED = { width: 290, least: 72, most: 128, phone: 104 };
+const OPENED = { width: 290, least: 72, most: 128, phone: 94 };
 const GAP = 36;
+
+/** Neighbours in a row are joined by an arc, which has room for a letter. On a phone, far cards are joined by the aisle. */
+function wayOf(ring: RingPlan, from: string, to: string, isPhone: boolean): Curve[] {
+  const [a, b, centre] = [ring.cards.get(from), ring.cards.get(to), middleOf(ring.ellipse)];
+  if (!a || !b) return [];
+  if (!isPhone && a.y === b.y && a.y + a.height < centre.y && Math.abs(a.x - b.x) < a.width + 4 * GAP) {
+    const [x, y, reach] = [(a.x + b.x + a.width) / 2, a.y + a.height, (b.x - a.x) / 3];
+    return [bent({ x: x - reach, y }, { x: x + reach, y }, { x, y: y + GAP })];
+  }
+  const direct = betweenMembers(ring, from, to);
+  const others = [...ring.cards.values()].filter((one) => one !== a && one !== b);
+  if (!isPhone || direct.every((curve) => isClear(curve, others))) return direct;
+  const door = (card: typeof a) => ({
+    x: card.x < centre.x ? card.x + card.width : card.x,
+    y: middleOf(card).y,
+  });
+  const turn = Math.sign(b.y - a.y) * GAP;
+  const [p, q] = [
+    { x: centre.x, y: door(a).y + turn },
+    { x: centre.x, y: door(b).y - turn },
+  ];
+  return [straight(door(a), p), straight(p, q), straight(q, door(b))];
+}
 
 /** @returns null unless the rows hold exactly the nodes that are present */
 export function placeFacing(
@@ -46,7 +70,7 @@ export function placeFacing(
     cards: new Map(parts.map((part) => [part.id, part])),
   };
   const ways = links.map(({ from, to }) =>
-    from < to ? betweenMembers(ring, from, to) : reversed(betweenMembers(ring, to, from)),
+    from < to ? wayOf(ring, from, to, room.isPhone) : reversed(wayOf(ring, to, from, room.isPhone)),
   );
   const others = (part: Part): Part[] => parts.filter((other) => other !== part);
   return {

@@ -1,6 +1,7 @@
 /** The picture of a run, as its lab and the user want it. The page, a film and the tests all ask here. */
 import type { Opened } from '../../protocol/messages';
 import type { Lab, OpenedCard, Opening } from '../../scenario/types';
+import { placeCrowd } from './crowd';
 import { placeFacing } from './facing';
 import { placePicture } from './place';
 import type { Picture, PictureNode, Room } from './types';
@@ -68,7 +69,8 @@ export function placeWished(
   open: readonly string[] = [],
 ): Picture {
   const facing = opening?.rows && placeFacing(opening.rows, nodes, links, room);
-  if (facing) return facing;
+  const given = facing ?? (opening?.crowd && placeCrowd(opening.crowd, nodes, links, room));
+  if (given) return given;
   const { cards = [], columns: counts } = opening ?? {};
   const rest = [...cards];
   const columns = counts?.map((count) => rest.splice(0, count));

@@ -81,6 +81,8 @@ export interface Picture {
   ways: readonly (readonly Curve[] | null)[];
   width: number;
   height: number;
+  /** Only the links in `lines` are drawn. The messages of the others fly without one. */
+  isSparse?: true;
   /** The cards do not fit the room even with all teams folded. */
   pans: boolean;
 }

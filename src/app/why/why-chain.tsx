@@ -77,7 +77,9 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
         <span>
           {before && <span className={styles.link}>{linkWords(step, before)} </span>}
           <span className={styles.text}>{text}</span>
-          {root && <span className={styles.root}>{ROOTS[root]}</span>}
+          {root && (root !== 'input' || text.startsWith('you')) && (
+            <span className={styles.root}>{ROOTS[root]}</span>
+          )}
         </span>
         <span className={styles.time}>{formatMoment(atUs)}</span>
       </button>

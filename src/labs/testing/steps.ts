@@ -1,4 +1,5 @@
 /** Steps through a run as the page does, for tests. */
+import type { Model } from '../../kernel/model';
 import type { Session } from '../../run/session';
 import { stepOn } from '../../run/stepping/index';
 import type { ToldStep } from '../../run/stepping/told-step';
@@ -24,4 +25,14 @@ export function pressNext(
     if (isDone(last)) break;
   }
   return steps;
+}
+
+/** Names from the code, and the ways in which the engine speaks. */
+const OF_THE_ENGINE =
+  /\b[a-z]+[A-Z]\w*|\w+ done\b(?! with)|is done with its|: \w+ timer|undefined|NaN|\[object|\{me\}|→/;
+
+/** The words have none of the engine's, and their links lead to nodes. */
+export function isPlain({ nodeIndex }: Model, words: string): boolean {
+  const ids = [...words.matchAll(/\{([^}]*)\}/g)].map(([, id]) => id);
+  return ids.every((id) => nodeIndex.has(id)) && !OF_THE_ENGINE.test(words.replace(/\{[^}]*\}/g, 'x'));
 }

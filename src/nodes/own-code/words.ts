@@ -51,6 +51,8 @@ export function inLines(value: unknown): string {
 }
 
 const OF_ALL_MESSAGES = ['type', 'msg_id', 'in_reply_to'];
+/** Alone in a message, these fields need no name. */
+const OBVIOUS = ['message', 'messages', 'value', 'delta', 'echo', 'topology'];
 type Body = ReturnType<typeof bodyOf>;
 
 const fieldsOf = (body: Body) => Object.entries(body).filter(([name]) => !OF_ALL_MESSAGES.includes(name));
@@ -62,11 +64,11 @@ function fieldWords(value: unknown, most: number): string {
 }
 
 /** `gossip 7`, or `write key 1, value 7`: the type, and as many fields as fit. */
-export function labelOf(body: Body, most = 44): string {
+export function labelOf(body: Body, most = 60): string {
   const fields = fieldsOf(body);
   let label = brief(body.type, Math.min(most, 24));
   for (const [i, [name, value]] of fields.entries()) {
-    const longer = `${label}${i > 0 ? ',' : ''} ${fields.length > 1 ? `${oneLine(name, 16)} ` : ''}${fieldWords(value, 20)}`;
+    const longer = `${label}${i > 0 ? ',' : ''} ${fields.length > 1 || !OBVIOUS.includes(name) ? `${oneLine(name, 16)} ` : ''}${fieldWords(value, fields.length > 2 ? 20 : 42)}`;
     if (longer.length > most) return i > 0 ? `${label} …` : label;
     label = longer;
   }
@@ -91,7 +93,7 @@ function letter(message: Message): Letter | null {
   const [body, [from, to]] = [bodyOf(json), endsOf(json)];
   return {
     title: brief(body.type, 20),
-    says: `${quoted(body)} from ${linked(from)} is on its way to ${linked(to)}`,
+    says: `${linked(from)} sends ${quoted(body)} to ${linked(to)}`,
     fields: fieldsOf(body)
       .slice(0, 4)
       .map(([name, value]) => [oneLine(name, 16), fieldWords(value, 16)]),

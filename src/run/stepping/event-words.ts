@@ -1,4 +1,5 @@
 /** One event in words, for kinds that tell no steps of their own. Ids stand in braces. */
+import { seeksCase } from '../../kernel/invariant';
 import type { ModeChange } from '../../kernel/contract';
 import type { CallTimer, NextEvent } from '../../kernel/events';
 import type { Edge } from '../../kernel/faults';
@@ -13,7 +14,8 @@ import type { Heard } from './scout';
 
 /** What an event begins with, as a clause. */
 export function triggerWords(model: Model, trigger: NonNullable<NextEvent>): string {
-  if (trigger.kind === 'input') return `the run reaches what you did: ${deedOf(model, trigger)}`;
+  if (trigger.kind === 'input')
+    return `the run reaches ${seeksCase(model) ? 'this' : 'what you did'}: ${deedOf(model, trigger)}`;
   if (trigger.kind === 'deliver') return letterOf(model, trigger.subject as Message).says;
   const own = ownEventWords(model, trigger.node, trigger.subject as Named | CallTimer);
   return own.replaceAll('{me}', `{${model.nodes[trigger.node].id}}`);
@@ -75,7 +77,7 @@ function entryWords(model: Model, entry: TraceEntry): string {
   }
   if (entry.kind === 'invariant') {
     const { title, says } = entry.subject as { title: string; says: string };
-    if (model.invariants.some((one) => one.finding && one.title === title)) return unlinked(says);
+    if (seeksCase(model)) return unlinked(says);
     return unlinked(`“${title}” no longer holds. ${says}`);
   }
   return unlinked(describe(model, entry)?.text ?? '');

@@ -3,6 +3,7 @@
  * an input, an arrival of the workload, or the start. In addition to its cause, a step may have a reason: the fault
  * that lost a message, or the fate of a request that timed out.
  */
+import { seeksCase } from '../../kernel/invariant';
 import type { CallTimer } from '../../kernel/events';
 import type { Message, Named } from '../../kernel/message';
 import { forEachInFlight } from '../../kernel/network';
@@ -133,7 +134,7 @@ class Explanation {
     const drafts: Draft[] = [];
     let entry = first;
     let part = firstPart;
-    const isCase = this.past.traced.model.invariants.some(({ finding }) => finding);
+    const isCase = seeksCase(this.past.traced.model);
     while (drafts.length < MOST_STEPS) {
       if (isCase && drafts.length >= MOST_IN_CASE) {
         this.cut = TOO_LONG;

@@ -11,7 +11,9 @@ const LINE = 19;
 const CHIP = { height: 24, gap: 3, pad: 10 };
 const ROW = CHIP.height + CHIP.gap;
 /** The room for `…`, and for the number of the variables that are left out. */
-const [DOTS, MORE] = [14, 30];
+const [DOTS, MORE] = [14, 22];
+/** In a narrower row the chips need the room of their name. */
+const NAMED_FROM = 150;
 const NAME: Type = { size: 12 };
 const VALUE: Type = { isBold: true, ink: 'ink' };
 const LOOKS: Readonly<Record<NonNullable<Chip['is']> | 'held', [Paint, Type['ink']]>> = {
@@ -93,6 +95,7 @@ function listMarks(list: List, y: number, width: number, height: number): Mark[]
       text(cut(`${list.name} · ${sizeOf(list)}`, width, NAME), { x: 0, y: y + 8 }, NAME),
       ...chipMarks(list, 0, y + LINE, width, rows),
     ];
+  if (width < NAMED_FROM) return chipMarks(list, 0, y, width, 1);
   const name = cut(list.name, width / 3, NAME);
   const indent = widthOf(name, NAME) + 6;
   return [
@@ -101,8 +104,10 @@ function listMarks(list: List, y: number, width: number, height: number): Mark[]
   ];
 }
 
-function draw({ fields, lists, more }: Values, { width, height }: Place<Values>): Mark[] {
-  const isMarked = ({ chips }: List): boolean => chips.some(({ is }) => is);
+function draw({ fields, lists, more }: Values, { width, height, alike }: Place<Values>): Mark[] {
+  // What is marked on one card is shown on all, to be compared.
+  const marked = alike.flatMap((one) => one.lists).filter(({ chips }) => chips.some(({ is }) => is));
+  const isMarked = (list: List): boolean => marked.some(({ name }) => name === list.name);
   const lines = Math.floor((height - (lists.some(isMarked) ? CHIP.height : 0)) / LINE);
   const plan = (room: number) => {
     const placed = fieldsIn(fields, room).filter(({ row }) => row < lines);

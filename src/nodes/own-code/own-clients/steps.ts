@@ -7,7 +7,7 @@ import type { Op } from '../workloads/operation';
 export const steps: StepWords<Message> = {
   ...messageWords,
   events: {
-    arrival: 'it is time for the next request of the {me}',
+    arrival: 'one of the {me} is ready to ask',
     final: 'the {me} ask every node once more',
     again: 'the {me} repeat their last request',
     timeout: 'one of the {me} stops waiting for its answer',

@@ -1,8 +1,9 @@
-/** The opened card of an own node: what `node.show` gives, or else its disk and what it does. */
-import { forEachInFlight, stateOf, type Message } from '../../../kernel/index';
+/** The opened card of an own node: what `node.show` gives, or else its disk, its last answer and what it does. */
+import { diskOf, forEachInFlight, stateOf, type Message } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Piece, Wire } from '../../serving/insides/instruments';
 import type { Chip, Values } from '../../serving/insides/values';
+import { itemsOf, OWN_CLIENTS } from '../own-clients/state';
 import { brief, isNested, jsonOf, labelOf, oneLine, parsed } from '../words';
 import { bodyOf } from '../workloads/answers';
 import { diskFields, shownFields, type Field } from './look';
@@ -10,14 +11,23 @@ import { OWN_NODE } from './state';
 
 const MOST = { fields: 12, chips: 40, letters: 6 };
 
-function fieldsOf({ node }: Watched): Field[] {
+/** The last value that a client has got from it. */
+function lastAnswer({ node, world }: Watched): Field[] {
+  const log = world.nodes.map((one) => diskOf(one, OWN_CLIENTS)).find(Boolean)?.ops;
+  const op =
+    log && itemsOf(log).findLast((one) => one.node === node.id && one.end === 'ok' && one.got.some(Boolean));
+  return op ? [['last answer', parsed(op.got.join(', '))]] : [];
+}
+
+function fieldsOf(seen: Watched): Field[] {
+  const { node } = seen;
   const state = stateOf(node, OWN_NODE);
   const shown = state ? shownFields(state) : [];
   if (shown.length > 0) return shown;
   const disk = diskFields(node).map(([key, value]): Field => [`disk ${key}`, value]);
   if (!state) return disk.length > 0 ? disk : [['disk', 'empty']];
   const printed = state.durable.printed.slice(-1).map(({ text }): Field => ['printed', text]);
-  return [...disk, ['events', state.handled], ['sent to nodes', state.durable.sent], ...printed];
+  return [...disk, ...lastAnswer(seen), ['events', state.handled], ['sent', state.durable.sent], ...printed];
 }
 
 /** Its last items, or those around the value that is sought. A gap stands where that would be in a rising order. */
@@ -62,7 +72,12 @@ function wireOf(message: Message, isLost: boolean): Wire {
   const { from, to, number } = message;
   const body = bodyOf(jsonOf(message));
   const look: Piece['look'] = isLost ? 'wrong' : 'in_reply_to' in body ? 'answers' : 'asks';
-  return { from, to, pieces: [{ id: number, text: labelOf(body, 16) + (isLost ? ' lost' : ''), look }] };
+  return {
+    from,
+    to,
+    isOnIt: true,
+    pieces: [{ id: number, text: labelOf(body, 18) + (isLost ? ' lost' : ''), look }],
+  };
 }
 
 /** The newest messages in flight. At a failure, those of the event that has caused it. */

@@ -52,8 +52,8 @@ export type Stress = 'calm' | 'warns' | 'hurts';
 /** A number with its words: `50`, `answers/s for nobody`. */
 export type Said = { value: number | string; says: string; stress?: Stress };
 
-/** The last messages that went over one way of a link, the oldest first. */
-export type Wire = { from: string; to: string; pieces: readonly Piece[]; said?: Said };
+/** The last messages that went over one way of a link, the oldest first. `isOnIt`: where wires cross, they lie on theirs. */
+export type Wire = { isOnIt?: true; from: string; to: string; pieces: readonly Piece[]; said?: Said };
 
 /** Words along the lower edge of a card, from the longest to the shortest. `off`: the place of a defence that is not there. */
 export type Strip = { is: 'off' | 'on' | 'costs'; says: readonly string[] };

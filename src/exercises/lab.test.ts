@@ -1,0 +1,207 @@
+/** What a learner sees of a run: the laws of the labs' steps, letters, cards and *Why?*, on every exercise. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import { askOf, insidesAt, lookAt } from '../app/instruments/testing/look';
+import type { Message } from '../kernel/message';
+import { findInFlight } from '../kernel/network';
+import { inputsOf } from '../labs/testing/runs';
+import { isPlain, pressNext, saysOf } from '../labs/testing/steps';
+import { showFace } from '../run/cards/faces';
+import { inspectNode } from '../run/cards/inspecting';
+import { createLog } from '../run/history/log';
+import { Session } from '../run/session';
+import { eventWords, triggerWords } from '../run/stepping/event-words';
+import { stepBack, tellStep } from '../run/stepping/index';
+import { letterOf } from '../run/stepping/letters';
+import { Scout } from '../run/stepping/scout';
+import type { ToldStep } from '../run/stepping/told-step';
+import { tell } from '../run/telling/index';
+import { textOf } from '../run/telling/parts';
+import { explainWhy } from '../run/trace/why';
+import { builtIn, loadParts } from '../scenario/parts';
+import type { Program } from '../scenario/types';
+import { messageDetails } from '../worker/message-details';
+import { labOf } from './lab';
+import { exercises } from './list';
+import { exerciseNamed, firstFailure } from './testing/checks';
+import { rightSolution, temptingSolution } from './testing/solutions';
+import type { Trial } from './types';
+
+const corner = { width: 400, height: 58 };
+const ROOMS = [
+  { width: 820, height: 480, isPhone: false, corner },
+  { width: 730, height: 340, isPhone: false, corner },
+  { width: 343, height: 320, isPhone: true },
+];
+
+async function opened(id: string, program: Program, { seed, inputs }: Trial) {
+  const lab = labOf(exerciseNamed(id), program);
+  const { scenario, invariants } = lab;
+  await loadParts(scenario, invariants);
+  const spec = { scenario, invariants, knobs: {}, seed, log: createLog(inputs) };
+  // A clock that moves gives checkpoints, as in the page.
+  let ms = 0;
+  return { lab, session: new Session(builtIn, spec, { clockMs: () => (ms += 5) }) };
+}
+type Run = Awaited<ReturnType<typeof opened>>;
+
+const having = (...inputs: string[]): Trial => ({ seed: 1, inputs: inputsOf(inputs) });
+const insidesOf = ({ lab, session }: Run) =>
+  insidesAt(session, askOf(lab, session, lab.opening?.opened ?? []));
+
+async function flawsOf({ lab, session }: Run): Promise<string[]> {
+  const look = await lookAt(lab, session);
+  // A variable of a program may well be null.
+  return ROOMS.flatMap((room) =>
+    look(room)
+      .flaws.filter((flaw) => !flaw.endsWith('“null” is no word'))
+      .map((flaw) => `${room.width}: ${flaw}`),
+  );
+}
+
+/** The sentences of the next events that break a law. A learner's own names stand in quotes or before `=`. */
+function badWords({ session }: Run, events: number): string[] {
+  const { model } = session;
+  const scout = new Scout(session, session.sim.world.events);
+  const bad = new Set<string>();
+  for (let i = 0, heard; i < events && (heard = scout.next()); i++) {
+    const { trigger } = heard;
+    for (const words of [triggerWords(model, trigger), ...eventWords(model, heard)]) {
+      const ours = words.replace(/“[^”{}]*”|writes [^{}]*? to its disk/g, '');
+      if (!isPlain(model, ours) || words.length > 220 || /\p{Cc}/u.test(words)) bad.add(words);
+    }
+    if (trigger.kind !== 'deliver') continue;
+    const { title, fields } = letterOf(model, trigger.subject as Message);
+    if (fields.length > 4 || title.length > 20) bad.add(title);
+  }
+  return [...bad].slice(0, 5);
+}
+
+/** Presses *Step back* up to the first step towards the failure. */
+function wayBack({ session }: Run): ToldStep[] {
+  const steps: ToldStep[] = [];
+  for (let step; steps.length < 25 && (step = stepBack(session, steps.at(-1)?.follows ?? null));) {
+    steps.push(step);
+    if (saysOf(step).startsWith('Step 1 of')) break;
+  }
+  return steps;
+}
+
+describe.each(exercises)('a run of $id', ({ id }) => {
+  const open = () => opened(id, rightSolution(id), having('300ms crash n1', '500ms restart n1'));
+
+  it('tells every event in plain words', async () => {
+    expect(badWords(await open(), 500)).toEqual([]);
+  });
+
+  it('takes its steps as announced, fits every room, and is the same run afterwards', async () => {
+    const [run, played] = [await open(), await open()];
+    const { session } = run;
+    session.advance(280_000);
+    let [step] = pressNext(session, 1);
+    for (let i = 0; i < 6; i++) {
+      const { letter, atUs } = step.next ?? {};
+      const { sim } = session;
+      if (letter)
+        expect(findInFlight(sim, sim.world.links[letter.link], letter.number)?.arrivesAtUs).toBe(atUs);
+      [step] = pressNext(session, 1, undefined, step);
+      expect(new Scout(session, step.event - 1).peek()?.atUs).toBe(atUs);
+    }
+    expect(saysOf(tellStep(session, 'protocol', null))).toBe(saysOf(step));
+    expect(stepBack(session, null)?.event).toBeLessThan(step.event);
+    session.advance(1_000_000);
+    expect(await flawsOf(run)).toEqual([]);
+    const before = await insidesOf(run);
+    for (const one of [session, played.session]) one.advance(1_200_000);
+    expect(session.sim.hashHex()).toBe(played.session.sim.hashHex());
+    session.seek(1_000_000);
+    expect(await insidesOf(run)).toEqual(before);
+  });
+});
+
+// The other two fail by the number of their messages, which no single event explains.
+it.each(exercises.filter(({ id }) => id !== 'spread' && id !== 'thrift'))(
+  'steps and Why? lead from the failure of $id to its cause',
+  async ({ id }) => {
+    const failure = await firstFailure(id, temptingSolution(id));
+    if (!failure) throw new Error('The tempting solution has passed.');
+    const run = await opened(id, temptingSolution(id), failure);
+    const { session } = run;
+    session.advance(failure.atUs);
+    session.seekEvent(failure.events);
+    expect(await flawsOf(run)).toEqual([]);
+    const faces = session.sim.world.nodes.map((node) => showFace(session.sim, node, failure.atUs));
+    expect(faces.flatMap((face) => (face.named ? face.id : []))).toEqual([...failure.nodes].sort());
+    if (failure.inputs.length > 0)
+      expect(textOf(tell(session)?.parts ?? [])).toContain(failure.says.slice(0, -1));
+    const why = explainWhy(session, { about: 'event', event: failure.events })?.steps ?? [];
+    const back = wayBack(run);
+    expect(back.length).toBeLessThan(20);
+    for (const told of [why, back])
+      if (failure.cause) expect(told.map(({ event }) => event)).toContain(failure.cause.events);
+    const forth = pressNext(session, back.length, undefined, back.at(-1)).map(saysOf);
+    expect(forth.pop()).toContain(failure.says);
+    expect(forth).toEqual(back.map(saysOf).reverse().slice(1));
+  },
+  60_000,
+);
+
+describe('a lost value', () => {
+  let run: Run;
+  let event = 0;
+  beforeAll(async () => {
+    run = await opened(
+      'broadcast',
+      temptingSolution('broadcast'),
+      having('2s partition n4 | n1,n2,n3,n5', '3s heal'),
+    );
+    run.session.advance(11_000_000);
+    event = run.session.sim.world.invariants[0].brokenAtEvent;
+  });
+
+  it('is two steps from its failure, and has its gap on the card there too', async () => {
+    run.session.seekEvent(event);
+    const step = stepBack(run.session, stepBack(run.session, null)?.follows ?? null);
+    expect(step && saysOf(step)).toMatch(/\(line \d+\).* lost: the link is cut\.$/);
+    const { cards, wires } = await insidesOf(run);
+    expect(JSON.stringify(cards).match(/"missing"/g)).toHaveLength(1);
+    expect(wires[0].pieces[0].text).toMatch(/^broadcast \d+ lost$/);
+  });
+
+  it('has its message and the partition in Why?', () => {
+    run.session.seekEvent(event);
+    const texts = explainWhy(run.session, { about: 'event', event })?.steps.map(({ text }) => text) ?? [];
+    expect(texts[1]).toMatch(/^“broadcast \d+” from n\d \(line \d+\) to n\d is lost/);
+    expect(texts[2]).toMatch(/^a fault: partition/);
+  });
+});
+
+it('keeps all that code names as short, plain text', async () => {
+  const source = `const odd = '{n9} {me} <b>$&\\n\\0' + 'x'.repeat(3000);
+    let deep = [];
+    for (let i = 0; i < 300; i++) deep = [deep];
+    const all = { ['__proto__']: 1, $shared: true, toString: 2, [odd]: odd, deep, long: Array(5000).fill(7) };
+    node.show(() => all);
+    node.on('generate', () => {
+      console.log(odd);
+      node.role(node.id === 'n1' ? '__proto__' : odd);
+      node.disk.set('__proto__', all);
+      node.send(node.peers[0], { ...all, type: odd });
+      return { id: Math.random() };
+    });
+    node.on(odd, () => {});`;
+  const run = await opened('ids', { language: 'js', source }, having('1s crash n1'));
+  const { session } = run;
+  expect(badWords(run, 60)).toEqual([]);
+  const letter = pressNext(session, 20, ({ next }) => next?.letter?.from !== 'clients').at(-1)?.next?.letter;
+  const json = letter && messageDetails(session, letter.link, letter.number)?.text;
+  expect(json).toContain('"__proto__": 1,\n  "$shared": true');
+  session.advance(1_500_000);
+  expect(await flawsOf(run)).toEqual([]);
+  expect((await lookAt(run.lab, session))(ROOMS[0]).svg()).not.toMatch(/<b>|\0/);
+  expect(JSON.stringify(await insidesOf(run)).length).toBeLessThan(5_000);
+  expect(textOf(tell(session)?.parts ?? [])).toMatch(/^n1 crashed/);
+  const [shown, disk, log] = inspectNode(session.sim, session.sim.world.nodes[1], 0).texts ?? [];
+  expect(shown.text).toBe('Its memory is lost.');
+  expect(disk.text).toContain('"__proto__": {"__proto__": 1');
+  expect(log.text).toContain('{n9} {me} <b>$&');
+});
