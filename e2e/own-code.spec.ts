@@ -51,6 +51,7 @@ test('the starter fails, is watched, shared, mended and passed', async ({ page }
   await expect(other).toHaveAttribute('aria-current', 'true');
 
   await button(page, 'Why?').click();
+  await expect(page.getByRole('region', { name: /^Why/ })).toBeVisible();
   await write(page, IDS);
   await page.keyboard.type('// k k');
   await expect(editor(page)).toContainText('// k k');

@@ -9,6 +9,7 @@ import { formOf, pathOf } from '../share/address';
 import { linkedCode } from '../share/linked-code';
 import { useShare } from '../share/state';
 import { WIDE } from '../shell/sheet';
+import { useWhy } from '../why/why-store';
 import { keptCode, starterFor } from './drafts';
 import { guardDraft } from './editing';
 import { stopCheck } from './run-check';
@@ -48,7 +49,11 @@ function followSelection(): () => void {
   let hasOpened = false;
   return useLab.subscribe(({ selection }, before) => {
     if (selection === before.selection) return;
-    if (selection?.kind === 'node' && matchMedia(WIDE).matches && usePrefs.getState().tools.length === 0) {
+    if (
+      selection?.kind === 'node' &&
+      matchMedia(WIDE).matches &&
+      usePrefs.getState().tools.every((id) => id === 'more')
+    ) {
       hasOpened = true;
       openTool('inspect');
     } else if (!selection && hasOpened) {
@@ -58,10 +63,17 @@ function followSelection(): () => void {
   });
 }
 
+/** The causes stand in the tool *More*. When they go, the editor gets its room back. */
+function followWhy(): () => void {
+  return useWhy.subscribe(({ chain }, before) => {
+    if (before.chain && !chain) closeTool('more');
+  });
+}
+
 /** @returns a function that leaves the exercise */
 export function enterExercise(exercise: Exercise): () => void {
   const follow = (): void => void arrive(exercise);
-  const ends = [guardDraft(exercise.id), followFindings(), followSelection()];
+  const ends = [guardDraft(exercise.id), followFindings(), followSelection(), followWhy()];
   // A tool that a lab has left open would hide the task.
   if (formOf(location.hash)[0] !== 'embed') usePrefs.getState().tools.forEach(closeTool);
   controller.prepare();
