@@ -38,7 +38,10 @@ it('names the read that has seen a newer value', () => {
   );
 });
 
-it('says so when it gives up', () => {
+it('decides when much overlaps, or says that it gives up', () => {
   const overlapping = Array.from({ length: 25 }, (_, i) => [write(0, i), read(0, i)]).flat();
-  expect(told([...overlapping, read(10, 1)], read(20, 2))?.isDoubt).toBe(true);
+  expect(told([...overlapping, read(10, 1)], read(20, 2))?.says).toMatch(/already read/);
+  expect(told(overlapping, read(10, 1))).toBeNull();
+  expect(told(overlapping, refusal)).toBeNull();
+  expect(told([...overlapping, read(10, 1)], refusal)?.isDoubt).toBe(true);
 });

@@ -9,6 +9,7 @@ import {
 import { shown, textOf } from './answers';
 import { causeAt, isOk, isRefused, isServed, NO_KEY, OTHER_VALUE } from './operation';
 import type { Finding, Op, Workload } from './operation';
+import { hasOrder, type Access } from './unique-values';
 
 /** A new key after so many operations keeps each check short. */
 const OPS_OF_KEY = 60;
@@ -61,25 +62,44 @@ function found(op: Op): string {
 /** The value just after an operation; empty when it tells none. */
 const left = (op: Op): string => (isOk(op) && written(op)) || found(op);
 
-/**
- * Each write without an answer doubles the search. One whose value nobody has found can only explain a refused `cas`.
- * So two smaller histories decide nearly all cases: a stricter one, and a more lenient one.
- */
+/** Only a refused `cas` can need a search, since it does not tell what it has found. */
 function verdictOn(ops: readonly Op[]): Verdict['verdict'] {
-  const check = (some: readonly Op[]): Verdict['verdict'] =>
-    checkHistory(registerModel(NOTHING), some.map(asChecked), MOST_CONFIGURATIONS).verdict;
   // A cas only expects values that were confirmed, so no chain of unanswered writes leads to a found value.
   const seen = new Set(ops.map(found));
   const unknown = ops.filter((op) => !isServed(op) && !isRefused(op) && written(op) !== '');
   const unseen = unknown.filter((op) => !seen.has(written(op))).sort((a, b) => a.askedUs - b.askedUs);
   const needed = [...ops.filter(isServed), ...unknown.filter((op) => seen.has(written(op)))];
-  const strict = check(needed);
-  if (strict === 'linearizable' || unseen.length === 0) return strict;
-  const lenient = needed.filter(({ code }) => code !== OTHER_VALUE);
-  if (check(lenient) === 'notLinearizable') return 'notLinearizable';
-  // A refusal needs at most one such write, and an earlier one can stand in for a later one.
-  const writes = unseen.filter(({ ask }) => ask.type === 'write').slice(0, needed.length - lenient.length);
-  return check([...needed, ...writes, ...unseen.filter(({ ask }) => ask.type === 'cas')]);
+  const refusals = needed.filter(({ code }) => code === OTHER_VALUE);
+  const told = needed.filter(({ code }) => code !== OTHER_VALUE);
+  if (!hasOrder(told.map(asAccess), NOTHING)) return 'notLinearizable';
+  // Writes whose value nobody has found may come last, or explain a refusal. An earlier one can stand in for a later one.
+  const writes = unseen.filter(({ ask }) => ask.type === 'write').slice(0, refusals.length);
+  if (canGuess(refusals, [...told, ...writes].map(asAccess))) return 'linearizable';
+  const all = [...needed, ...writes, ...unseen.filter(({ ask }) => ask.type === 'cas')];
+  return checkHistory(registerModel(NOTHING), all.map(asChecked), MOST_CONFIGURATIONS).verdict;
+}
+
+/** Takes each refusal for a read of another value: the nearest in time that fits. */
+function canGuess(refusals: readonly Op[], accesses: Access[]): boolean {
+  for (const { ask, askedUs: fromUs, endedUs: untilUs } of refusals) {
+    const read = accesses
+      .filter(({ stored }) => stored !== '')
+      .sort((a, b) => Math.abs(a.fromUs - fromUs) - Math.abs(b.fromUs - fromUs))
+      .map(({ stored }): Access => ({ found: stored, stored: '', fromUs, untilUs }))
+      .find((one) => one.found !== textOf(ask.from) && hasOrder([...accesses, one], NOTHING));
+    if (!read) return false;
+    accesses.push(read);
+  }
+  return true;
+}
+
+function asAccess(op: Op): Access {
+  return {
+    found: found(op) || textOf(op.ask.from),
+    stored: op.code === NO_KEY ? '' : written(op),
+    fromUs: op.askedUs,
+    untilUs: isServed(op) ? op.endedUs : Infinity,
+  };
 }
 
 function asChecked(op: Op): Operation<RegisterCommand> {
