@@ -164,15 +164,35 @@ describe('a lost value', () => {
     expect(step && saysOf(step)).toMatch(/\(line \d+\).* lost: the link is cut\.$/);
     const { cards, wires } = await insidesOf(run);
     expect(JSON.stringify(cards).match(/"missing"/g)).toHaveLength(1);
-    expect(wires[0].pieces[0].text).toMatch(/^broadcast \d+ lost$/);
+    expect(wires[0].pieces[0].text).toMatch(/^broadcast \d+$/);
+    expect(wires[0].fate).toBe('lost');
+    expect(wires.filter(({ pieces }) => pieces[0].look === 'wrong')).toHaveLength(1);
+    expect(tellStep(run.session, 'event', null).next?.letter).toBeNull();
+    expect(await flawsOf(run)).toEqual([]);
   });
 
-  it('has its message and the partition in Why?', () => {
+  it('is told by Why? from the partition to the read, also at its cause', () => {
     run.session.seekEvent(event);
-    const texts = explainWhy(run.session, { about: 'event', event })?.steps.map(({ text }) => text) ?? [];
-    expect(texts[1]).toMatch(/^“broadcast \d+” from n\d \(line \d+\) to n\d is lost/);
-    expect(texts[2]).toMatch(/^a fault: partition/);
+    const steps = explainWhy(run.session, { about: 'event', event })?.steps ?? [];
+    expect(steps.map(({ text }) => text).join('\n')).toMatch(
+      /^a fault: partition.*, once\..*\(line \d+\) to n\d is lost.*read_ok.*never got[^\n]*$/s,
+    );
+    run.session.seekEvent(steps[1].event);
+    expect(explainWhy(run.session, { about: 'event', event: steps[1].event })?.steps).toEqual(steps);
   });
+});
+
+it('shows a repeated id and the restart on the card', async () => {
+  const run = await opened('ids', temptingSolution('ids'), having('1s crash n1', '2s restart n1'));
+  run.session.advance(4_000_000);
+  expect((await insidesOf(run)).cards.n1?.instruments).toMatchObject([
+    {
+      fields: [
+        { name: 'gave twice', text: 'n1-1', is: 'wrong' },
+        { name: 'restarted at', text: '2.00 s' },
+      ],
+    },
+  ]);
 });
 
 it('keeps all that code names as short, plain text', async () => {

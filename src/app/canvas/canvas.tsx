@@ -187,7 +187,6 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           }}
         >
           <Backdrop picture={picture} />
-          <OpenedWires picture={picture} scene={scene} opened={wish.opened} />
           {own && <ActionBar picture={picture} cables={scene.cables} />}
         </ReactFlow>
       </div>
@@ -198,6 +197,7 @@ function Topology(props: Omit<CanvasProps, 'side'>) {
           <PartitionTool boxes={boxes} />
         </>
       )}
+      <OpenedWires picture={picture} scene={scene} opened={wish.opened} />
     </section>
   );
 }

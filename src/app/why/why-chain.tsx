@@ -91,5 +91,6 @@ function Step({ step, before }: { step: WhyStep; before: WhyStep | null }) {
 function linkWords({ part, atUs }: WhyStep, before: WhyStep): string {
   const spanUs = before.atUs - atUs;
   if (part === 'reason') return 'because';
+  if (part === 'next') return spanUs < 0 ? `${formatSpan(-spanUs)} later` : '';
   return spanUs > 0 ? `${formatSpan(spanUs)} after` : 'when';
 }

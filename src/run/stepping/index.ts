@@ -2,6 +2,7 @@
 import type { NextEvent } from '../../kernel/events';
 import type { Message } from '../../kernel/message';
 import type { Model } from '../../kernel/model';
+import { foundIn, isKeyEvent } from '../history/found';
 import type { Session } from '../session';
 import { say, withLinks } from '../telling/parts';
 import type { ToldPart } from '../telling/told';
@@ -70,7 +71,10 @@ export function tellStep(session: Session, size: StepSize, follows: string | nul
   if (size === 'protocol')
     return landingAt(session, stopUpTo(session, events, offTrail(follows)), events).told;
   const heard = events === 0 ? null : new Scout(session, events - 1).next();
-  return { size, event: events, parts: partsOf(model, heard), follows, next: nextOf(model, sim.peek()) };
+  let next = nextOf(model, sim.peek());
+  // At a failure and its cause, the letter that happens to come next would be taken for the one that matters.
+  if (next && isKeyEvent(foundIn(session), events)) next = { ...next, letter: null, node: null };
+  return { size, event: events, parts: partsOf(model, heard), follows, next };
 }
 
 const offTrail = (follows: string | null): string | null => (follows === TRAIL ? null : follows);

@@ -1,14 +1,15 @@
 /** The few events that led to a failure. From the failure, the step buttons go by these and pass over all others. */
 import type { TraceEntry } from '../../kernel/trace';
-import { foundIn, type Found } from '../history/found';
+import { foundIn, isKeyEvent, type Found } from '../history/found';
 import { PastTrace, type Traced } from '../history/past';
+import { circumstances } from '../trace/case-story';
 import { blamedEntry, reasonsOf } from '../trace/reasons';
 
 /** The name of this case among those that steps follow. */
 export const TRAIL = 'the failure';
 
-/** So many causes in a row are followed from each event that took part, and so many of the last faults. */
-const MOST = { causes: 4, faults: 3 };
+/** So many causes in a row are followed from each event that took part. */
+const MOST_CAUSES = 4;
 
 const known = new WeakMap<Found, number[]>();
 
@@ -20,8 +21,7 @@ export function trailFor(traced: Traced, follows: string | null): readonly numbe
   const found = foundIn(traced);
   const { events } = traced.sim.world;
   if (!found || events > found.event) return [];
-  const entrances = [found.event, ...found.blamed, found.messages.at(0)?.event];
-  if (follows !== TRAIL && !entrances.includes(events)) return [];
+  if (follows !== TRAIL && !isKeyEvent(found, events)) return [];
   const trail = known.get(found) ?? trailOf(new PastTrace(traced), found);
   known.set(found, trail);
   return trail;
@@ -41,23 +41,11 @@ function trailOf(past: PastTrace, found: Found): number[] {
 function causesOf(past: PastTrace, event: number): number[] {
   const headOf = (one: number): TraceEntry | undefined => (one > 0 ? past.entriesOf(one)?.at(0) : undefined);
   const causes: number[] = [];
-  for (let head = headOf(event); head && causes.length < MOST.causes;) {
+  for (let head = headOf(event); head && causes.length < MOST_CAUSES;) {
     head = headOf(head.cause);
     if (!head || (head.kind === 'timer' && past.traced.model.nodes[head.node].kind.isSource)) break;
     causes.push(head.event);
     if (head.kind === 'timer') break;
   }
   return causes;
-}
-
-/** Where no lost message explains it: the last faults, and the last start and change of role of each named node. */
-function circumstances(past: PastTrace, { event, atUs, nodes }: Found): { event: number }[] {
-  const { branch, marks } = past.traced;
-  const last = (id: string, kind: string) =>
-    marks.findLast((mark) => mark.node === id && mark.kind === kind && mark.event <= event) ?? [];
-  const inputs = branch.inputs.filter((input) => input.atUs <= atUs).sort((a, b) => a.atUs - b.atUs);
-  return [
-    ...inputs.slice(-MOST.faults).flatMap((input) => past.entryOfInput(input) ?? []),
-    ...nodes.flatMap(({ id }) => [last(id, 'life'), last(id, 'mode')].flat()),
-  ];
 }

@@ -9,6 +9,7 @@ import type { Message, Named } from '../../kernel/message';
 import { forEachInFlight } from '../../kernel/network';
 import { CAUSE, STRIDE } from '../../kernel/queue';
 import type { TraceEntry } from '../../kernel/trace';
+import { caseStory } from './case-story';
 import { lostRequests } from './journeys';
 import { PastTrace, type Traced } from '../history/past';
 import { reasonsOf } from './reasons';
@@ -38,8 +39,8 @@ export type Root = 'input' | 'arrival' | 'start';
 
 /** One step of a chain. */
 export interface WhyStep extends EntryRow {
-  /** The subject of the question, the cause of the previous step, or the reason for the end of the previous step. */
-  part: 'itself' | 'cause' | 'reason';
+  /** The subject of the question, the cause of the previous step, the reason for its end, or what came next. */
+  part: 'itself' | 'cause' | 'reason' | 'next';
   /** 0 for the chain itself. The chain of a reason has one more than the step that it explains. */
   depth: number;
   root: Root | null;
@@ -48,7 +49,7 @@ export interface WhyStep extends EntryRow {
 }
 
 export interface Why {
-  /** The steps from the subject of the question back to its roots. A reason follows the step that it explains. */
+  /** The steps from the subject of the question back to its roots. A reason follows the step that it explains. A case is told forwards. */
   steps: WhyStep[];
   /** The reason why the chain is incomplete, or null. */
   cut: string | null;
@@ -67,6 +68,14 @@ const TOO_LONG = 'What came before is left out: the chain is very long.';
 export function explainWhy(traced: Traced, ask: WhyAsk): Why | null {
   const past = new PastTrace(traced);
   if (ask.about === 'lost') return explainLoss(past, ask);
+  const story = ask.about === 'event' && !ask.entry && !ask.node ? caseStory(past, ask.event) : [];
+  const steps = story.flatMap(({ entry, part, said }) => {
+    const row = rowOf(traced.model, entry);
+    // More lit links would outshine the one that has lost a message.
+    const flight = entry.kind === 'drop' ? flightOf(entry) : null;
+    return row ? { ...row, ...said, part, depth: 0, root: null, flight } : [];
+  });
+  if (steps.length > 0) return { steps, cut: null };
   const entry = findAsked(past, ask);
   if (entry === null) return null;
   return new Explanation(past).of(entry);

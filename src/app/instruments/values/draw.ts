@@ -11,7 +11,7 @@ const LINE = 19;
 const CHIP = { height: 24, gap: 3, pad: 10 };
 const ROW = CHIP.height + CHIP.gap;
 /** The room for `…`, and for the number of the variables that are left out. */
-const [DOTS, MORE] = [14, 22];
+const [DOTS, MORE, MORE_IN_WORDS] = [14, 22, 32];
 /** In a narrower row the chips need the room of their name. */
 const NAMED_FROM = 150;
 const NAME: Type = { size: 12 };
@@ -20,6 +20,7 @@ const LOOKS: Readonly<Record<NonNullable<Chip['is']> | 'held', [Paint, Type['ink
   held: [{ fill: 'line2', tint: 0.7 }, 'ink'],
   sought: [{ fill: 'acc' }, 'on-acc'],
   missing: [{ fill: 'bad', tint: 0.12, stroke: 'bad', dash: [3, 2] }, 'bad'],
+  wrong: [{ fill: 'bad' }, 'on-acc'],
 };
 
 /** A program's words have no shorter wording, so they are cut. */
@@ -42,9 +43,9 @@ function flow<T extends { width: number }>(things: readonly T[], room: number, g
 
 const rowsOf = (placed: readonly { row: number }[]): number => (placed.at(-1)?.row ?? -1) + 1;
 
-/** The chips that fit: around the marked one, or else the last. */
+/** The chips that fit: around the focus, or else the last. */
 function chipMarks(
-  { chips, before, count }: List,
+  { chips, before, count, focus = -1 }: List,
   left: number,
   top: number,
   room: number,
@@ -55,7 +56,6 @@ function chipMarks(
     return { words, look: LOOKS[is ?? 'held'], width: Math.max(22, widthOf(words, VALUE) + CHIP.pad) };
   });
   const dots = (isCut: boolean) => (isCut ? [{ words: '…', look: null, width: DOTS }] : []);
-  const marked = chips.findIndex(({ is }) => is);
   let [from, to] = [0, all.length];
   const placed = () =>
     flow(
@@ -64,7 +64,7 @@ function chipMarks(
       CHIP.gap,
     );
   while (to - from > 1 && rowsOf(placed()) > rows) {
-    if (marked < 0 || marked - from >= to - marked) from++;
+    if (focus < 0 || focus - from >= to - focus) from++;
     else to--;
   }
   return placed().flatMap(({ words, look, width, x, row }) => {
@@ -80,19 +80,22 @@ function fieldsIn(fields: Values['fields'], room: number) {
     const name = cut(field.name, room * 0.65, NAME);
     const indent = widthOf(name, NAME) + 5;
     const value = cut(field.text, room - indent, VALUE);
-    return { name, value, indent, width: indent + widthOf(value, VALUE) };
+    const stress: Type = field.is ? { ink: field.is === 'sought' ? 'acc' : 'bad' } : {};
+    return { name, value, stress, indent, width: indent + widthOf(value, VALUE) };
   });
   return flow(sized, room, 11);
 }
 
-const sizeOf = ({ count }: List): string =>
-  count === 0 ? 'empty' : `${count} ${count === 1 ? 'item' : 'items'}`;
+const sizeOf = ({ count, note }: List): string =>
+  note ?? (count === 0 ? 'empty' : `${count} ${count === 1 ? 'item' : 'items'}`);
 
 function listMarks(list: List, y: number, width: number, height: number): Mark[] {
   const rows = Math.floor((height - LINE + CHIP.gap) / ROW);
+  const whole = `${list.name} · ${sizeOf(list)}`;
+  const title = widthOf(whole, NAME) > width ? (list.note ?? whole) : whole;
   if (rows > 0 || list.chips.length === 0)
     return [
-      text(cut(`${list.name} · ${sizeOf(list)}`, width, NAME), { x: 0, y: y + 8 }, NAME),
+      text(cut(title, width, NAME), { x: 0, y: y + 8 }, NAME),
       ...chipMarks(list, 0, y + LINE, width, rows),
     ];
   if (width < NAMED_FROM) return chipMarks(list, 0, y, width, 1);
@@ -124,15 +127,19 @@ function draw({ fields, lists, more }: Values, { width, height, alike }: Place<V
       left: more + fields.length + lists.length - placed.length - shown.length,
     };
   };
-  const { room, placed, top, shown, left } = plan(plan(width).left > 0 ? width - MORE : width);
+  const hasWord = width - MORE_IN_WORDS >= NAMED_FROM && height >= 2 * LINE;
+  const { room, placed, top, shown, left } = plan(
+    plan(width).left > 0 ? width - (hasWord ? MORE_IN_WORDS : MORE) : width,
+  );
   const share = (height - top + CHIP.gap) / shown.length;
-  const corner = { x: width, y: height - 8 };
+  const corner = { x: width, y: height - (hasWord ? 22 : 8) };
   return [
-    ...placed.flatMap(({ name, value, indent, x, row }) => [
-      text(name, { x, y: row * LINE + 8 }, NAME),
-      text(value, { x: x + indent, y: row * LINE + 8 }, VALUE),
+    ...placed.flatMap(({ name, value, stress, indent, x, row }) => [
+      text(name, { x, y: row * LINE + 8 }, { ...NAME, ...stress }),
+      text(value, { x: x + indent, y: row * LINE + 8 }, { ...VALUE, ...stress }),
     ]),
     ...shown.flatMap((list, i) => listMarks(list, top + i * share, room, share - CHIP.gap)),
+    ...(left > 0 && hasWord ? [text('more', { x: width, y: height - 8 }, { ...NAME, align: 'end' })] : []),
     ...(left > 0 && height >= LINE
       ? fitted([`+${left}`, '…'], corner, MORE - 3, { ...NAME, align: 'end' })
       : []),

@@ -1,96 +1,57 @@
-/** The opened card of an own node: what `node.show` gives, or else its disk, its last answer and what it does. */
-import { diskOf, forEachInFlight, stateOf, type Message } from '../../../kernel/index';
+/** The opened card of an own node, and the messages on its wires. */
+import { forEachInFlight, type Message } from '../../../kernel/index';
 import { defineInside, type Watched } from '../../serving/insides/contract';
 import type { Piece, Wire } from '../../serving/insides/instruments';
-import type { Chip, Values } from '../../serving/insides/values';
-import { itemsOf, OWN_CLIENTS } from '../own-clients/state';
-import { brief, isNested, jsonOf, labelOf, oneLine, parsed } from '../words';
+import { brief, jsonOf, labelOf, oneLine } from '../words';
 import { bodyOf } from '../workloads/answers';
-import { diskFields, shownFields, type Field } from './look';
 import { OWN_NODE } from './state';
+import { values } from './values';
 
-const MOST = { fields: 12, chips: 40, letters: 6 };
+const MOST = { messages: 6, letters: 18 };
 
-/** The last value that a client has got from it. */
-function lastAnswer({ node, world }: Watched): Field[] {
-  const log = world.nodes.map((one) => diskOf(one, OWN_CLIENTS)).find(Boolean)?.ops;
-  const op =
-    log && itemsOf(log).findLast((one) => one.node === node.id && one.end === 'ok' && one.got.some(Boolean));
-  return op ? [['last answer', parsed(op.got.join(', '))]] : [];
-}
-
-function fieldsOf(seen: Watched): Field[] {
-  const { node } = seen;
-  const state = stateOf(node, OWN_NODE);
-  const shown = state ? shownFields(state) : [];
-  if (shown.length > 0) return shown;
-  const disk = diskFields(node).map(([key, value]): Field => [`disk ${key}`, value]);
-  if (!state) return disk.length > 0 ? disk : [['disk', 'empty']];
-  const printed = state.durable.printed.slice(-1).map(({ text }): Field => ['printed', text]);
-  return [...disk, ...lastAnswer(seen), ['events', state.handled], ['sent', state.durable.sent], ...printed];
-}
-
-/** Its last items, or those around the value that is sought. A gap stands where that would be in a rising order. */
-function listOf(name: string, value: object, sought: unknown, isLacking: boolean): Values['lists'][number] {
-  const items: Field[] = Object.entries(value);
-  const isList = Array.isArray(value);
-  const count = items.length;
-  let at = items.findIndex(([, one]) => one === sought);
-  const hasGap = isLacking && at < 0;
-  if (hasGap) {
-    at = items.filter(([, one]) => Number(one) < Number(sought)).length;
-    items.splice(at, 0, ['', sought]);
-  }
-  const before = Math.max(0, Math.min(items.length - MOST.chips, at < 0 ? Infinity : at - MOST.chips / 2));
-  const chips = items.slice(before, before + MOST.chips).map(([key, one], i): Chip => ({
-    text: isList ? brief(one, 20) : `${oneLine(key, 8)}: ${brief(one, 12)}`,
-    ...(before + i === at && { is: hasGap ? 'missing' : 'sought' }),
-  }));
-  return { name, count, before, chips };
-}
-
-function values(seen: Watched): Values {
-  const { finding, node, world } = seen;
-  const all = fieldsOf(seen);
-  const some = all.slice(0, MOST.fields).map(([name, value]): Field => [oneLine(name, 16), value]);
-  const sought = finding?.value ? (parsed(finding.value) ?? undefined) : undefined;
-  const isLacking = finding?.lack?.node === node.id && world.events >= finding.lack.sinceEvent;
-  const numbers = some.find(
-    ([, one]) => Array.isArray(one) && one.every((it) => typeof it === 'number'),
-  )?.[1];
-  return {
-    is: 'values',
-    fields: some.flatMap(([name, value]) => (isNested(value) ? [] : { name, text: brief(value, 60) })),
-    lists: some.flatMap(([name, value]) =>
-      isNested(value) ? listOf(name, value, sought, isLacking && value === numbers) : [],
-    ),
-    more: all.length - some.length,
-  };
-}
-
-function wireOf(message: Message, isLost: boolean): Wire {
-  const { from, to, number } = message;
+/** A message shows all its fields, or only its type. */
+function wireOf(message: Message, look?: Piece['look']): Wire {
+  const { from, to, number: id } = message;
   const body = bodyOf(jsonOf(message));
-  const look: Piece['look'] = isLost ? 'wrong' : 'in_reply_to' in body ? 'answers' : 'asks';
+  const label = labelOf(body, MOST.letters);
+  const text = label.endsWith('…') ? brief(body.type, MOST.letters) : label;
   return {
     from,
     to,
     isOnIt: true,
-    pieces: [{ id: number, text: labelOf(body, 18) + (isLost ? ' lost' : ''), look }],
+    pieces: [{ id, text, look: look ?? ('in_reply_to' in body ? 'answers' : 'asks') }],
   };
 }
 
-/** The newest messages in flight. At a failure, those of the event that has caused it. */
-function wires(_sampled: readonly Wire[], { world, finding }: Watched): Wire[] {
-  const { event, messages = [] } = finding ?? {};
-  const isThere = world.events === event && messages.length > 0;
-  const shown = messages
-    .filter(({ ended }) => isThere || ended === world.events)
-    .map(({ message, isLost }) => wireOf(message, isLost));
+/** At a failure and its cause: the messages that explain it, or else the one with which it shows. Null at other times. */
+function explaining({ world: { events }, finding, recent }: Watched): Wire[] | null {
+  if (!finding || finding.nodes.length === 0) return null;
+  const { event, messages, nodes, notes } = finding;
+  const decisive = messages.at(0);
+  const now = (kind: string): Message[] =>
+    recent()
+      .flatMap((entry) => (entry.event === events && entry.kind === kind ? (entry.subject as Message) : []))
+      .filter(jsonOf)
+      .slice(0, MOST.messages);
+  if (!decisive && events < event && notes.some((note) => note.event === events))
+    return now('send').map((message) => wireOf(message, 'asks'));
+  if (![event, decisive?.event, decisive?.ended].includes(events)) return null;
+  // Only the decisive one is filled with colour.
+  if (decisive)
+    return messages.slice(0, MOST.messages).map(({ message, isLost }, i) => ({
+      ...wireOf(message, i === 0 ? 'wrong' : isLost ? 'dim' : 'answers'),
+      fate: isLost ? 'lost' : 'arrives',
+    }));
+  return now('deliver')
+    .filter((message) => [message.from, message.to].includes(nodes[0].id))
+    .map((message) => ({ ...wireOf(message, 'wrong'), fate: 'arrives' }));
+}
+
+function newestInFlight({ world }: Watched): Wire[] {
   const flying: Message[] = [];
-  if (!isThere) forEachInFlight({ world }, (message) => jsonOf(message) && flying.push(message));
+  forEachInFlight({ world }, (message) => jsonOf(message) && flying.push(message));
   flying.sort((a, b) => b.sentAtUs - a.sentAtUs || a.link - b.link || b.number - a.number);
-  return [...shown, ...flying.slice(0, MOST.letters).map((one) => wireOf(one, false))].slice(0, MOST.letters);
+  return flying.slice(0, MOST.messages).map((one) => wireOf(one));
 }
 
 export const inside = defineInside({
@@ -102,5 +63,5 @@ export const inside = defineInside({
     return { chip: oneLine(role, 12), said: { value: '', says, stress: isFirst ? 'hurts' : 'calm' } };
   },
   lasting: { values },
-  wires,
+  wires: (_sampled, seen) => explaining(seen) ?? newestInFlight(seen),
 });

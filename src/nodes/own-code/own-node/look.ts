@@ -26,10 +26,21 @@ function headlineOf(state: OwnState): Face['headline'] {
   return { value: number, unit: oneLine(name, 12), help: 'from node.show' };
 }
 
-export function face(state: OwnState): Face {
+/** Among more nodes, what each one sends matters most. */
+const FEW_NODES = 5;
+
+export function face(
+  state: OwnState,
+  _params: unknown,
+  _policies: unknown,
+  nodes: readonly SeenNode[] = [],
+): Face {
+  const isCrowd = nodes.filter(({ kind }) => kind === OWN_NODE).length > FEW_NODES;
   const { role, bug } = state;
   return {
-    headline: headlineOf(state),
+    headline: isCrowd
+      ? { value: state.durable.sent, unit: 'sent', help: 'messages to nodes' }
+      : headlineOf(state),
     chip: bug
       ? { text: 'stopped', tone: 'bad' }
       : role

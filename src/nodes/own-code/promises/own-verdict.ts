@@ -15,7 +15,7 @@ import { OWN_NODE } from '../own-node/state';
 import { ASK_UNTIL_US } from '../rules';
 import type { Verdict } from '../shown';
 import { blames, finding } from './support/case';
-import { causeOf } from './support/cause';
+import { arrivalsOf, causeOf } from './support/cause';
 import { excuseFor, hasFault, type Fault } from './support/fairness';
 import { clashOfClaims, flood, wrongAnswer } from './support/findings';
 import type { Found, Memo } from './support/memo';
@@ -52,6 +52,7 @@ function note(memo: Memo, world: SeenWorld, found: Found, excuse: string): void 
   const { passage, ...cause } = causeOf(found, memo) ?? { passage: undefined };
   const others = itemsOf(memo.passages).filter((one) => one !== passage && one.event === passage?.event);
   memo.sentThen = passage ? [passage, ...others] : [];
+  memo.arrivals = arrivalsOf(found, memo);
   memo.foundAt = { event: world.events, atUs: world.nowUs };
   const says = excuse ? `${found.says} That does not count: ${excuse}.` : found.says;
   memo.found = { ...found, ...('says' in cause && { cause }), says, nodes: [...new Set(found.nodes)] };
@@ -101,6 +102,7 @@ export const invariant = defineInvariant<Memo>({
     found: null,
     foundAt: { event: 0, atUs: 0 },
     sentThen: [],
+    arrivals: new Map(),
     isBroken: false,
     doubt: '',
     judged: 0,

@@ -36,6 +36,7 @@ function twoLeaders(op: Op, { ops }: Known): Finding | null {
   return {
     says: `Term ${term} has two leaders: ${named(other)}, and ${named(op)}.`,
     nodes: [op.node, other.node, leader, leaderOf(other)],
+    deeds: [op, other].map(({ node, got }) => ({ node, did: 'named', value: got[1] })),
     earlier: causeAt(other, `${other.node} named ${leaderOf(other)} as the leader of term ${term} here.`),
   };
 }

@@ -123,6 +123,13 @@ function tell(op: Op): string {
   return `${node} ${isOk(op) ? 'changed' : 'refused to change'} ${textOf(ask.from)} to ${written(op)}`;
 }
 
+function deedOf(op: Op, value: string) {
+  const { node, ask } = op;
+  if (value === '') return { node, did: 'refused', value: written(op) };
+  const did = ask.type === 'read' ? 'answered' : value === written(op) ? 'confirmed' : 'found';
+  return { node, did, value: value === NOTHING ? '"nothing"' : value };
+}
+
 /** Names the operation that clashes with one that does not fit. */
 function explain(op: Op, others: readonly Op[]): Finding {
   const value = found(op);
@@ -130,6 +137,7 @@ function explain(op: Op, others: readonly Op[]): Finding {
     says: `${tell(op)}, but ${rest}.`,
     nodes: [op.node, ...(other ? [other.node] : [])],
     value: other ? left(other) || value : value,
+    deeds: [deedOf(op, found(op)), ...(other ? [deedOf(other, left(other))] : [])],
     ...(other && did && { earlier: causeAt(other, `${did} here.`) }),
   });
   const unfit = but('no order of the operations on this key explains that');

@@ -46,6 +46,8 @@ export type Finding = {
   nodes: readonly string[];
   /** The value at stake, as JSON. */
   value?: string;
+  /** For the cards: a verb and a value as JSON, the wrong deed first. */
+  deeds?: readonly { node: string; did: string; value: string }[];
   earlier?: Cause;
   /** What the network may explain: a value that the first node lacks, or its wrong sum. */
   symptom?: 'missing' | 'too low' | 'too high';

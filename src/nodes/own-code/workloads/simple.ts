@@ -46,6 +46,10 @@ export const uniqueIds: Workload = {
       says: `${op.node} gave the id ${shown(id)} at ${seconds(op.atUs)}. ${twin.node} had given it at ${seconds(twin.atUs)}.`,
       nodes: [op.node, twin.node],
       value: id,
+      deeds: [
+        { node: op.node, did: twin.node === op.node ? 'gave twice' : 'also gave', value: id },
+        { node: twin.node, did: 'gave', value: id },
+      ],
       earlier: causeAt(twin, `${twin.node} first gave ${shown(id)} here.`),
     };
   },

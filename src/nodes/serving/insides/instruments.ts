@@ -53,7 +53,15 @@ export type Stress = 'calm' | 'warns' | 'hurts';
 export type Said = { value: number | string; says: string; stress?: Stress };
 
 /** The last messages that went over one way of a link, the oldest first. `isOnIt`: where wires cross, they lie on theirs. */
-export type Wire = { isOnIt?: true; from: string; to: string; pieces: readonly Piece[]; said?: Said };
+export type Wire = {
+  isOnIt?: true;
+  from: string;
+  to: string;
+  pieces: readonly Piece[];
+  said?: Said;
+  /** Its message explains a failure, so its whole way is drawn. */
+  fate?: 'arrives' | 'lost';
+};
 
 /** Words along the lower edge of a card, from the longest to the shortest. `off`: the place of a defence that is not there. */
 export type Strip = { is: 'off' | 'on' | 'costs'; says: readonly string[] };

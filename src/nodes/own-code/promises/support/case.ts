@@ -3,19 +3,22 @@ import type { Blamed, Finding } from '../../../../kernel/index';
 import { oneLine } from '../../words';
 import type { Memo } from './memo';
 
-export function finding({ found, foundAt, sentThen }: Memo): Finding | null {
+export function finding({ found, foundAt, sentThen, arrivals }: Memo): Finding | null {
   if (!found) return null;
-  const { says, kind, nodes, value = '', symptom, earlier, line } = found;
+  const { says, kind, nodes, value = '', symptom, earlier, cause, deeds = [] } = found;
   const isMissing = symptom === 'missing';
   const short = oneLine(value, 8);
-  const first = kind === 'error' ? 'stopped' : (symptom ?? (line > 0 ? 'clash' : 'wrong'));
-  const words = isMissing ? [`lacks ${short}`, `confirmed ${short}`] : [first, 'involved'];
+  const first = kind === 'error' ? 'stopped' : (symptom ?? (deeds.length > 0 ? '' : 'fails here'));
+  const words = isMissing ? [`lacks ${short}`, `confirmed ${short}`] : [first, ''];
+  const notes = new Map([earlier, cause].flatMap((one) => (one ? [[one.events, one.says] as const] : [])));
   return {
     ...foundAt,
     says,
     value,
+    deeds,
+    notes: [...notes].map(([event, text]) => ({ event, says: text })),
     nodes: nodes.map((id, i) => ({ id, says: words[Math.min(i, 1)] })),
-    ...(isMissing && { lack: { node: nodes[0], sinceEvent: earlier?.events ?? 0 } }),
+    ...(isMissing && { lack: { node: nodes[0], sinceEvent: earlier?.events ?? 0, arrivals } }),
     messages: sentThen,
   };
 }

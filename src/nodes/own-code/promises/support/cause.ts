@@ -46,12 +46,28 @@ function sent(passage: Passage, rest: string, what = `“${shown(passage.message
 const jsonOf = ({ message }: Passage): string => envelopeIn(message.body)?.json ?? '';
 const contentOf = (passage: Passage): string => jsonOf(passage).replace(/"(msg_id|in_reply_to)":\d+/g, '');
 
+function carriersOf(value: string, passages: readonly Passage[]): Passage[] {
+  const pattern = new RegExp(`[[:,"]${value}[\\]},"]`);
+  return passages.filter((one) => pattern.test(contentOf(one)));
+}
+
+/** The first event in which each node got the value that one of them lacks. */
+export function arrivalsOf(
+  { symptom, value = '', nodes, earlier }: Finding,
+  { passages }: Memo,
+): Map<string, number> {
+  if (symptom !== 'missing') return new Map();
+  const arrivals = new Map([[nodes[1], earlier?.events ?? 0]]);
+  for (const { isLost, message, ended } of carriersOf(value, itemsOf(passages)))
+    if (!isLost && !arrivals.has(message.to)) arrivals.set(message.to, ended);
+  return arrivals;
+}
+
 function missing(
   { nodes: [node, origin], value = '', earlier }: Finding,
   passages: readonly Passage[],
 ): Cause | undefined {
-  const pattern = new RegExp(`[[:,"]${value}[\\]},"]`);
-  const carrying = passages.filter((one) => pattern.test(contentOf(one)));
+  const carrying = carriersOf(value, passages);
   const arrivalAt = (id: string): Passage | undefined =>
     carrying.find(({ isLost, message }) => !isLost && message.to === id);
   const arrival = arrivalAt(node);

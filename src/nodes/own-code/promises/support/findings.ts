@@ -31,6 +31,10 @@ export function clashOfClaims({ claims }: Memo, node: SeenNode, { nowUs, events 
       kind: 'answer',
       says: `${node.id} says that ${thing} is ${now}. At ${seconds(first.atUs)}, ${first.node} said ${then}.`,
       nodes: [node.id, first.node],
+      deeds: [
+        { node: node.id, did: 'claims', value },
+        { node: first.node, did: 'claimed', value: first.value },
+      ],
       line,
       earlier: {
         says: `${first.node} said here that ${thing} is ${then}.`,

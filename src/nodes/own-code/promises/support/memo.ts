@@ -19,6 +19,8 @@ export type Memo = {
   foundAt: { event: number; atUs: number };
   /** The message that explains it, and then the others of the same event. */
   sentThen: Passage[];
+  /** By node: the event in which it got the value that is missing. */
+  arrivals: Map<string, number>;
   isBroken: boolean;
   /** The sentence of a check that gave up. */
   doubt: string;
