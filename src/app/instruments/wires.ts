@@ -149,8 +149,9 @@ export function drawWires(wires: readonly Wire[], links: Opened['links'], scene:
   };
   const most = Math.max(1, Math.round(MOST / drawn.length));
   const ways = drawn.toReversed().flatMap(({ wire, track }) => (wire.fate ? drawWay(wire, track) : []));
-  const pieces = drawn.flatMap(({ wire, track }) =>
+  const pieces = drawn.map(({ wire, track }) =>
     wire.isOnIt ? drawOnWire(wire, track, take) : drawWire(wire, track, most, take),
   );
-  return [...ways, ...pieces];
+  // Where the decisive message has no room for its name, the others must not outshine it.
+  return ways.length > 0 && pieces[0]?.length === 0 ? ways : [...ways, ...pieces.flat()];
 }

@@ -15,7 +15,8 @@ const GAP = 36;
 function wayOf(ring: RingPlan, from: string, to: string, isPhone: boolean): Curve[] {
   const [a, b, centre] = [ring.cards.get(from), ring.cards.get(to), middleOf(ring.ellipse)];
   if (!a || !b) return [];
-  if (!isPhone && a.y === b.y && a.y + a.height < centre.y && Math.abs(a.x - b.x) < a.width + 4 * GAP) {
+  const isPair = a.y === b.y && a.width === b.width;
+  if (!isPhone && isPair && a.y + a.height < centre.y && Math.abs(a.x - b.x) < a.width + 4 * GAP) {
     const [x, y, reach] = [(a.x + b.x + a.width) / 2, a.y + a.height, (b.x - a.x) * 0.46];
     return [
       bent({ x: x - reach, y }, { x: x + reach, y }, { x, y: y + Math.min(3 * GAP, 1.4 * (centre.y - y)) }),
