@@ -1,9 +1,15 @@
-/** Checks of solutions, in seconds of processor time. */
-import { exercises } from '../exercises/list';
+/** Checks of solutions, in seconds of processor time, and jumps in their runs. */
+import { exerciseOf, exercises } from '../exercises/list';
+import { PROMISES, scenarioOf } from '../exercises/scenario';
 import { checked, firstFailure } from '../exercises/testing/checks';
 import { rightSolution, temptingSolution } from '../exercises/testing/solutions';
+import { UNTIL_US } from '../nodes/own-code/rules';
+import { createLog } from '../run/history/log';
+import { Session } from '../run/session';
+import { builtIn } from '../scenario/parts';
 import { check, sized } from './measure';
 import { processorMs } from './processor';
+import { slowestJump } from './seek-case';
 
 /** Until the failure is told, before shrinking. */
 export async function slowestTempting(): Promise<number> {
@@ -22,4 +28,18 @@ export async function rightRaft(): Promise<number> {
   const { verdict, says } = await checked('raft', rightSolution('raft'), { seeds: sized(100) });
   check(verdict === 'passed', says);
   return (processorMs() - began) / 1000;
+}
+
+/** The slowest jump in the run of a right solution, with the state of all nodes, in milliseconds. */
+export function jumpIn(id: string): number {
+  const exercise = exerciseOf(id);
+  if (!exercise) throw new Error(`There is no exercise called ${id}.`);
+  const scenario = scenarioOf(exercise, rightSolution(id));
+  const spec = { scenario, invariants: PROMISES, knobs: {}, seed: 1, log: createLog() };
+  const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
+  session.advance(sized(UNTIL_US));
+  const { sim } = session;
+  return slowestJump(session, () => {
+    for (const node of sim.world.nodes) sim.kindOf(node).inspect(node.state, node.params, sim.world.nowUs);
+  });
 }

@@ -1,5 +1,5 @@
 import { cases } from './cases';
-import { rightRaft, slowestTempting } from './exercise-case';
+import { jumpIn, rightRaft, slowestTempting } from './exercise-case';
 import { holdSimjs, mm1Simjs } from './peer-simjs';
 import { processorMs } from './processor';
 import { reportSec } from './report-case';
@@ -13,6 +13,8 @@ export const nodeCases: typeof cases = {
   'verdict-good': () => slowestVerdict(true),
   'exercise-tempting': slowestTempting,
   'exercise-raft': rightRaft,
+  'seek-raft': () => jumpIn('raft'),
+  'seek-thrift': () => jumpIn('thrift'),
   'mm1-simjs': mm1Simjs,
   report: reportSec,
   'simjs-processor': () => holdSimjs(processorMs),

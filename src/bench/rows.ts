@@ -64,12 +64,12 @@ export function pairRows(stage: Stage): PairRow[] {
 
 /** Rows of the page, of jumps in time, and of the size of loaded files. */
 export function singleRows(stage: Stage): SingleRow[] {
-  const seek = (where: string, place: Place): SingleRow => ({
-    name: `seek in 1,000,000 events, slowest, ${where}`,
+  const seek = (where: string, place: Place, run = '1,000,000 events', one = 'seek'): SingleRow => ({
+    name: `seek in ${run}, slowest, ${where}`,
     goal: `< ${SEEK_MS} ms`,
     measure: async () => {
       const runs: number[] = [];
-      while (runs.length < SEEK_RUNS) runs.push(await place('seek'));
+      while (runs.length < SEEK_RUNS) runs.push(await place(one));
       const ms = median(runs);
       return { says: `${ms.toFixed(1)} ms`, met: ms < SEEK_MS };
     },
@@ -118,6 +118,8 @@ export function singleRows(stage: Stage): SingleRow[] {
     runs('Zab from election to open leader, with hash and promises', 'zab-elections', 5_000),
     seek('Node', inNode(stage.setting)),
     seek('Chromium worker', stage.inChromium),
+    seek('Node', inNode(stage.setting), 'exercises: Raft', 'seek-raft'),
+    seek('Node', inNode(stage.setting), 'exercises: 25 nodes', 'seek-thrift'),
     smoothness(stage),
     manyParts(stage),
     beliefMatrix(stage),

@@ -22,6 +22,11 @@ export async function slowestSeek(): Promise<number> {
   };
   const session = new Session(builtIn, spec, { clockMs: () => performance.now() });
   while (session.sim.world.events < sized(EVENTS)) session.advance(session.playheadUs + 10_000_000);
+  return slowestJump(session);
+}
+
+/** @param look what is done after each jump, and timed with it */
+export function slowestJump(session: Session, look?: () => void): number {
   const { events } = session.sim.world;
   let slowest = 0;
   for (let i = 0; i < sized(SEEKS); i++) {
@@ -29,6 +34,7 @@ export async function slowestSeek(): Promise<number> {
     const target = Math.floor(((i * 0.6180339887) % 1) * events);
     const started = performance.now();
     session.seekEvent(target);
+    look?.();
     slowest = Math.max(slowest, performance.now() - started);
     check(session.sim.world.events === target, 'A jump has missed its event.');
   }
