@@ -114,7 +114,7 @@ export const STARTERS: Record<ExerciseId, string> = {
 });
 `,
   ids: `let count = 0;
-node.show(() => ({ count })); // A click on a node shows this.
+node.show(() => ({ count })); // Its card shows this.
 
 node.on('generate', () => {
   count++;
@@ -123,7 +123,7 @@ node.on('generate', () => {
 `,
   spread: `const seen = new Set();
 let neighbours = [];
-node.show(() => ({ seen })); // A click on a node shows this.
+node.show(() => ({ seen })); // Its card shows this.
 
 node.on('topology', ({ topology }) => {
   neighbours = topology[node.id];
@@ -138,7 +138,7 @@ node.on('read', () => ({ messages: [...seen] }));
 `,
   broadcast: `const seen = new Set();
 let neighbours = [];
-node.show(() => ({ seen })); // A click on a node shows this.
+node.show(() => ({ seen })); // Its card shows this.
 
 node.on('topology', ({ topology }) => {
   neighbours = topology[node.id];
@@ -177,7 +177,7 @@ async function tell(peer, message) {
 `,
   counter: `// So far, each node counts only the adds that it gets.
 let sum = 0;
-node.show(() => ({ sum })); // A click on a node shows this.
+node.show(() => ({ sum })); // Its card shows this.
 
 node.on('add', ({ delta }) => {
   sum += delta;

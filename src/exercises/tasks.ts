@@ -38,7 +38,7 @@ const REGISTER: Example[] = [
 export const TASKS: Record<ExerciseId, Task> = {
   echo: {
     summary: 'Answer a message.',
-    task: 'Your code is one node. Clients send it messages of the type `echo`. Answer each with the value that came, in a field called `echo`.\n\n`node.on(type, handler)` handles a type of message. The handler gets the body of the message. The object that it returns is the answer.',
+    task: 'Your code is one node. Clients, called c1, c2 and so on, send it messages of the type `echo`. Answer each with the value that came, in a field called `echo`.\n\n`node.on(type, handler)` handles a type of message. The handler gets the body of the message. The object that it returns is the answer.',
     messages: [
       {
         ask: "{ type: 'echo', echo: 'hello 1' }",
@@ -65,7 +65,7 @@ export const TASKS: Record<ExerciseId, Task> = {
   },
   spread: {
     summary: 'Bring each value to all five nodes.',
-    task: 'Five nodes run your code. A client gives a value to one of them with `broadcast`. Bring it to all others. At the end, a `read` at any node must list every confirmed value, and no invented one.\n\n`node.send(to, { type, … })` sends a message. You may make up types, each with its own handler. `node.peers` names all other nodes.\n\nNothing fails yet. On average, the nodes may send each other 4 messages for an operation. Half of the operations are reads.',
+    task: 'Five nodes run your code. A client gives a value to one of them with `broadcast`. Bring it to all others. At the end, a `read` at any node must list every confirmed value, and no invented one.\n\n`node.send(to, { type, … })` sends a message. You may make up types, each with its own handler. `node.peers` names all other nodes.\n\nNothing fails yet. On average, the nodes may send each other 4 messages for an operation, which is one request of a client. Half of them are reads.',
     messages: BROADCAST,
     hints: [
       "Pass a value on: `for (const peer of neighbours) node.send(peer, { type: 'broadcast', message })`.",

@@ -5,7 +5,7 @@ export const API: readonly Entry[] = [
   [
     'node.on',
     '(type, (body, from) => …)',
-    'Handles a type of message. If the sender waits, the object that you return is the answer. The handler may be `async`.',
+    'Handles a type of message. If the sender waits, the object that you return is the answer `<type>_ok`; no return value answers `{}`. The handler may be `async`. A type without a handler stops the node.',
   ],
   [
     'node.send',
@@ -23,9 +23,13 @@ export const API: readonly Entry[] = [
   [
     'node.error',
     '(code, text)',
-    '`throw` it to answer with an error. 11: not available now. 20: no such key. 22: another value. These say that nothing has changed; 0 and 13 leave that open.',
+    '`throw` it to answer with an error. 11: not available now. 20: no such key. 22: the value is not the expected one. These say that nothing has changed. After 0 (timeout) and 13 (outcome unknown), something may have.',
   ],
-  ['node.disk.set', '(key, value)', 'Stores JSON that survives a crash. It is safe at once.'],
+  [
+    'node.disk.set',
+    '(key, value)',
+    'Stores JSON that survives a crash. It is safe at once. `undefined` removes the key.',
+  ],
   ['node.disk.get', '(key)', 'The stored value, or `undefined`.'],
   ['node.show', '(() => ({ … }))', 'Shows your variables on the card of the node, and after a click on it.'],
   ['node.role', '(name)', 'Writes a role, such as `"leader"`, on the card and into the timeline.'],

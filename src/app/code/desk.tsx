@@ -12,6 +12,8 @@ import { ToolPanel } from '../panels/tool-panel';
 import { closeTool, usePrefs } from '../prefs';
 import { WIDE } from '../shell/sheet';
 import { useMedia } from '../shell/use-media';
+import { WhySection } from '../why/why-section';
+import { useWhy } from '../why/why-store';
 import { isDraftUnstored, keptCode, starterFor } from './drafts';
 import { edit, replaceCode, takeFiles, takeLinkedCode } from './editing';
 import { runCalmly, runCheck } from './run-check';
@@ -33,10 +35,10 @@ export function Desk({ exercise }: { exercise: Exercise }) {
   // A tool takes the place of the task, so that the picture keeps its size.
   const tools = usePrefs((prefs) => prefs.tools);
   const tool = isWide ? tools.at(-1) : undefined;
-  const [starter] = useState(() => starterFor(exercise).source);
-  // Whoever checks code of their own has read the task, and needs room for the code.
+  const hasCauses = useWhy(({ chain }) => chain !== null);
+  // A marked line must be in sight, and code from a link is there to be read.
   const isAtWork = useCode(
-    ({ linked, check }) => linked !== null || (check !== null && check.program.source !== starter),
+    ({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause?.line),
   );
   const [wantsTask, setWantsTask] = useState<boolean>();
   const hasTask = !tool && (wantsTask ?? !isAtWork);
@@ -58,7 +60,11 @@ export function Desk({ exercise }: { exercise: Exercise }) {
         </Button>
         <CodeMenu exercise={exercise} />
       </div>
-      {tool ? (
+      {tool === 'more' && hasCauses ? (
+        <div className="code-why">
+          <WhySection />
+        </div>
+      ) : tool ? (
         <div className="code-tool">
           <ToolPanel key={tool} id={tool} />
         </div>

@@ -17,7 +17,7 @@ import { runCheck, stopCheck, watchSeed } from './run-check';
 import { SeedStrip } from './seed-strip';
 import { isCalm, useCode, type Check, type Finding } from './store';
 import { explain, goToCause, goToFailure, watch } from './watching';
-import { captionOf, faultsOf, leadOf, partsOf, runsMade, standingOf } from './words';
+import { captionOf, causeWords, faultsOf, leadOf, partsOf, runsMade, standingOf } from './words';
 
 const MORE_SEEDS = 1_000;
 
@@ -29,6 +29,7 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
       step !== null || (!isAtThing && selection !== null && selection.kind !== 'message'),
   );
   const hasActed = useHistory(({ past }) => past.length > 0);
+  const isOpening = useLab(({ opened, failure }) => !opened && failure === null) && !check?.problem;
   const now = check?.now;
   const own = watched && (!check || isSameCode(check.program, watched.program)) ? watched : null;
   const failure = check?.problem ? null : (own?.failure ?? now?.failure);
@@ -40,7 +41,7 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
   );
   const stop = check?.isRunning && (
     <Button onClick={stopCheck}>
-      <Square size={14} aria-hidden="true" /> Stop
+      <Square size={14} aria-hidden="true" /> Stop the check
     </Button>
   );
   if (isLooking || hasActed)
@@ -64,6 +65,7 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
   return (
     <section className="code-verdict" aria-label="Verdict">
       {older}
+      {isOpening && <span className="code-opening">Opening the run…</span>}
       <div className="code-head">
         <p
           role="status"
@@ -74,7 +76,8 @@ export function Verdict({ exercise }: { exercise: Exercise }) {
         >
           {failure ? (
             <>
-              <b>{leadOf(failure)}</b> <Words parts={partsOf(failure)} />
+              <b>{leadOf(failure)}</b> <Words parts={partsOf(failure)} />{' '}
+              {failure.cause && <span className="code-cause">{causeWords(failure.cause)}</span>}
             </>
           ) : (
             standing
@@ -147,12 +150,7 @@ function Ways({ failure }: { failure: Finding }) {
   return (
     <>
       {cause && (
-        <Button
-          className="code-go"
-          title={cause.says}
-          refusal={refusal}
-          onClick={() => void goToCause(cause)}
-        >
+        <Button className="code-go" refusal={refusal} onClick={() => void goToCause(cause)}>
           <Rewind size={16} aria-hidden="true" /> Go to that moment
         </Button>
       )}
@@ -220,7 +218,7 @@ function Passed({ exercise, now, isOlder }: { exercise: Exercise; now: Checking;
       <Button
         onClick={() => void runCheck({ firstSeed: now.firstSeed + now.seeds.length, seeds: MORE_SEEDS })}
       >
-        1,000 more
+        1,000 more runs
       </Button>
       {!linked && <HandIn exercise={exercise.id} program={program} />}
     </>

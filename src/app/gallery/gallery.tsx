@@ -57,6 +57,7 @@ export function Gallery({ notice }: { notice?: string }) {
         <nav className={styles.ways} aria-label="Your own systems">
           <a href="#/build">Build your own</a>
           <a href="#/challenges">Challenges</a>
+          <a href="#/code">Write code</a>
         </nav>
         <label className={styles.search}>
           <Search size={16} aria-hidden="true" />

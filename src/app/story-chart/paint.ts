@@ -108,10 +108,12 @@ function paintFaults(to: CanvasRenderingContext2D, picture: Picture, ink: Ink): 
     if (x > 0) to.fillRect(x - 1, heights.band, 2, height);
     if (!label) continue;
     const wideWords = to.measureText(label.text).width + 2 * LABEL_GAP;
-    // While the playhead would run through the name, the name stands before its band, or else after the playhead.
+    // While the playhead would run through the name, the name stands before its band, or else after the playhead,
+    // with a line that leads to it.
     const isHit = end >= x && end - picture.pitch < x + wideWords;
     const left = !isHit ? x : x - wideWords >= taken ? x - wideWords : end;
     if (left < taken || (left === end && left + wideWords - LABEL_GAP > width)) continue;
+    if (left > x) to.fillRect(x, heights.band + 6, left - x + LABEL_GAP / 2, 1);
     to.fillText(label.text, left + LABEL_GAP, heights.band + 10);
     taken = Math.max(x, left + wideWords - LABEL_GAP);
   }

@@ -20,7 +20,7 @@ interface StoryChartProps {
   children?: ReactNode;
   /** Only the requests are shown, from the start of the run, and nothing can be dragged. */
   isBare?: boolean;
-  /** It has no lanes, so that a higher line finds room above it. */
+  /** It stands below the verdict of a check, which needs the room of the lanes. */
   isShort?: boolean;
 }
 
@@ -51,7 +51,10 @@ export function StoryChart({ children, isBare = false, isShort = false }: StoryC
   const left = useLab((state) => Math.max(0, state.spec ? (beatNumber() ?? 0) - 1 : 0));
   const opened = useLab((state) => state.opened);
   const subject = useMemo(
-    () => ({ ...subjectOf(lab, cachesOf(opened), beats, staged, left), ...(isShort && { lanes: [] }) }),
+    () => ({
+      ...subjectOf(lab, cachesOf(opened), beats, staged, left),
+      ...(isShort && { lanes: [], failedWords: 'not served' }),
+    }),
     [lab, opened, beats, staged, left, isShort],
   );
   const isGuided = useLab((state) => staged !== null || (isCalm(state) && useBeats.getState().isOffered));
