@@ -49,7 +49,7 @@ it.each(KINDS)('a %s ignores a note of another system, and answers its requests'
 /** One request of each form that the labs send, also when their clients name an operation. */
 async function requestsOfLabs(): Promise<Message[]> {
   const forms = new Map<string, Message>();
-  for (const lab of await Promise.all(labEntries.map(({ id }) => loadLab(id)))) {
+  for (const lab of await Promise.all(labEntries.map(async ({ id }) => loadLab(id)))) {
     if (!lab) continue;
     const sources = lab.scenario.nodes.filter(({ kind }) => kind === 'traffic-source');
     for (const knobs of [{}, ...sources.map(({ id }) => ({ [`${id}.operation`]: 'checkout' }))]) {
