@@ -74,7 +74,7 @@ async function commitRequest(request) {
 // Call this on every node, for each committed entry in order.
 function applyEntry(entry) {
   // The run fails if another node applies another entry here.
-  const what = Object.values(entry.request ?? {}).join(' ');
+  const what = Object.values(entry.request ?? {}).join(' ') || 'no-op';
   node.agree(\`entry \${++appliedIndex}\`, \`\${what} of term \${entry.term}\`);
   if (!entry.request) return {};
   const { type, key, value, from, to } = entry.request;

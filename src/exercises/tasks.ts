@@ -147,7 +147,7 @@ export const TASKS: Record<ExerciseId, Task> = {
   },
   raft: {
     summary: 'Build a key-value store on a replicated log.',
-    task: 'Five nodes keep a linearizable store. Write Raft, as in Figure 2 of its paper.\n\nThe leader appends each request to its log, with its term. It sends followers their missing entries, with the index and term of the entry before. A follower that lacks that entry refuses; otherwise it replaces conflicting entries. An entry that a majority has stored is committed. All nodes apply committed entries in order, and the leader answers.\n\nAll faults occur, until 7 s. At 10 s, every node must answer. Error 11 means “not done, for sure”. Error 13 means “perhaps done”.\n\nWithout faults, answer 90 % of the requests, with 20 messages for an operation.',
+    task: 'Five nodes keep a linearizable store. Write Raft, as in Figure 2 of its paper.\n\nThe leader appends each request to its log, with its term. It sends followers their missing entries, with the index and term of the entry before. A follower that lacks that entry refuses; otherwise it replaces conflicting entries. Once a majority stores an entry of the leader’s term, it and all earlier entries are committed. All nodes apply committed entries in order.\n\nFaults end by 7 s. At 10 s, every node must answer. Error 11 means “not done, for sure”. Error 13 means “perhaps done”.\n\nWithout faults, answer 90 % of the requests, with 20 messages for an operation.',
     messages: [
       ...REGISTER,
       {
