@@ -36,10 +36,8 @@ export function Desk({ exercise }: { exercise: Exercise }) {
   const tools = usePrefs((prefs) => prefs.tools);
   const tool = isWide ? tools.at(-1) : undefined;
   const hasCauses = useWhy(({ chain }) => chain !== null);
-  // A marked line must be in sight, and code from a link is there to be read.
-  const isAtWork = useCode(
-    ({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause?.line),
-  );
+  // The cause of a failure is sought in the code, and code from a link is there to be read.
+  const isAtWork = useCode(({ linked, watched }) => linked !== null || Boolean(watched?.failure?.cause));
   const [wantsTask, setWantsTask] = useState<boolean>();
   const hasTask = !tool && (wantsTask ?? !isAtWork);
   const [help, setHelp] = useState<(typeof HELPS)[number] | null>(null);
