@@ -76,6 +76,26 @@ const circle: Trap = (kinds, scenario, { name }) => {
   );
 };
 
+/** A worker handles a message like a write. A circle ends only where a link leaves out some or all writes. */
+const endlessMessages: Trap = (kinds, scenario, { name, front }) => {
+  if (specOf(kinds, front).takes !== 'events') return false;
+  const writes = drawnLinks(kinds, scenario).filter((link) => {
+    const { carries = 'all', settings = {} } = callFacts(kinds, scenario, link) ?? {};
+    const isUsed = (isCall(link) || link.type === 'events') && link.params.length > 0;
+    return isUsed && carries !== 'reads' && (settings.share ?? 1) === 1;
+  });
+  const taken = writes.find(({ from, to }) => from === name && reached(writes, [to]).has(name));
+  if (!taken) return false;
+  // A worker that keeps its queue still has work.
+  const onward = writes.find(({ from, to }) => from === taken.to && reached(writes, [to]).has(name));
+  const link = cardOf(scenario, taken.to)?.part?.isFed && onward ? onward : taken;
+  return {
+    says: `Each message that {${taken.to}} takes from {${name}} leads to a new one there, so the work never ends.`,
+    hint: `Remove the link from {${link.from}} to {${link.to}}.`,
+    fixes: forMe(disconnect(kinds, scenario, link)),
+  };
+};
+
 const tooFewCopies: Trap = (kinds, scenario, { name, front, count }) => {
   const { replicas, group } = valuesOf(kinds, front);
   return (
@@ -112,6 +132,7 @@ const TRAPS = [
   blindFallback,
   stubbornClients,
   circle,
+  endlessMessages,
   tooFewCopies,
   idleBulkhead,
   olderSettings,
