@@ -18,6 +18,8 @@ export interface Candidate {
   says: string;
   /** Its sort, after "Tried:". */
   means: string;
+  /** How it helps, in a sentence. */
+  why: string;
   /** A price that no run shows, in a sentence. */
   catch?: string;
   scenario: Scenario;
@@ -90,7 +92,18 @@ function skipping(one: Case, links: readonly DrawnLink[]): Idea[] {
   const { name, count } = one.card;
   if (count === 1 || !one.isLost) return [];
   const says = `Let callers skip a dead server of ${name}`;
-  return [{ says, means: 'skipping dead servers', steps: skippingSteps(one, links) }];
+  const why = 'After one call without an answer, a caller asks only the servers that live.';
+  return [{ says, why, means: 'skipping dead servers', steps: skippingSteps(one, links) }];
+}
+
+const SHARDS_HELP = 'Each shard has only a part of the keys, so fewer requests need any one of them.';
+
+function whyMore({ card: { part, count }, isLost }: Case): string {
+  if (part?.id === 'shard') return SHARDS_HELP;
+  if (!isLost) return 'Each of them gets a smaller part of the requests.';
+  return count === 1
+    ? 'When one dies, callers turn to another.'
+    : 'Fewer requests meet the dead one, and more are left to carry the load.';
 }
 
 function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
@@ -108,12 +121,16 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
     const replicas = counts.map((all) => ({
       says: `Give ${name} ${all === 2 ? 'a replica' : `${all - 1} replicas`}`,
       means: 'replicas',
+      why: isLost
+        ? 'A replica has the data too. It answers reads, and becomes the new primary.'
+        : 'Reads go to the replicas, so the primary has only the writes to do.',
       catch: 'A read from a replica can be old.',
       steps: as('replica', all),
     }));
     const shards = counts.map((all) => ({
       says: `Split ${name} into ${all} shards`,
       means: 'shards',
+      why: SHARDS_HELP,
       steps: as('shard', all),
     }));
     return isLost ? replicas : [...shards, ...replicas];
@@ -128,15 +145,18 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
     const group = {
       says: `Give ${name} ${counts[0]} servers that share the topic`,
       means: 'more servers',
+      why: 'Each message goes to only one of them, so they divide the work.',
       steps: [sized(counts[0]), set(kinds, name, 'sharesTopics', true)],
     };
-    const more = { says, means: 'more workers', steps: [set(kinds, name, 'workers', workers)] };
+    const why = 'More messages are done in the same time.';
+    const more = { says, why, means: 'more workers', steps: [set(kinds, name, 'workers', workers)] };
     return needs === null ? [] : count === 1 ? [group, more] : [more];
   }
   const [unit, skips] = [part.unit?.[1] ?? 'servers', skippingSteps(one, links)];
   return counts.map((all) => ({
     says: `Give ${name} ${all} ${unit}, not ${count}${skips.length > 0 ? ', and let callers skip a dead one' : ''}`,
     means: `more ${unit}`,
+    why: whyMore(one),
     steps: [sized(all), ...skips],
   }));
 }
@@ -164,6 +184,7 @@ function caching({ kinds, scenario, card }: Case, calls: readonly DrawnLink[]): 
   const idea = {
     says: `Put a cache beside ${card.name}`,
     means: 'a cache',
+    why: `Reads that the cache answers do not need ${card.name}.`,
     catch: 'A read from the cache can be old.',
   };
   return callers.length > 0 ? [{ ...idea, steps }] : [];
@@ -175,6 +196,7 @@ function queueing({ kinds, scenario, card }: Case, calls: readonly DrawnLink[]):
     .map((link) => ({
       says: `Put a queue and a worker between ${link.from} and ${card.name}`,
       means: 'a queue',
+      why: `The queue keeps each write until ${card.name} takes it, so ${link.from} does not wait.`,
       catch: `Clients get their answer before ${card.name} has done its work.`,
       steps: [
         (now) => disconnect(kinds, now, link),
@@ -197,16 +219,19 @@ function balancing(one: Case, links: readonly DrawnLink[]): Idea[] {
       {
         says: `Let ${from} try another server when one refuses`,
         means: 'another server after a refusal',
+        why: 'A refused request is not lost: a server that lives gets it at once.',
         steps: [set(kinds, from, 'redispatch', true)],
       },
       {
         says: `Let ${from} choose the server with the fewest open requests`,
         means: 'least connections',
+        why: 'Requests pile up at a slow or silent server, so new ones go to the others.',
         steps: [set(kinds, from, 'strategy', 'leastConnections')],
       },
       {
         says: `Let ${from} wait ${roundMs(p99Ms)} ms for a server, and eject one that fails`,
         means: 'ejection',
+        why: `${from} learns from failed requests, and does not wait for its health checks.`,
         steps: [set(kinds, from, 'serverTimeoutMs', roundMs(p99Ms)), set(kinds, from, 'ejection', true)],
       },
     ]);
@@ -217,7 +242,8 @@ function routing({ kinds, card: { name, part, count }, p99Ms }: Case): Idea[] {
   if (part?.id !== 'replica' || count === 1) return [];
   const ms = roundMs(p99Ms / 2);
   const says = `Wait ${ms} ms for a copy of ${name}, and then ask another`;
-  return [{ says, means: 'a shorter timeout', steps: [set(kinds, name, 'timeoutMs', ms)] }];
+  const why = 'A read gets to a healthy copy while its caller still waits.';
+  return [{ says, why, means: 'a shorter timeout', steps: [set(kinds, name, 'timeoutMs', ms)] }];
 }
 
 /** All services that call the card get the same settings. */
@@ -242,26 +268,34 @@ function calling(one: Case, calls: readonly DrawnLink[]): Idea[] {
   const lacks =
     facts[0].carries === 'writes' ? `writes are confirmed that ${name} never got` : 'answers are incomplete';
   const loses = calls[0].type === 'events' ? 'new messages are lost' : lacks;
-  const without = { means: 'doing without it', catch: `While ${name} fails, ${loses}.` };
+  const without = {
+    means: 'doing without it',
+    why: `A failed call to ${name} no longer fails the request.`,
+    catch: `While ${name} fails, ${loses}.`,
+  };
   const ideas: (Idea | false)[] = [
     isShorter && {
       says: `Wait ${wait}${usualMs > 0 ? `, not ${usualMs.toLocaleString('en')} ms` : ''}`,
       means: 'a shorter timeout',
+      why: `The workers of ${callers} give up sooner, and are free for other requests.`,
       steps: waits,
     },
     {
       says: `Let each server of ${callers} have only ${counted(connections, 'call')} to ${name} open (a bulkhead)`,
       means: 'a bulkhead',
+      why: `Calls to ${name} cannot hold all workers, so other requests still get one.`,
       steps: each({ connections }),
     },
     off.length > 0 && {
       says: `Give ${callers} a circuit breaker${isShorter ? `, and wait ${wait}` : ''}`,
       means: 'a circuit breaker',
+      why: `After some failures, calls to ${name} fail at once and hold no worker.`,
       steps: [...waits, ...breaker],
     },
     card.members.length > 1 && {
       says: `Wait ${wait}, and then try once more`,
       means: 'a retry',
+      why: `The second try can reach a healthy server of ${name}.`,
       catch: 'A write can be done twice.',
       steps: [...waits, ...each({ attempts: 2 })],
     },
@@ -273,6 +307,7 @@ function calling(one: Case, calls: readonly DrawnLink[]): Idea[] {
     doesWithout && {
       ...without,
       says: `Wait ${wait}, then do without it, and give ${callers} a circuit breaker`,
+      why: `${without.why} Once the breaker is open, nobody waits for it.`,
       steps: [...waits, ...each({ optional: true }), ...breaker],
     },
   ];
@@ -284,5 +319,6 @@ function budgeting(one: Case): Idea[] {
     .map(({ name }) => name)
     .filter((name) => valuesAt(one, name).retry === true && valuesAt(one, name).retryBudget === false);
   const steps = names.map((name) => set(one.kinds, name, 'retryBudget', true));
-  return [{ says: `Give ${names.join(' and ')} a retry budget`, means: 'a retry budget', steps }];
+  const why = 'Retries can no longer multiply the load on a part that is in trouble.';
+  return [{ says: `Give ${names.join(' and ')} a retry budget`, why, means: 'a retry budget', steps }];
 }

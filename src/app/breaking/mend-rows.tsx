@@ -70,7 +70,7 @@ function Mends({ subject, report }: Props) {
 }
 
 function MendRow({ subject, report, mend }: Props & { mend: Mend }) {
-  const { says, cures, before, after, costs } = mend;
+  const { says, why, cures, before, after, costs } = mend;
   return (
     <div role="group" aria-label={says} className={styles.mend}>
       <div className={styles.what}>
@@ -81,6 +81,7 @@ function MendRow({ subject, report, mend }: Props & { mend: Mend }) {
             {percents(before)} → <b>{percents(after)}</b> harmed
           </span>
         </p>
+        <p>{why}</p>
         <small>{costs}</small>
       </div>
       <Button

@@ -155,10 +155,11 @@ async function proven(
     candidate.catch ?? [],
     also === null ? [] : `In the failure, ${also}.`,
   ];
-  const { says } = candidate;
+  const { says, why } = candidate;
   const { run } = runs[nth];
   return {
     says,
+    why,
     part,
     cures: title,
     before,

@@ -6,6 +6,8 @@ import type { Range, Sample } from '../breaking/findings';
 export interface Mend {
   /** `Give db a replica` */
   says: string;
+  /** How it helps, in a sentence. */
+  why: string;
   /** The part whose failure it cures, and the title of that row. */
   part: string;
   cures: string;

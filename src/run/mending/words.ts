@@ -13,7 +13,7 @@ export const restWords = ({ mends, unmended }: Mending): string[] =>
 
 export function mendsText(mending: Mending): string {
   const rows = mending.mends.map(
-    (one) => `- ${one.says}. When ${one.cures}: ${gainWords(one)}. ${one.costs}`,
+    (one) => `- ${one.says}. When ${one.cures}: ${gainWords(one)}. ${one.why} ${one.costs}`,
   );
   return [
     `${MENDS_HEADING}: each edit was run against its failure, and without one`,
