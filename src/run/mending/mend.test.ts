@@ -88,3 +88,12 @@ it('says what it tried when nothing helps', async () => {
     /Nothing helps much when db crashes silently\. Tried: a shorter timeout/,
   );
 });
+
+it('keeps the budget of a challenge', async () => {
+  const design = drawn('clients service database clients>api api>db', { 'clients.ratePerSec': 15 });
+  // The design costs 205 €. A second server fits, and a replica for 165 € does not.
+  const limits = { offers: ['balancer', 'service', 'database', 'replica'], given: {}, budget: 300 };
+  const { mends } = await mended(design, { limits });
+  expect(mends.map(({ part }) => part)).toContain('api');
+  expect(Math.max(...mends.map(({ euros }) => euros))).toBeLessThanOrEqual(95);
+});

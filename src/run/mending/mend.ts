@@ -109,10 +109,13 @@ async function mendOne(bench: Bench, target: Target, known: readonly Mend[]): Pr
   const { fault, row, needs, title } = target;
   const card = cardOf(scenario, target.part);
   const isLost = fault.action === 'crash' || fault.action === 'kill';
-  const candidates = (
+  const allowed = (
     card ? candidatesFor({ kinds, scenario, card, isLost, needs, p99Ms: report.calm.p99Ms }) : []
   ).filter((one) => !limits || breachOf(kinds, limits, scenario, one.scenario) === null);
-  if (candidates.length === 0) return `The report knows no edit for when ${title}.`;
+  if (allowed.length === 0) return `The report knows no edit for when ${title}.`;
+  const budget = Math.max(limits?.budget ?? Infinity, costOf(scenario));
+  const candidates = allowed.filter((one) => costOf(one.scenario) <= budget);
+  if (candidates.length === 0) return `The budget allows no edit for when ${title}.`;
   const before = row?.harmed ?? rangeOf((await tries.all(null, fault)).map(harmOf));
   const nth = row ? report.seeds.indexOf(row.run.seed) : 0;
   const tried = await Promise.all(
