@@ -84,3 +84,7 @@ export function changed(
   const ids = new Set(some.map(({ id }) => id));
   return { ...scenario, nodes: scenario.nodes.map((node) => (ids.has(node.id) ? change(node) : node)) };
 }
+
+/** Its servers are a primary and copies that wait, so it holds and does as much as one. */
+export const hasStandby = ({ front, count }: DrawnCard): boolean =>
+  front.params?.standby === true && count > 1;

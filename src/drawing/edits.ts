@@ -98,6 +98,8 @@ export function setParam(
     scenario,
     changed(scenario, nodes, (node) => withParams(node, { [param]: value })),
   );
+  if (param === 'standby' && value === true && cardOf(scenario, name)?.count === 1)
+    return andThen(edit, (one) => setCount(kinds, one, name, 2));
   const { group, min, extra } = valuesOf(kinds, withParams(nodes[0], { [param]: value }));
   const resizes = nodes[0].kind === 'autoscaler' && group !== '' && ['min', 'extra'].includes(param);
   return resizes

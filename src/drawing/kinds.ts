@@ -1,6 +1,6 @@
 /** What drawing needs to know of node kinds. It is plain data, so the page has it without their code. */
 import type { AnyNodeKind } from '../kernel/contract';
-import { defaultParams, namesIn, type ParamValues, type RefSpec } from '../kernel/params';
+import { defaultParams, isRelevant, namesIn, type ParamValues, type RefSpec } from '../kernel/params';
 import type { ScenarioNode } from '../scenario/types';
 
 export type KindSpec = Pick<
@@ -44,8 +44,8 @@ export function valuesOf(kinds: Kinds, node: ScenarioNode): Readonly<ParamValues
   const [key, known] = [`${node.kind} ${group}`, knownValues.get(node.params ?? node)];
   if (known?.key === key) return known.values;
   const values = { ...tablesOf(kinds, specOf(kinds, node)).defaults, ...node.params };
-  for (const [param, { isOwnGroup }] of refsOf(kinds, node))
-    if (isOwnGroup && values[param] === '') values[param] = group;
+  for (const [param, spec] of refsOf(kinds, node))
+    if (spec.isOwnGroup && values[param] === '' && isRelevant(spec, values)) values[param] = group;
   knownValues.set(node.params ?? node, { key, values });
   return values;
 }

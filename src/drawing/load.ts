@@ -5,7 +5,7 @@
 import type { ParamValues } from '../kernel/params';
 import { entryOf, type OperationCall, type OperationStep, type Way } from '../nodes/serving/operations';
 import type { Scenario } from '../scenario/types';
-import { cardOf, cardsOf, type DrawnCard } from './cards';
+import { cardOf, cardsOf, hasStandby, type DrawnCard } from './cards';
 import { hitShare } from './hits';
 import { namedIn, remembered, specOf, valuesOf, type Kinds } from './kinds';
 import { wireOf } from './link-settings';
@@ -44,7 +44,12 @@ function missShare({ kinds, clients }: Walk, card: DrawnCard | undefined): numbe
   const { capacity, ttlMs, on } = valuesOf(kinds, card.front);
   return on === false
     ? 1
-    : 1 - hitShare(clients, Number(capacity) * (card.front.kind === 'cache' ? card.count : 1), Number(ttlMs));
+    : 1 -
+        hitShare(
+          clients,
+          Number(capacity) * (card.front.kind === 'cache' && !hasStandby(card) ? card.count : 1),
+          Number(ttlMs),
+        );
 }
 
 function serviceSteps(walk: Walk, { front }: DrawnCard, isWrite: boolean): OperationStep[] {
@@ -171,7 +176,10 @@ function loadOf(kinds: Kinds, card: DrawnCard, visits: readonly Visit[]): Load {
   const { workers = 0, cores = 0 }: Partial<ParamValues> = valuesOf(kinds, card.members[0]);
   const busy = (time: 'workMs' | 'timeMs', places: number, some = visits): number =>
     places > 0 ? some.reduce((sum, visit) => sum + visit.perSec * visit[time], 0) / 1000 / places : 0;
-  const shares = [busy('timeMs', card.count * Number(workers)), busy('workMs', card.count * Number(cores))];
+  const shares = [
+    busy('timeMs', (hasStandby(card) ? 1 : card.count) * Number(workers)),
+    busy('workMs', card.count * Number(cores)),
+  ];
   if (card.members[0].kind === 'replica') {
     // The primary takes all writes.
     const { readsFrom } = valuesOf(kinds, card.front);

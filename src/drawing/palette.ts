@@ -230,8 +230,8 @@ export const PALETTE: readonly Part[] = [
     price: 50,
     rank: 5,
     params: { capacity: 1000, ttlMs: 60000, skipsDead },
-    free: list('ttl* policy'),
-    main: list('capacity ttlMs policy startsWarm'),
+    free: list('ttl* policy standby'),
+    main: list('capacity ttlMs policy startsWarm standby'),
   },
   {
     ...STORE,
@@ -345,8 +345,8 @@ export const PALETTE: readonly Part[] = [
     price: 25,
     rank: 5,
     params: { visibilityTimeoutMs: 5000, returnsAtOnce },
-    free: list('delivery visibilityTimeoutMs maxAttempts backoffMs memoryOnly'),
-    main: list('delivery visibilityTimeoutMs maxAttempts memoryOnly'),
+    free: list('delivery visibilityTimeoutMs maxAttempts backoffMs memoryOnly standby'),
+    main: list('delivery visibilityTimeoutMs maxAttempts memoryOnly standby'),
   },
   {
     id: 'topic',

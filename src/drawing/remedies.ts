@@ -50,6 +50,7 @@ export function candidatesFor(one: Case): Candidate[] {
   const calls = links.filter((link) => callFacts(kinds, scenario, link));
   const ideas = [
     ...skipping(one, links),
+    ...standingBy(one),
     ...growing(one, links),
     ...caching(one, calls),
     ...(needs === null ? [...balancing(one, links), ...routing(one), ...calling(one, calls)] : []),
@@ -104,6 +105,16 @@ function whyMore({ card: { part, count }, isLost }: Case): string {
   return count === 1
     ? 'When one dies, callers turn to another.'
     : 'Fewer requests meet the dead one, and more are left to carry the load.';
+}
+
+function standingBy(one: Case): Idea[] {
+  const { name, count, front } = one.card;
+  if (!one.isLost || valuesAt(one, name).standby !== false) return [];
+  const says =
+    count === 1 ? `Give ${name} a standby` : `Let one server of ${name} work, and keep the rest as standby`;
+  const risk = front.kind === 'queue' ? { catch: 'After a failover, a message can be delivered twice.' } : {};
+  const why = `The standby has a copy of each ${front.kind === 'queue' ? 'message' : 'entry'}, and takes over when the first server is silent.`;
+  return [{ says, why, means: 'a standby', ...risk, steps: [set(one.kinds, name, 'standby', true)] }];
 }
 
 function growing(one: Case, links: readonly DrawnLink[]): Idea[] {

@@ -240,6 +240,10 @@ export class NodeContext implements Context {
     this.node.dead = isOn ? (this.node.dead ?? new Map()) : null;
   }
 
+  lead(isOn: boolean): void {
+    this.node.leadsSinceUs = isOn ? this.nowUs : -1;
+  }
+
   skips(node: NodeId): boolean {
     return skips(this.sim, this.node, node);
   }

@@ -29,6 +29,9 @@ export function membersInTurn(sim: Simulation, node: SimNode, group: string, by?
   if (members.length === 0) return [];
   const living = node.dead?.size ? members.filter((i) => !skips(sim, node, nodes[i].id)) : members;
   const asked = living.length > 0 ? living : members;
+  // [K-C17]
+  if (members.some((i) => nodes[i].leadsSinceUs >= 0))
+    return asked.toSorted((a, b) => nodes[b].leadsSinceUs - nodes[a].leadsSinceUs).map((i) => nodes[i].id);
   const first = by === undefined ? drawMember(sim, node, asked.length) : placeFor(by, members, asked);
   return asked.map((_, i) => nodes[asked[(first + i) % asked.length]].id);
 }

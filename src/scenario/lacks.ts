@@ -77,7 +77,8 @@ function wrongWire(wire: Wire, own: readonly Wire[]): string | null {
   const router = ROUTERS[to[0].kind.kind];
   if (isCall(wire) && to.length > 1 && router !== undefined)
     return `${begins}, whose members each refuse some requests. Put a ${router} in front of them.`;
-  if (one && to.length > 1) return `${begins}, a group. It works only with one node: name one member.`;
+  if (one && to.length > 1 && to[0].params.standby !== true)
+    return `${begins}, a group. It works only with one node: name one member.`;
   const offered = own.filter((other) => among?.includes(other.param)).flatMap((other) => other.to);
   if (among && !to.every((node) => offered.includes(node)))
     return `${begins}, which has no effect unless it is also in {me}.${among.join(' or ')}.`;

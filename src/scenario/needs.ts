@@ -79,7 +79,11 @@ export const NEEDS: Readonly<Partial<Record<string, Needs>>> = {
     namedIn: CALLED,
   },
   cache: {
-    refs: { database: { tunes: ['databaseTimeoutMs'] }, shadows: { kinds: ['shadow-caches'], one: true } },
+    refs: {
+      database: { tunes: ['databaseTimeoutMs'] },
+      shadows: { kinds: ['shadow-caches'], one: true },
+      copies: { kinds: ['cache'] },
+    },
     namedIn: CALLED,
   },
   database: { refs: {}, namedIn: CALLED },
@@ -96,7 +100,10 @@ export const NEEDS: Readonly<Partial<Record<string, Needs>>> = {
   shard: { refs: { planner: { kinds: ['shard-planner'], one: true, back: 'shards' } }, namedIn: ['shards'] },
   'shard-planner': { refs: { shards: { kinds: ['shard'], always: true } } },
   queue: {
-    refs: { consumers: { kinds: 'any', always: [when('everyoneGets', true)], back: 'takesFrom' } },
+    refs: {
+      consumers: { kinds: 'any', always: [when('everyoneGets', true)], back: 'takesFrom' },
+      copies: { kinds: ['queue'] },
+    },
     namedIn: ['call', 'takesFrom'],
   },
   broker: { refs: {}, namedIn: ['call', 'takesFrom'] },

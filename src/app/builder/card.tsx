@@ -1,4 +1,4 @@
-import type { DrawnCard } from '../../drawing/cards';
+import { hasStandby, type DrawnCard } from '../../drawing/cards';
 import { specOf, valuesOf } from '../../drawing/kinds';
 import { isGiven } from '../../drawing/limits';
 import { setCount } from '../../drawing/members';
@@ -13,7 +13,9 @@ import type { PlacedCard, PlacedPort } from './layout';
 import { PartIcon } from './part-icon';
 
 /** The large number of a card, and its unit. */
-function figureOf({ front, part, count, members }: DrawnCard): [string, string] {
+function figureOf(card: DrawnCard): [string, string] {
+  const { front, part, count, members } = card;
+  if (hasStandby(card)) return [String(count), 'copies'];
   const { ratePerSec, mode, users } = valuesOf(kinds, front);
   const { isSource } = specOf(kinds, front);
   if (isSource && mode === 'closed') return [(Number(users) * count).toLocaleString('en'), 'users'];

@@ -1,8 +1,10 @@
 /** Drawings for tests. */
+import type { ParamValues } from '../../kernel/params';
 import { builtIn } from '../../scenario/parts';
 import { emptyScenario, type Scenario } from '../../scenario/types';
 import { add } from '../add';
 import { connect } from '../connect';
+import { setParam } from '../edits';
 import { drawnLinks, type DrawnLink } from '../links';
 import type { Edit } from '../settle';
 
@@ -25,3 +27,11 @@ export function linkTo(scenario: Scenario, name: string): DrawnLink {
 }
 
 export const SHOP = 'clients balancer service*2 database clients>lb lb>api api>db';
+
+/** Sets parameters, each named as `api.workers`. */
+export function tuned(begun: Scenario, values: ParamValues): Scenario {
+  return Object.entries(values).reduce((scenario, [knob, value]) => {
+    const [name, param] = knob.split('.');
+    return made(setParam(builtIn, scenario, name, param, value));
+  }, begun);
+}

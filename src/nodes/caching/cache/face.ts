@@ -5,6 +5,7 @@ import { dirtyCount, unflushed } from '../../../patterns/caching-strategies/inde
 import { waitingCount } from '../../serving/station';
 import type { cacheParams } from './params';
 import type { CacheNodeState } from './state';
+import { roleChip } from '../../serving/traits/standby';
 
 type CacheParams = ParamsOf<typeof cacheParams>;
 
@@ -22,7 +23,7 @@ export function face(state: CacheNodeState, params: CacheParams): Face {
       unit: '% hits',
       help: 'share of lookups that found their key',
     },
-    chip: { text: `evicts by ${params.policy.toUpperCase()}`, tone: 'muted' },
+    chip: roleChip(state) ?? { text: `evicts by ${params.policy.toUpperCase()}`, tone: 'muted' },
     meters: [
       { label: 'entries', text: filling(state, params), ratio: sizeOf(state.cache) / params.capacity },
       purposeMeter(state, params),

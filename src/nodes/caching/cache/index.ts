@@ -17,6 +17,14 @@ import {
   type Job,
 } from '../../serving/station';
 import { skippingDead } from '../../serving/traits/skipping-dead';
+import {
+  createStandby,
+  endRelay,
+  replicate,
+  STANDBY_MESSAGES,
+  standbyNote,
+  standsBy,
+} from '../../serving/traits/standby';
 import { timeout } from '../../serving/traits/timeout';
 import { CACHE } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
@@ -40,6 +48,7 @@ import {
   type CacheNodeState,
   type Losses,
 } from './state';
+import { cacheStandby, isFromCopy, replicateKey, replicateServed, takeAsCopy } from './standby';
 
 export type { CacheNodeState } from './state';
 
@@ -50,6 +59,7 @@ function stateAtStart(ctx: CacheContext): CacheNodeState {
   const { capacity, policy, ttlMode } = ctx.params;
   return {
     cache: createCache<number>({ policy, capacity, ttlUs: ttlUsOf(ctx), ttlMode }),
+    standby: createStandby(ctx),
     buffer: createWriteBuffer(),
     station: createStation(ctx.params.workers),
     refresh: createRefresh(),
@@ -66,7 +76,7 @@ function stateAtStart(ctx: CacheContext): CacheNodeState {
 /** Services send each key to one member of a group of caches. */
 function warmUp(ctx: CacheContext, state: CacheNodeState): void {
   if (!ctx.params.startsWarm) return;
-  const members = ctx.members(ctx.group);
+  const members = state.standby ? [ctx.id] : ctx.members(ctx.group);
   const share = { place: members.indexOf(ctx.id), of: members.length };
   for (const { key, storedAtUs } of warmKeys(ctx, ttlUsOf(ctx), share))
     store(state.cache, key, 0, storedAtUs, chanceOf(ctx));
@@ -74,6 +84,10 @@ function warmUp(ctx: CacheContext, state: CacheNodeState): void {
 }
 
 function onMessage(ctx: CacheContext, state: CacheNodeState, message: CacheRequest): void {
+  if (standsBy(state) || isFromCopy(message)) {
+    takeAsCopy(ctx, state, message);
+    return;
+  }
   const { workers, queueCapacity } = ctx.params;
   const { station } = state;
   if (workers > 0) {
@@ -95,8 +109,15 @@ function lookUp(ctx: CacheContext, message: CacheRequest): void {
 function endLookup(ctx: CacheContext, state: CacheNodeState, work: Work): void {
   const message = work.data as CacheRequest;
   if (ctx.params.workers > 0) lookUpNext(ctx, state, message);
+  if (standsBy(state)) {
+    // It was the primary when the lookup began.
+    if (message.type === 'delete') takeAsCopy(ctx, state, message);
+    else ctx.reply(message, 'failed');
+    return;
+  }
   tellShadows(ctx, message);
   serve(ctx, state, message);
+  replicateServed(ctx, state, message);
   showFill(ctx, state);
 }
 
@@ -113,6 +134,7 @@ function lookUpNext(ctx: CacheContext, { station }: CacheNodeState, done: CacheR
 }
 
 function onOutcome(ctx: CacheContext, state: CacheNodeState, end: Ended<CacheMessages>): void {
+  if (endRelay(ctx, end)) return;
   if (isFlush(end)) endFlush(ctx, state, end);
   else if (end.type === 'read' || end.type === 'write') endRequest(ctx, state, end);
   showFill(ctx, state);
@@ -134,7 +156,8 @@ export const kind = defineNode({
   takes: 'data',
   params: cacheParams,
   metrics: cacheMetrics,
-  traits: [timeout(DATABASE, 'databaseTimeoutMs'), skippingDead],
+  traits: [timeout(DATABASE, 'databaseTimeoutMs'), skippingDead, cacheStandby],
+  noteMeaning: standbyNote,
   state: stateAtStart,
   onStart: warmUp,
   onMessage,
@@ -155,6 +178,7 @@ export const kind = defineNode({
       run: (ctx, state) => {
         ctx.log(`${ctx.id} deletes ${counted(sizeOf(state.cache), 'entry', 'entries')}`);
         clear(state.cache);
+        replicate(ctx, state);
         state.refresh.facts.clear();
         showFill(ctx, state);
         return null;
@@ -167,6 +191,7 @@ export const kind = defineNode({
       isUnsearched: true,
       run: (ctx, state) => {
         if (!expire(ctx, state, HOT_KEY)) return 'The cache has no fresh copy of the hot key.';
+        replicateKey(ctx, state, HOT_KEY);
         ctx.log(`Key ${HOT_KEY} expires in ${ctx.id}`);
         return null;
       },
@@ -192,7 +217,7 @@ export const kind = defineNode({
   },
   unaffectedBy: { skew: 'measures the age of entries, not the time of day' },
   steps: {
-    messages: MESSAGE_NAMES,
+    messages: { ...MESSAGE_NAMES, ...STANDBY_MESSAGES },
     events: {
       lookup: '{me} has looked a key up',
       flush: 'it is time for {me} to write changed entries to the database',

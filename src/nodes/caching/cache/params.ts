@@ -1,6 +1,7 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { evictionOptions } from './eviction-options';
 import { refreshParams } from './refresh-params';
+import { standbyParams } from '../../serving/standby-params';
 
 export const cacheParams = {
   capacity: int({
@@ -128,4 +129,5 @@ export const cacheParams = {
     high: 'the entry would already have expired.',
   }),
   ...refreshParams,
+  ...standbyParams,
 };

@@ -23,6 +23,7 @@ import type {
 } from '../messages';
 import { keep, whoLoads } from './refreshing';
 import { chanceOf, countEvicted, DATABASE, find, type CacheContext, type CacheNodeState } from './state';
+import { replicateKey } from './standby';
 
 type Handler<T extends Questions<CacheMessages>> = (
   ctx: CacheContext,
@@ -233,6 +234,7 @@ export function endRequest(
   const put = (): CacheKey | null =>
     settle(state.cache, request, key, ended, answer, token, ctx.nowUs, chanceOf(ctx));
   countEvicted(ctx, state, answer === null ? put() : keep(ctx, state, key, arrival, put, null));
+  replicateKey(ctx, state, key);
   if (loads && peek(state.cache, key)?.storedAtUs === ctx.nowUs) ctx.count('fills');
   if (loads) state.toldToLoad.delete(key);
   if (request === 'refresh') state.refreshing.delete(key);

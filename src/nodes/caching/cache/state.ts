@@ -23,12 +23,14 @@ import {
 import type { Station } from '../../serving/station';
 import type { CacheMessages, CacheRequest, ThroughRequest } from '../messages';
 import type { cacheParams } from './params';
+import { replicate, type Standby } from '../../serving/traits/standby';
 
 export type CacheContext = Context<typeof cacheParams, CacheMessages>;
 
 export type CacheNodeState = {
   cache: CacheState<number>;
   buffer: WriteBuffer;
+  standby: Standby | null;
   /** The current lookups and the queue, when the number of parallel lookups is limited. */
   station: Station<CacheRequest>;
   /** Facts about copies besides their values, and the locks of keys. */
@@ -99,6 +101,7 @@ export function countEvicted(ctx: CacheContext, state: CacheNodeState, evicted: 
   state.refresh.facts.delete(evicted);
   if (state.evicted.push(evicted) > REMEMBERED) state.evicted.shift();
   ctx.count('evictions');
+  replicate(ctx, state, { key: evicted });
 }
 
 /** Sets the gauges of entries and of unflushed writes. */

@@ -3,9 +3,8 @@
  * A delivery is a call: a good answer acknowledges the message, a bad one refuses it.
  */
 import { defineNode, isClosed, isGood, NO_EVENT, US_PER_MS } from '../../../kernel/index';
-import type { CallEnd, Face, Message, Plain, Received, Told, Unaffected, Work } from '../../../kernel/index';
+import type { CallEnd, Message, Received, Told, Unaffected, Work } from '../../../kernel/index';
 import {
-  accept,
   acknowledge,
   createWorkQueue,
   giveBack,
@@ -20,8 +19,19 @@ import type { Delivery, QueueMessage, Setback } from '../../../patterns/work-que
 import { counted } from '../../serving/phrases';
 import { clientFields } from '../../serving/client-fields';
 import type { DeliveryBody } from '../../serving/messages';
+import {
+  endRelay,
+  hasOverslept,
+  noteAsked,
+  relay,
+  replicate,
+  STANDBY_MESSAGES,
+  standbyNote,
+  standsBy,
+} from '../../serving/traits/standby';
 import { QUEUE } from '../kinds';
 import type { QueueMessages } from '../messages';
+import { face } from './face';
 import { queueMetrics } from './metrics';
 import { queueParams } from './params';
 import {
@@ -35,22 +45,21 @@ import {
   type QueueContext,
   type QueueState,
 } from './state';
+import { acceptAtAll, queueStandby, type StoredBody } from './standby';
 
 /** Call data of a delivery. */
 type DeliveryData = { id: number; attempt: number };
 
-/** A stored message: the body from the producer, and the number of the logical request. */
-export type StoredBody = { sent: Plain; request: number };
-
 /** Starts with the messages on the disk. Answers to deliveries from before the crash do not arrive. */
 function onStart(ctx: QueueContext, state: QueueState, isRestart: boolean): void {
-  if (!isRestart) return;
+  if (!isRestart || standsBy(state)) return;
   lookAtClock(ctx, state);
   settle(ctx, state);
 }
 
 function onMessage(ctx: QueueContext, state: QueueState, message: Received<QueueMessages>): void {
   if (message.type === 'demand') noteAsking(ctx, state, message);
+  else if (standsBy(state)) relay(ctx, state, message);
   else if (message.role === 'request') receive(ctx, state, message);
   else if (message.type === 'depth') ctx.reply(message, 'completed', tally(booksOf(state)));
   else if (message.type === 'retirement') {
@@ -66,6 +75,7 @@ function noteAsking(
   state: QueueState,
   { from, body }: Told<QueueMessages, 'demand'>,
 ): void {
+  noteAsked(state);
   const { free, forMs } = body;
   const untilUs = ctx.clockUs() + forMs * US_PER_MS;
   const known = state.asking.findIndex(({ consumer }) => consumer === from);
@@ -93,13 +103,13 @@ function receive(ctx: QueueContext, state: QueueState, message: Message): void {
 
 function endStoring(ctx: QueueContext, state: QueueState, work: Work): void {
   state.storing--;
-  keep(ctx, state, work.data as Message);
+  if (standsBy(state)) ctx.reply(work.data as Message, 'failed');
+  else keep(ctx, state, work.data as Message);
 }
 
 function keep(ctx: QueueContext, state: QueueState, message: Message): void {
   const { key = 0 } = clientFields(message);
-  const kept: StoredBody = { sent: message.body, request: message.request };
-  accept(booksOf(state), key, kept, ctx.clockUs());
+  acceptAtAll(ctx, state, key, { sent: message.body, request: message.request });
   ctx.count('accepted');
   ctx.reply(message, 'completed');
   settle(ctx, state);
@@ -108,7 +118,7 @@ function keep(ctx: QueueContext, state: QueueState, message: Message): void {
 /** Delivers the messages that are due, and sets the timer for the next change. */
 function settle(ctx: QueueContext, state: QueueState): void {
   endRetirements(ctx, state);
-  handOut(ctx, state);
+  if (!standsBy(state) && !hasOverslept(ctx, state)) handOut(ctx, state);
   setDueTimer(ctx, state);
   showBooks(ctx, state);
 }
@@ -143,6 +153,7 @@ function deliver(ctx: QueueContext, state: QueueState, consumer: string, deliver
   const { sent, request } = message.body as StoredBody;
   const body: DeliveryBody = { id, group, position, attempt, poison: isPoison, request, message: sent };
   const data: DeliveryData = { id, attempt };
+  if (ctx.params.delivery === 'atMostOnce') replicate(ctx, state, { gone: id });
   ctx.count('deliveries');
   if (attempt > 1) ctx.count('redeliveries');
   const call = ctx.call(consumer, 'delivery', body, { request, data });
@@ -153,7 +164,7 @@ function deliver(ctx: QueueContext, state: QueueState, consumer: string, deliver
 
 /** A delivery has ended. The answers of cancelled deliveries do not matter. */
 function onOutcome(ctx: QueueContext, state: QueueState, end: CallEnd): void {
-  if (end.status === 'cancelled') return;
+  if (endRelay(ctx, end) || end.status === 'cancelled') return;
   const { id, attempt } = end.data as DeliveryData;
   const books = booksOf(state);
   const rules = rulesOf(ctx);
@@ -178,6 +189,7 @@ function onOutcome(ctx: QueueContext, state: QueueState, end: CallEnd): void {
 
 function noteDone(ctx: QueueContext, state: QueueState, id: number, message: QueueMessage | null): void {
   ctx.count('done');
+  replicate(ctx, state, { gone: id });
   if (message !== null)
     ctx.observe('timeToDoneMs', Math.max(0, ctx.clockUs() - message.acceptedAtUs) / US_PER_MS);
   forgetCalls(ctx, state, id);
@@ -214,6 +226,7 @@ function noteSetback(
     state.note = `${name} is lost: ${why}`;
   } else {
     ctx.count('deaths');
+    replicate(ctx, state, { dead: id });
     state.note = `${name} is dead after ${counted(attempt, 'attempt')}`;
     forgetCalls(ctx, state, id);
   }
@@ -263,49 +276,6 @@ function onMembers(ctx: QueueContext, state: QueueState): void {
   settle(ctx, state);
 }
 
-/** Places of the queue drawn on its card. */
-const PLACES_DRAWN = 12;
-
-function face(state: QueueState, params: QueueContext['params']): Face {
-  const { waiting, postponed, out, dead, lost } = tally(booksOf(state));
-  const taken = Math.min(waiting, PLACES_DRAWN);
-  const crowded = waiting > PLACES_DRAWN;
-  return {
-    headline: { value: waiting, unit: 'waiting', help: 'messages ready for delivery' },
-    chip: chipOf(dead, lost, params),
-    meters: [
-      { label: 'in flight', text: String(out) },
-      { label: 'waiting for retry', text: String(postponed), tone: postponed > 0 ? 'warn' : 'calm' },
-      params.delivery === 'atMostOnce' || lost > 0
-        ? { label: 'lost', text: String(lost), tone: lost > 0 ? 'bad' : 'calm' }
-        : { label: 'dead', text: String(dead), tone: dead > 0 ? 'bad' : 'calm' },
-    ],
-    slots: params.hidesDelivery
-      ? undefined
-      : {
-          label: 'queue',
-          tones: Array.from({ length: PLACES_DRAWN }, (_, i) =>
-            i < taken ? (crowded ? ('warn' as const) : ('calm' as const)) : ('muted' as const),
-          ),
-          hidden: Math.max(0, waiting - PLACES_DRAWN),
-        },
-    note: state.note === '' ? undefined : state.note,
-  };
-}
-
-/** The most serious problem, or the kind of delivery when there is none. */
-function chipOf(
-  dead: number,
-  lost: number,
-  { delivery, order, hidesDelivery }: QueueContext['params'],
-): Face['chip'] {
-  if (dead > 0) return { text: `${dead} dead`, tone: 'bad' };
-  if (lost > 0) return { text: `${lost} lost`, tone: 'bad' };
-  if (hidesDelivery) return undefined;
-  if (delivery === 'atMostOnce') return { text: 'at most once', tone: 'muted' };
-  return { text: order === 'groups' ? 'in groups' : 'at least once', tone: 'muted' };
-}
-
 export const kind = defineNode({
   kind: QUEUE,
   title: 'Queue',
@@ -313,6 +283,8 @@ export const kind = defineNode({
   takes: 'events',
   params: queueParams,
   metrics: queueMetrics,
+  traits: [queueStandby(settle)],
+  noteMeaning: standbyNote,
   disk: createWorkQueue,
   state: createState,
   onStart,
@@ -329,6 +301,7 @@ export const kind = defineNode({
       refuse: (state: QueueState) => (booksOf(state).dead.length > 0 ? null : 'There are no dead messages.'),
       run: (ctx, state) => {
         const redriven = redrive(booksOf(state));
+        replicate(ctx, state);
         ctx.count('redriven', redriven);
         state.note = `${counted(redriven, 'dead message is', 'dead messages are')} back in the queue`;
         ctx.log(state.note);
@@ -341,6 +314,7 @@ export const kind = defineNode({
       help: 'Makes the first waiting message, or the next new one, impossible to handle for every consumer.',
       run: (ctx, state) => {
         const id = poison(booksOf(state));
+        replicate(ctx, state);
         state.note = id > 0 ? `Message ${id} is poisoned` : 'The next message will be poison';
         ctx.log(state.note);
         return null;
@@ -363,6 +337,7 @@ export const kind = defineNode({
   },
   unaffectedBy: ({ memoryOnly }): Unaffected => (memoryOnly ? { slow: 'does no processing of its own' } : {}),
   steps: {
+    messages: STANDBY_MESSAGES,
     events: { storing: '{me} has stored a message', due: '{me} looks for messages whose time is over' },
   },
 });

@@ -1,16 +1,19 @@
-import { counter, gauge, histogram } from '../../../kernel/index';
+import { counter, gauge, histogram, type ParamValues } from '../../../kernel/index';
+
+/** The messages of a dead primary count at the standby that takes over. */
+const kept = ({ standby }: Readonly<ParamValues>) => (standby ? 'memory' : 'disk');
 
 /** Gauges are where messages are, on its disk, counters what has become of them. */
 export const queueMetrics = {
-  waiting: gauge('messages', 'messages ready for delivery', 'less', 'disk'),
-  postponed: gauge('messages', 'refused messages that wait for a retry', 'less', 'disk'),
-  inFlight: gauge('messages', 'messages delivered but not answered yet', 'neither', 'disk'),
-  dead: gauge('messages', 'messages in the dead-letter queue', 'less', 'disk'),
+  waiting: gauge('messages', 'messages ready for delivery', 'less', kept),
+  postponed: gauge('messages', 'refused messages that wait for a retry', 'less', kept),
+  inFlight: gauge('messages', 'messages delivered but not answered yet', 'neither', kept),
+  dead: gauge('messages', 'messages in the dead-letter queue', 'less', kept),
   lost: gauge(
     'messages',
     'messages lost with at-most-once delivery, as far as the queue knows',
     'less',
-    'disk',
+    kept,
   ),
   accepted: counter('messages', 'messages acknowledged to their producers', 'more'),
   done: counter('messages', 'messages acknowledged by consumers', 'more'),

@@ -1,4 +1,5 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
+import { standbyParams } from '../../serving/standby-params';
 
 const repeats = { param: 'delivery', is: ['atLeastOnce'] };
 
@@ -119,6 +120,7 @@ export const queueParams = {
     high: 'a million waiting messages fill the memory.',
     logScale: true,
   }),
+  ...standbyParams,
   hidesDelivery: onOff({
     title: 'Plain card',
     help: 'The card leaves out its places, and the kind of delivery, such as at least once.',

@@ -11,6 +11,7 @@ import {
 } from '../../../patterns/work-queue/index';
 import type { QueueMessages } from '../messages';
 import type { queueParams } from './params';
+import { createStandby, standsBy, type Standby } from '../../serving/traits/standby';
 
 export type QueueContext = Context<typeof queueParams, QueueMessages>;
 
@@ -30,7 +31,11 @@ export type Retirement = {
   untilUs: number;
 };
 
+/** `seen`: with a standby, the number of the last message from each primary. */
+export type Books = WorkQueue & { seen?: Map<string, number> };
+
 export type QueueState = {
+  standby: Standby | null;
   /** On the disk; undefined while messages are kept in memory only. */
   durable: WorkQueue | undefined;
   memory: WorkQueue | null;
@@ -54,6 +59,7 @@ export function createState(ctx: QueueContext, books: WorkQueue = createWorkQueu
   return {
     durable: memoryOnly ? undefined : books,
     memory: memoryOnly ? books : null,
+    standby: createStandby(ctx),
     asking: [],
     storing: 0,
     calls: new Map(),
@@ -65,7 +71,7 @@ export function createState(ctx: QueueContext, books: WorkQueue = createWorkQueu
 }
 
 /** The books, wherever they are. */
-export function booksOf({ durable, memory }: Pick<QueueState, 'durable' | 'memory'>): WorkQueue {
+export function booksOf({ durable, memory }: Pick<QueueState, 'durable' | 'memory'>): Books {
   const books = durable ?? memory;
   if (!books) throw new Error('A queue has its books on the disk or in memory.');
   return books;
@@ -95,16 +101,16 @@ export function rulesOf(ctx: QueueContext): QueueRules {
 
 /** Sets the timer for the next thing that time will bring. */
 export function setDueTimer(ctx: QueueContext, state: QueueState): void {
-  const dueAtUs = nextDueUs(booksOf(state));
+  const dueAtUs = standsBy(state) ? Infinity : nextDueUs(booksOf(state));
   if (dueAtUs === state.timerAtUs) return;
   ctx.cancelTimer(state.timer);
   state.timerAtUs = dueAtUs;
   state.timer = dueAtUs < Infinity ? ctx.setTimer('due', dueAtUs - ctx.clockUs()) : NO_EVENT;
 }
 
-/** Brings the gauges up to date. */
+/** Brings the gauges up to date. A message counts only at the primary. */
 export function showBooks(ctx: QueueContext, state: QueueState): void {
-  const { waiting, postponed, out, dead, lost } = tally(booksOf(state));
+  const { waiting, postponed, out, dead, lost } = tally(standsBy(state) ? createWorkQueue() : booksOf(state));
   ctx.gauge('waiting', waiting);
   ctx.gauge('postponed', postponed);
   ctx.gauge('inFlight', out);

@@ -1,6 +1,6 @@
 /** The messages of queues and the entries of ledgers, for the promises about work queues. */
 import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
-import type { Entry, Lease, WorkQueue } from '../../../../patterns/work-queue/index';
+import type { Entry, Lease, WorkQueue } from '../../../../patterns/work-queue/standby';
 import { LEDGER, QUEUE } from '../../kinds';
 import type { Booking } from '../../ledger/state';
 import type { StoredBody } from '../../queue/index';

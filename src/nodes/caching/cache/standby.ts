@@ -1,0 +1,75 @@
+/** What a cache gives its standbys: its entries. Leases, locks and writes that wait for a flush stay with the primary. */
+import type { Message } from '../../../kernel/index';
+import { clear, entriesOf, expireBy, peek, remove, store } from '../../../patterns/cache/index';
+import type { CacheEntry, CacheKey } from '../../../patterns/cache/index';
+import type { CopyFacts } from '../../../patterns/cache-refresh/index';
+import { clientFields } from '../../serving/client-fields';
+import { noteAsked, relay, replicate, tellCopies, withStandby } from '../../serving/traits/standby';
+import type { CacheRequest } from '../messages';
+import { chanceOf, showFill, ttlUsOf, type CacheContext, type CacheNodeState } from './state';
+
+/** Without an entry the key is gone. */
+type Change = { key: CacheKey; entry?: CacheEntry<number> | null; facts?: CopyFacts };
+
+function changeOf({ cache, refresh }: CacheNodeState, key: CacheKey): Change {
+  const facts = refresh.facts.get(key);
+  return { key, entry: peek(cache, key), facts: facts && { ...facts } };
+}
+
+function apply(ctx: CacheContext, state: CacheNodeState, { key, entry, facts }: Change): void {
+  const { cache, refresh } = state;
+  if (facts) refresh.facts.set(key, { ...facts });
+  else refresh.facts.delete(key);
+  if (entry) {
+    cache.ttlUs = Infinity;
+    store(cache, key, entry.value, entry.storedAtUs, chanceOf(ctx), entry.version);
+    cache.ttlUs = ttlUsOf(ctx);
+    expireBy(cache, key, entry.expiresAtUs);
+  } else remove(cache, key);
+  showFill(ctx, state);
+}
+
+function replace(ctx: CacheContext, state: CacheNodeState, all: Change[]): void {
+  clear(state.cache);
+  state.refresh.facts.clear();
+  for (const change of all) apply(ctx, state, change);
+  showFill(ctx, state);
+}
+
+export const cacheStandby = withStandby({
+  apply,
+  replace,
+  all: (state) => entriesOf(state.cache).map(({ key }) => changeOf(state, key)),
+});
+
+export function replicateKey(ctx: CacheContext, state: CacheNodeState, key: number): void {
+  if (state.standby) replicate(ctx, state, changeOf(state, key));
+}
+
+/** While a write is on its way to the database, the standbys have no value: the primary may die before the answer. */
+export function replicateServed(ctx: CacheContext, state: CacheNodeState, message: CacheRequest): void {
+  if (!state.standby) return;
+  const [{ type }, { key = 0 }, { database, ttlMode }] = [message, clientFields(message), ctx.params];
+  const writes = type.startsWith('write');
+  if (writes && type !== 'writeBehind' && database !== '') replicate(ctx, state, { key });
+  else if (writes || type === 'set' || type === 'delete' || ttlMode === 'sliding')
+    replicateKey(ctx, state, key);
+}
+
+/** A standby takes a deletion also while there is no primary, and tells all copies: any of them may be the next. */
+export function takeAsCopy(ctx: CacheContext, state: CacheNodeState, message: CacheRequest): void {
+  if (message.type !== 'delete') {
+    relay(ctx, state, message);
+    return;
+  }
+  const { key } = message.body;
+  apply(ctx, state, { key });
+  replicate(ctx, state, { key });
+  if (isFromCopy(message)) return;
+  noteAsked(state);
+  tellCopies(ctx, 'delete', { $shared: true, key });
+  ctx.reply(message, 'completed');
+}
+
+export const isFromCopy = ({ type, role }: Pick<Message, 'type' | 'role'>): boolean =>
+  type === 'delete' && role === 'note';
