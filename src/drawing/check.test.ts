@@ -5,6 +5,7 @@ import { lacksOf } from '../scenario/lacks';
 import { builtIn as kinds } from '../scenario/parts';
 import { emptyScenario, type Scenario } from '../scenario/types';
 import { check } from './check';
+import { connect } from './connect';
 import { setParam } from './edits';
 import { loadsOf } from './load';
 import { setCount } from './members';
@@ -53,6 +54,20 @@ describe('the line', () => {
       setParam(kinds, draw('clients service*2 clients>api'), 'clients', 'triesOthers', false),
     ],
     ['a circle of calls', setParam(kinds, shop, 'api', 'calls', 'lb')],
+    [
+      'the work never ends',
+      connect(kinds, draw('queue worker api>jobs jobs>worker', shop), 'worker', null, 'lb'),
+    ],
+    [
+      '{limiter} would refuse requests: one client sends 60 a second, and the limit allows 20',
+      connect(
+        kinds,
+        draw('clients queue worker limiter service clients>jobs jobs>worker limiter>api'),
+        'worker',
+        null,
+        'limiter',
+      ),
+    ],
     [
       '{api} would be overloaded',
       setParam(kinds, draw('clients service clients>api'), 'clients', 'ratePerSec', 200),

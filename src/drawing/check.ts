@@ -1,20 +1,15 @@
 /** The one thing to say of a drawing: what it lacks, a trap, or who would be full first. */
-import type { Scenario, ScenarioNode } from '../scenario/types';
+import type { Scenario } from '../scenario/types';
 import { add } from './add';
-import { cardOf, cardsOf, changed, type DrawnCard } from './cards';
+import { cardOf, cardsOf, type DrawnCard } from './cards';
 import { connect, hostFor, linkProblem, portFor } from './connect';
 import { forMe, type Finding, type Rule } from './finding';
-import { specOf, valuesOf, withParams, type Kinds } from './kinds';
+import { specOf, valuesOf, type Kinds } from './kinds';
 import { drawnLinks, portsOf, reached } from './links';
-import { loadsOf, type Load } from './load';
-import { setCount } from './members';
-import { andThen, settle, type Edit } from './settle';
+import { loadFinding } from './overload';
+import { andThen, type Edit } from './settle';
 import { firstTrap } from './traps';
 
-/** From this load on, queues grow long. More servers are meant to bring it down to `CALM`. */
-export const BUSY = 0.85;
-const CALM = 0.7;
-const COLD_MS = 3000;
 /** So many callers are tried for a part that nobody uses. */
 const TRIED = 4;
 
@@ -167,91 +162,15 @@ const unused: Rule = (kinds, scenario) => {
     : gap(says, 'Draw a link to it, or delete it.');
 };
 
-const rounded = (perSec: number): string => Number(perSec.toPrecision(2)).toLocaleString('en');
-
-const numbersOf = ({ perSec, share }: Load): string =>
-  `it gets ${rounded(perSec)} request${rounded(perSec) === '1' ? '' : 's'} a second, and can do about ${rounded(perSec / share)}`;
-
-/** A limiter that no client comes near changes no load. */
-function mayRefuse(kinds: Kinds, scenario: Scenario, { front }: DrawnCard): boolean {
-  const { limitPer, limiterLimit, limiterWindowMs } = valuesOf(kinds, front);
-  const sources = scenario.nodes
-    .filter(({ kind }) => kind === 'traffic-source')
-    .map((node) => valuesOf(kinds, node));
-  const perSec = sources.map(({ mode, ratePerSec, clients, clientSkew }) =>
-    mode === 'open'
-      ? Number(ratePerSec) / (limitPer === 'everyone' || clientSkew !== 0 ? 1 : Number(clients))
-      : Infinity,
-  );
-  return perSec.reduce((a, b) => a + b, 0) > (0.5 * Number(limiterLimit) * 1000) / Number(limiterWindowMs);
-}
-
-/** In its first seconds a cache has as few hits as one that keeps its entries only for so long. */
-function coldStart(kinds: Kinds, scenario: Scenario): Finding | undefined {
-  const cold = scenario.nodes.filter((node) => valuesOf(kinds, node).startsWarm === false);
-  if (cold.length === 0) return undefined;
-  const ttlOf = (node: ScenarioNode): number =>
-    Math.min(Number(valuesOf(kinds, node).ttlMs) || COLD_MS, COLD_MS);
-  const load = loadsOf(
-    kinds,
-    changed(scenario, cold, (node) => withParams(node, { ttlMs: ttlOf(node) })),
-  ).at(0);
-  if (!load || load.share < BUSY) return undefined;
-  return {
-    about: 'overload',
-    says: `While the caches are still empty, {${load.name}} would be ${load.share < 1 ? 'nearly full' : 'overloaded'}: ${numbersOf(load)}.`,
-    hint: 'Give it more servers, or let the caches start warm.',
-    fixes: forMe(
-      settle(
-        kinds,
-        scenario,
-        changed(scenario, cold, (node) => withParams(node, { startsWarm: true })),
-      ),
-    ),
-  };
-}
-
-function fullest(kinds: Kinds, scenario: Scenario): Finding {
-  const load = loadsOf(kinds, scenario).at(0);
-  const card = load && cardOf(scenario, load.name);
-  const hint = 'Run it, and see what a failure does.';
-  if (!card) return { about: 'ready', says: 'It is ready.', hint, fixes: [] };
-  const [{ name, share }, numbers] = [load, numbersOf(load)];
-  const unknown = cardsOf(scenario).find(
-    (one) => !one.part || (one.part.id === 'limiter' && mayRefuse(kinds, scenario, one)),
-  );
-  if (unknown)
-    return {
-      about: 'ready',
-      says: `{${name}} may be full first: ${numbers}.`,
-      hint: `That leaves out what {${unknown.name}} does. A run will tell.`,
-      fixes: [],
-    };
-  if (share < BUSY)
-    return (
-      coldStart(kinds, scenario) ?? {
-        about: 'ready',
-        says: `{${name}} would be full first: ${numbers}.`,
-        hint,
-        fixes: [],
-      }
-    );
-  const says = `{${name}} would be ${share < 1 ? 'nearly full' : 'overloaded'}: ${numbers}.`;
-  if (!['service', 'shard'].includes(card.members[0].kind))
-    return { about: 'overload', says, hint: 'A cache spares it reads. Shards share its writes.', fixes: [] };
-  const count = Math.ceil((card.count * share) / CALM);
-  return {
-    about: 'overload',
-    says,
-    hint: `A count of ${count.toLocaleString('en')} would leave room.`,
-    fixes: forMe(setCount(kinds, scenario, name, count)),
-  };
-}
-
 export function check(kinds: Kinds, scenario: Scenario): Finding {
-  const rules = [nobodyAsks, freePort, noWorkers, unused, firstTrap];
-  return (
-    rules.reduce<Finding | undefined>((found, rule) => found ?? rule(kinds, scenario), undefined) ??
-    fullest(kinds, scenario)
+  const lack = [nobodyAsks, freePort, noWorkers].reduce<Finding | undefined>(
+    (found, rule) => found ?? rule(kinds, scenario),
+    undefined,
   );
+  if (lack) return lack;
+  const idle = unused(kinds, scenario);
+  if (idle && idle.fixes.length > 0) return idle;
+  // An idle part that no press can link must not hide what would fail.
+  const next = firstTrap(kinds, scenario) ?? loadFinding(kinds, scenario);
+  return next.about === 'ready' ? (idle ?? next) : next;
 }

@@ -16,6 +16,10 @@ function bandsOf({ keys, keySkew, hotRatio }: ParamValues): { size: number; shar
   }));
 }
 
+/** The share of the requests of a source that its busiest client sends. */
+export const busiestShare = ({ clients, clientSkew }: ParamValues): number =>
+  bandsOf({ keys: clients, keySkew: clientSkew, hotRatio: 0 })[0].share;
+
 /** A read brings a key in. It stays until it is written or its time is over, which is shorter in a full cache. */
 export function hitShare(clients: ParamValues, capacity: number, ttlMs: number): number {
   const bands = bandsOf(clients);

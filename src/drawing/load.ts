@@ -1,12 +1,12 @@
 /**
  * How full each part would be, by arithmetic: the rate on its way ÷ (members × workers ÷ time). The time of a service
- * includes its calls. Waiting in queues, retries and rate limits are left out.
+ * includes its calls. A rate limiter is full at its limit. Waiting in queues and retries are left out.
  */
 import type { ParamValues } from '../kernel/params';
 import { entryOf, type OperationCall, type OperationStep, type Way } from '../nodes/serving/operations';
 import type { Scenario } from '../scenario/types';
 import { cardOf, cardsOf, hasStandby, type DrawnCard } from './cards';
-import { hitShare } from './hits';
+import { busiestShare, hitShare } from './hits';
 import { namedIn, remembered, specOf, valuesOf, type Kinds } from './kinds';
 import { wireOf } from './link-settings';
 import { drawnLinks, isCall } from './links';
@@ -14,6 +14,7 @@ import { meanMs, weighed } from './operations';
 
 export interface Load {
   name: string;
+  /** At a rate limiter, those that count against one limit. */
   perSec: number;
   /** 1 is full. */
   share: number;
@@ -36,6 +37,8 @@ interface Visit {
   workMs: number;
   timeMs: number;
   perSec: number;
+  /** Those of the busiest client. All workers count as one client. */
+  ofOnePerSec: number;
   next: { visit: Visit; share: number }[];
 }
 
@@ -129,7 +132,7 @@ function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string
   const key = `${card.name} ${String(isWrite)} ${operation}`;
   const known = walk.visits.get(key);
   if (known) return known;
-  const visit: Visit = { card, isWrite, workMs: 0, timeMs: 0, perSec: 0, next: [] };
+  const visit: Visit = { card, isWrite, workMs: 0, timeMs: 0, perSec: 0, ofOnePerSec: 0, next: [] };
   walk.visits.set(key, visit);
   const waitMs = (call: OperationCall, ofWay: number): number => {
     const [to, share] = [
@@ -166,13 +169,28 @@ function visitsFrom(kinds: Kinds, scenario: Scenario, source: DrawnCard): Visit[
         : (Number(clients.users) * 1000) / Math.max(1, Number(clients.thinkTimeMs) + visit.timeMs);
     visit.perSec +=
       source.count * perSec * (isWrite ? Number(clients.writeRatio) : 1 - Number(clients.writeRatio));
+    visit.ofOnePerSec = visit.perSec * busiestShare(clients);
   }
-  for (const { perSec, next } of walk.order)
-    for (const { visit, share } of next) visit.perSec += perSec * share;
+  for (const { card, perSec, ofOnePerSec, next } of walk.order) {
+    for (const { visit, share } of next) {
+      visit.perSec += perSec * share;
+      visit.ofOnePerSec += (specOf(kinds, card.front).takes === 'events' ? perSec : ofOnePerSec) * share;
+    }
+  }
   return walk.order;
 }
 
+function limitLoadOf(kinds: Kinds, { name, front, count }: DrawnCard, visits: readonly Visit[]): Load {
+  const { limiter, limitPer, limiterLimit, limiterWindowMs, scope, store } = valuesOf(kinds, front);
+  const sum = (rate: 'perSec' | 'ofOnePerSec'): number => visits.reduce((all, one) => all + one[rate], 0);
+  const counters = scope === 'alone' || store === '' ? count : 1;
+  const allowed = limiter ? (counters * Number(limiterLimit) * 1000) / Number(limiterWindowMs) : Infinity;
+  const perSec = sum(limitPer === 'everyone' ? 'perSec' : 'ofOnePerSec');
+  return { name, perSec, share: perSec / allowed };
+}
+
 function loadOf(kinds: Kinds, card: DrawnCard, visits: readonly Visit[]): Load {
+  if (card.part?.id === 'limiter') return limitLoadOf(kinds, card, visits);
   const { workers = 0, cores = 0 }: Partial<ParamValues> = valuesOf(kinds, card.members[0]);
   const busy = (time: 'workMs' | 'timeMs', places: number, some = visits): number =>
     places > 0 ? some.reduce((sum, visit) => sum + visit.perSec * visit[time], 0) / 1000 / places : 0;

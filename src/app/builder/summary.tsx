@@ -1,5 +1,5 @@
 import { cardsOf } from '../../drawing/cards';
-import { BUSY } from '../../drawing/check';
+import { BUSY } from '../../drawing/overload';
 import { costOf, PRICED_CORES } from '../../drawing/cost';
 import { loadsOf } from '../../drawing/load';
 import { zonesOf } from '../../drawing/members';

@@ -1,0 +1,120 @@
+/** What the line says of the load of a drawing: who would be full first, and what would leave room. */
+import type { Scenario, ScenarioNode } from '../scenario/types';
+import { cardOf, cardsOf, changed } from './cards';
+import { setParam } from './edits';
+import { forMe, type Finding, type Rule } from './finding';
+import { valuesOf, withParams, type Kinds } from './kinds';
+import { drawnLinks, reached } from './links';
+import { loadsOf, type Load } from './load';
+import { setCount } from './members';
+import { andThen, settle, type Edit } from './settle';
+
+/** From this load on, queues grow long. More servers are meant to bring it down to `CALM`. */
+export const BUSY = 0.85;
+const CALM = 0.7;
+const COLD_MS = 3000;
+/** A limiter has no queue, so it refuses bursts well below its limit. */
+const NEAR_LIMIT = 0.6;
+
+const rounded = (perSec: number): string => Number(perSec.toPrecision(2)).toLocaleString('en');
+
+const numbersOf = ({ perSec, share }: Load): string =>
+  `it gets ${rounded(perSec)} request${rounded(perSec) === '1' ? '' : 's'} a second, and can do about ${rounded(perSec / share)}`;
+
+const isLimiter = (scenario: Scenario, { name }: Load): boolean =>
+  cardOf(scenario, name)?.part?.id === 'limiter';
+
+/** It comes first, since the parts behind it get only what it lets through. */
+const tightLimit: Rule = (kinds, scenario) => {
+  const load = loadsOf(kinds, scenario).find((one) => isLimiter(scenario, one) && one.share >= NEAR_LIMIT);
+  const card = load && cardOf(scenario, load.name);
+  if (!card) return undefined;
+  const { name, perSec, share } = load;
+  const { limitPer, limiterLimit, limiterBurst } = valuesOf(kinds, card.front);
+  const links = drawnLinks(kinds, scenario);
+  const workers = links.find(({ to, reversed }) => reversed && reached(links, [to]).has(name))?.to;
+  const who = limitPer === 'everyone' ? 'it gets' : 'one client sends';
+  const says = `{${name}} ${share < 1 ? 'may' : 'would'} refuse requests: ${who} ${rounded(perSec)} a second, and the limit allows ${rounded(perSec / share)}.`;
+  // To refuse one greedy client is the job of a limiter.
+  const about = limitPer === 'everyone' ? 'overload' : 'ready';
+  if (workers === undefined)
+    return { about, says, hint: 'Raise its limit, unless you want that.', fixes: [] };
+  const limit = Math.ceil(2 * share * Number(limiterLimit));
+  const raised = { limiterLimit: limit, limiterBurst: Math.max(limit, Number(limiterBurst)) };
+  const edit = Object.entries(raised).reduce<Edit>(
+    (last, [param, value]) => andThen(last, (now) => setParam(kinds, now, name, param, value)),
+    { ok: true, value: scenario },
+  );
+  return {
+    about: 'overload',
+    says,
+    hint: `All of {${workers}} counts as one client. A limit of ${limit.toLocaleString('en')} would leave room.`,
+    fixes: forMe(edit),
+  };
+};
+
+const fullestOf = (kinds: Kinds, scenario: Scenario): Load | undefined =>
+  loadsOf(kinds, scenario).find((one) => !isLimiter(scenario, one));
+
+/** In its first seconds a cache has as few hits as one that keeps its entries only for so long. */
+function coldStart(kinds: Kinds, scenario: Scenario): Finding | undefined {
+  const cold = scenario.nodes.filter((node) => valuesOf(kinds, node).startsWarm === false);
+  if (cold.length === 0) return undefined;
+  const ttlOf = (node: ScenarioNode): number =>
+    Math.min(Number(valuesOf(kinds, node).ttlMs) || COLD_MS, COLD_MS);
+  const load = fullestOf(
+    kinds,
+    changed(scenario, cold, (node) => withParams(node, { ttlMs: ttlOf(node) })),
+  );
+  if (!load || load.share < BUSY) return undefined;
+  return {
+    about: 'overload',
+    says: `While the caches are still empty, {${load.name}} would be ${load.share < 1 ? 'nearly full' : 'overloaded'}: ${numbersOf(load)}.`,
+    hint: 'Give it more servers, or let the caches start warm.',
+    fixes: forMe(
+      settle(
+        kinds,
+        scenario,
+        changed(scenario, cold, (node) => withParams(node, { startsWarm: true })),
+      ),
+    ),
+  };
+}
+
+function fullest(kinds: Kinds, scenario: Scenario): Finding {
+  const load = fullestOf(kinds, scenario);
+  const card = load && cardOf(scenario, load.name);
+  const hint = 'Run it, and see what a failure does.';
+  if (!card) return { about: 'ready', says: 'It is ready.', hint, fixes: [] };
+  const [{ name, share }, numbers] = [load, numbersOf(load)];
+  const unknown = cardsOf(scenario).find((one) => !one.part);
+  if (unknown)
+    return {
+      about: 'ready',
+      says: `{${name}} may be full first: ${numbers}.`,
+      hint: `That leaves out what {${unknown.name}} does. A run will tell.`,
+      fixes: [],
+    };
+  if (share < BUSY)
+    return (
+      coldStart(kinds, scenario) ?? {
+        about: 'ready',
+        says: `{${name}} would be full first: ${numbers}.`,
+        hint,
+        fixes: [],
+      }
+    );
+  const says = `{${name}} would be ${share < 1 ? 'nearly full' : 'overloaded'}: ${numbers}.`;
+  if (!['service', 'shard'].includes(card.members[0].kind))
+    return { about: 'overload', says, hint: 'A cache spares it reads. Shards share its writes.', fixes: [] };
+  const count = Math.ceil((card.count * share) / CALM);
+  return {
+    about: 'overload',
+    says,
+    hint: `A count of ${count.toLocaleString('en')} would leave room.`,
+    fixes: forMe(setCount(kinds, scenario, name, count)),
+  };
+}
+
+export const loadFinding = (kinds: Kinds, scenario: Scenario): Finding =>
+  tightLimit(kinds, scenario) ?? fullest(kinds, scenario);
