@@ -49,6 +49,8 @@ export interface Survey {
   eventsPerSec: number;
   /** The time that the autoscalers need to start all their servers; null when none can add one. */
   scalingUs: number | null;
+  /** The time for which caches that start empty may fill before the load rises. */
+  fillingUs: number;
 }
 
 export type Fault = ({ action: 'crash' | 'kill' } | { action: 'slow'; factor: number }) & {

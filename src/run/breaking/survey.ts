@@ -13,6 +13,7 @@ import { Ledger, type Request } from './ledger';
 import { scalingUs } from './scaling';
 
 const MOST_EVENTS = 250_000;
+const FILLING = { sec: 90, events: 60_000 };
 /** Fewer requests of a sort do not show that it never reaches a part. */
 const LEAST_OF_SORT = 20;
 
@@ -37,13 +38,16 @@ export function* survey(ground: Ground, { fromUs, toUs }: JobOf<'survey'>): Slic
   const sorts = [...counts].filter(([, count]) => count >= LEAST_OF_SORT).map(([sort]) => sort);
   const counted = ledger.requests.filter(({ sentUs }) => sentUs >= (fromUs * endUs) / toUs);
   const times = counted.filter(({ isGood }) => isGood).map(({ sentUs, endedUs }) => endedUs - sentUs);
+  const eventsPerSec = (sim.world.events * US_PER_S) / endUs;
+  const isCold = ground.model.nodes.some(({ params }) => params.startsWarm === false);
   return {
     parts: partsOf(ground, visits, sorts),
     hasClients: ground.model.nodes.some(({ kind, present }) => kind.isSource && present),
     isWhole: endUs >= fromUs,
     asked: counted.length,
     p99Us: times.sort((a, b) => a - b).at(Math.floor(0.99 * times.length)) ?? null,
-    eventsPerSec: (sim.world.events * US_PER_S) / endUs,
+    eventsPerSec,
+    fillingUs: isCold ? Math.min(FILLING.sec, Math.floor(FILLING.events / eventsPerSec)) * US_PER_S : 0,
     scalingUs: scalingUs(ground.model),
   };
 }

@@ -25,7 +25,7 @@ interface Edge {
 }
 
 export async function raiseLoad(
-  { parts, hasClients, p99Us, scalingUs }: Survey,
+  { parts, hasClients, p99Us, scalingUs, fillingUs }: Survey,
   calms: readonly Tried[],
   run: Run,
 ): Promise<Pick<Report, 'load' | 'slowRise'> & { isCut: boolean }> {
@@ -33,11 +33,11 @@ export async function raiseLoad(
   const edgesAfter = (waitUs: number | null): Promise<Edge[]> =>
     Promise.all(
       (hasClients && waitUs !== null ? calms : []).map(async (calm, nth) => {
-        const fromUs = calm.fromUs + (waitUs ?? 0);
+        const isOver = !waitUs && shareOf(calm) > TOO_MUCH && isPressed(calm);
+        const fromUs = calm.fromUs + Math.max(waitUs ?? 0, isOver ? 0 : fillingUs);
         const change = { fromUs, toUs: fromUs + Math.max(holdUs, calm.toUs - calm.fromUs) };
         const spike: Spike = (factor) =>
           run({ action: 'spike', factor }, nth, waitUs ? { ...change, isScaled: true } : change);
-        const isOver = !waitUs && shareOf(calm) > TOO_MUCH && isPressed(calm);
         const below = isOver ? await edgeBelow(spike) : null;
         return (
           below ??
