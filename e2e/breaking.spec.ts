@@ -70,6 +70,9 @@ test('a mend is watched, applied and undone', async ({ page }) => {
   await button('Back to the report').click();
   await mend.getByRole('button', { name: 'Apply' }).click();
   await expect(button('One more of worker')).toBeVisible();
+  await button('Break it again').click();
+  await expect(page.getByRole('dialog', { name: 'Break it for me' })).toBeVisible();
+  await page.keyboard.press('Escape');
   await button('Undo').click();
   await expect(button('One more of worker')).toBeHidden();
   await expect(button('One more of api')).toBeVisible();

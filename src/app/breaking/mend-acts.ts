@@ -5,7 +5,7 @@ import { percents } from '../../run/breaking/report-words';
 import { createLog } from '../../run/history/log';
 import type { Mend } from '../../run/mending/types';
 import { noteStep } from '../builder/history';
-import { useDialogs } from '../commands/dialogs';
+import { openBreaking, useDialogs } from '../commands/dialogs';
 import { afterRun } from '../own/after-run';
 import { changeScenario, openSystem, runSystem, useOwn } from '../own/store';
 import { notify } from '../run/store';
@@ -30,7 +30,11 @@ export function applyMend(
     // The run on screen is of another system now, so it cannot go on.
     if (!isEditing) useOwn.setState({ isEditing: true, left: null });
   }
-  afterRun(() => notify(`Applied: ${says}. Undo takes it back.`));
+  const run = (): void => {
+    openBreaking('report');
+  };
+  const again = challenge ? undefined : { title: 'Break it again', run };
+  afterRun(() => notify(`Applied: ${says}. Undo takes it back.`, 'calm', again, 'mend'));
 }
 
 /** Plays the changed system in the worst run of the row, with the first system as a ghost. */

@@ -208,6 +208,10 @@ interface PartProps {
 }
 
 function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
+  // A router has the name of its database, and must not be taken for it.
+  const isRouter = useLab(({ spec }) =>
+    spec?.scenario.nodes.some(({ id, part }) => id === room.id && part?.endsWith('-router')),
+  );
   const overdue = isRoomy ? 0 : manyOverdue(face);
   const [text, tone] = overdue > 0 ? [`${formatNumber(overdue)} overdue`, 'warn'] : stateOf(face, fault);
   // The smallest cards tell only roles and what is unusual.
@@ -215,6 +219,8 @@ function State({ face, room, isRoomy, fault }: PartProps & { fault: string }) {
   const isUsual = tone === 'muted' && face.life === 'up' && face.leads === undefined;
   // Of `primary · term 2` the first part is better than nothing.
   const shown = [text, text.replace(/ · .*/, '')].find((words) => fitsState(room, face, words));
+  if (isRouter && isUsual && fitsState(room, face, 'router'))
+    return <span className={classes(styles.state, styles.muted)}>router</span>;
   if (isSmall && isUsual) return null;
   if (!shown) return face.life === 'down' && <span className="visually-hidden">{text}</span>;
   return <span className={classes(styles.state, styles[tone])}>{shown}</span>;
