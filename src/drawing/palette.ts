@@ -359,7 +359,7 @@ export const PALETTE: readonly Part[] = [
     rank: 5,
     params: {},
     free: list('buffer overflow'),
-    main: list('buffer overflow'),
+    main: list('window answerMs'),
   },
 ];
 
@@ -370,6 +370,10 @@ export function partOf({ part, kind, params }: ScenarioNode): Part | undefined {
   const named = partById(part ?? (params?.takesFrom ? 'worker' : undefined));
   return named?.kind === kind ? named : PALETTE.find((one) => one.kind === kind);
 }
+
+/** What one member of a part is called, and several. */
+export const unitOf = (part: Part | undefined): readonly [one: string, many: string] =>
+  part ? (part.unit ?? ['server', 'servers']) : ['node', 'nodes'];
 
 /** A router, witness or planner. It stands for a driver or a managed service, and not for a machine of the user. */
 export function isHelper(node: ScenarioNode): boolean {

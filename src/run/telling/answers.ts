@@ -4,6 +4,7 @@ import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
 import { machinesOf } from '../cards/faces';
 import type { Mark } from '../history/marks';
+import { endsOf } from './group-faults';
 import type { Look } from './look';
 import { fill, node, say } from './parts';
 import type { ToldPart } from './told';
@@ -17,13 +18,13 @@ export interface Answered {
 
 /** The answers to the deed: another leader first, then those about the victim, else any declared one. */
 export function answersOf(look: Look, sinceUs: number): Answered[] {
-  const { target, action } = look.deed.input;
-  const ends = target.split(/<?->/);
+  const { action } = look.deed.input;
+  const ends = endsOf(look.deed.input);
   const led = newLeader(look, sinceUs);
   const news = look.marks
     .filter(({ atUs }) => atUs >= sinceUs)
     // A node that is cut off takes all others for dead: that is no answer.
-    .filter((mark) => !(action === 'isolate' && mark.node === target));
+    .filter((mark) => !(action === 'isolate' && ends.includes(mark.node)));
   const turns = news.flatMap((mark) => turnOf(look, mark));
   const notes = news.filter(({ kind, about = '' }) => kind === 'note' && ends.includes(about));
   const about = [
@@ -33,7 +34,7 @@ export function answersOf(look: Look, sinceUs: number): Answered[] {
       .map((note) => ({ parts: noteWords(look, note), atUs: note.atUs, isNote: true })),
   ];
   // What is done about the victim of another fault is no answer to this one.
-  const others = look.deed.alsoOpen.flatMap((one) => one.target.split(/<?->/));
+  const others = look.deed.alsoOpen.flatMap(endsOf);
   const rest = together(turns.filter(({ it }) => !others.includes(it)));
   return [...(led ? [led] : []), ...(about.length > 0 ? about : rest)];
 }

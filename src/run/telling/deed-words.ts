@@ -10,7 +10,7 @@ import { formatDuration } from '../../kernel/time';
 import type { Model } from '../../kernel/model';
 import type { Deed } from './deed';
 import { fill, node, say } from './parts';
-import { numberWord, shareWords } from './quantities';
+import { numberWord } from './quantities';
 import type { ToldPart } from './told';
 
 /** The deed, or its end: the first sentence of a line, without its full stop. */
@@ -89,7 +89,10 @@ function linkWords({ action, target, args }: Input): ToldPart[] {
 }
 
 function ofMessages(share: number): string {
-  return `${shareWords(share)} messages`;
+  if (share >= 1) return 'all messages';
+  return Number.isInteger(1 / share)
+    ? `one in ${numberWord(1 / share)} messages`
+    : `${Number((100 * share).toPrecision(4))} % of its messages`;
 }
 
 const MESSAGE_WORDS: Readonly<Record<string, string>> = {

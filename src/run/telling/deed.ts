@@ -1,19 +1,19 @@
 /** The newest deed of the user: what the line is about. */
-import type { Input } from '../../kernel/input';
 import { US_PER_S } from '../../kernel/time';
 import { clipsOf, type Clip } from '../history/log';
 import type { Session } from '../session';
+import { joined, type Fault } from './group-faults';
 
 export interface Deed {
-  input: Input;
+  input: Fault;
   /** When it was done. Once it is undone: when the first of the faults began that overlap with it or with each other. */
   beganUs: number;
   /** When it was undone or over; null while it lasts, and for what is done at once. */
   healedUs: number | null;
   /** Other faults that ended at the same moment. */
-  alsoHealed: readonly Input[];
+  alsoHealed: readonly Fault[];
   /** Other faults that were there before and still are, the newest first. */
-  alsoOpen: readonly Input[];
+  alsoOpen: readonly Fault[];
 }
 
 /** Actions that end others, and do nothing else unless there was nothing to end. */
@@ -23,13 +23,16 @@ const HEALS: readonly string[] = ['heal', 'restore', 'resume', 'restart'];
 const SETTLES_US = 2 * US_PER_S;
 
 /** The deed that was done or undone last; null before the first. */
-export function newestDeed({ branch, marks, playheadUs }: Session): Deed | null {
+export function newestDeed({ model, branch, marks, playheadUs }: Session): Deed | null {
   // An act is done one microsecond after the playhead: while the run stands it counts already.
   const nowUs = playheadUs + 1;
   const inputs = branch.inputs.filter(({ atUs }) => atUs <= nowUs);
-  const clips = clipsOf(
-    inputs,
-    marks.filter(({ atUs }) => atUs <= nowUs),
+  const clips = joined(
+    model,
+    clipsOf(
+      inputs,
+      marks.filter(({ atUs }) => atUs <= nowUs),
+    ),
   );
   const begun = clips.filter((clip) => !isCure(clip)).at(-1);
   if (!begun) return null;

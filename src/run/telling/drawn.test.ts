@@ -1,7 +1,10 @@
 /** The line in systems that no lab has. */
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { draw } from '../../drawing/testing/draw';
 import { part, runSystem, systemOf, team } from '../../labs/testing/own-system';
 import { inputsOf } from '../../labs/testing/runs';
+import { buildModel } from '../../scenario/build';
+import { onNodes } from '../../scenario/targets';
 import { builtIn, loadAllParts } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
 import { createLog } from '../history/log';
@@ -13,7 +16,7 @@ vi.setConfig({ testTimeout: 60_000 });
 beforeAll(loadAllParts);
 
 function lineOf(system: Scenario, fault: string, seconds: number, until = ''): string {
-  const log = createLog(inputsOf([`10s${until} ${fault}`]));
+  const log = createLog(onNodes(buildModel(builtIn, system), inputsOf([`10s${until} ${fault}`])));
   const spec = { scenario: system, knobs: {}, seed: system.seed, invariants: [], log };
   const session = new Session(builtIn, spec, { clockMs: () => 0 });
   session.advance(seconds * 1e6);
@@ -58,6 +61,24 @@ it('says that requests still fail long after a failover', () => {
   expect(lineOf(systemOf(clients, api('db', 100), replicas), 'crash pg1', 40)).toMatch(
     /takes the writes, but \d+ % of requests still fail\.$/,
   );
+});
+
+it('speaks of no new primary when a replica dies', () => {
+  const router = part('api', 'replica-router', { replicas: 'pg', readsFrom: 'primary' });
+  expect(lineOf(systemOf(clients, router, replicas.slice(1)), 'kill pg2', 20)).toBe(
+    'pg2 was killed. Clients notice nothing: the other copies do its work.',
+  );
+});
+
+it.each([
+  ['crash api', /^The group api crashed\. Nobody is served any more: \d+ requests failed so far/],
+  ['crash db-replicas', /^Every copy of db crashed\. Nobody is served/],
+  ['crash db', /^The router of db crashed\./],
+  ['pause db-witness', /^The witness of db paused\./],
+  ['loss api<->db 0.03', /^The link between the group api and db loses 3 % of its messages\./],
+  ['cut db-replicas<->db-replicas', /^The link between the copies of db was cut\./],
+])('tells %s with the names of the drawing', (fault, says) => {
+  expect(lineOf(draw('clients service*3 replica clients>api api>db'), fault, 15)).toMatch(says);
 });
 
 it('does not blame a fault for the rare failures that the system has anyway', () => {

@@ -2,6 +2,7 @@
 import type { Harm } from '../../kernel/tells';
 import { US_PER_S } from '../../kernel/time';
 import type { SimNode } from '../../kernel/world';
+import { endsOf } from './group-faults';
 import type { Look } from './look';
 import { node, say } from './parts';
 import { countWords } from './quantities';
@@ -47,10 +48,11 @@ export function harmsOf(look: Look): Map<string, number> {
 
 function allHarm(look: Look, goesOn?: boolean): Found[] {
   const all: Found[] = [];
+  const { input, healedUs } = look.deed;
+  const cutOff = input.action === 'isolate' && !healedUs ? endsOf(input) : [];
   for (const one of look.world.nodes) {
     // A node that is cut off does not know.
-    if (!one.present || (one === look.victim && look.deed.input.action === 'isolate' && !look.deed.healedUs))
-      continue;
+    if (!one.present || cutOff.includes(one.id)) continue;
     // The queue of a twin is not the work of a slow node.
     if (look.deed.input.action === 'slow' && one !== look.victim && isTwin(look, one)) continue;
     for (const harm of look.kindOf(one).tells?.harm ?? []) {
@@ -125,7 +127,10 @@ function countedUp(look: Look, metrics: readonly string[]): Excess | null {
   const usual = usualIn(untilUs - atUs);
   if (!isUnusual(now, usual)) return null;
   const lately = count(Math.min(nowUs, Math.max((deed.healedUs ?? atUs) + SETTLED_US, nowUs - LATELY_US)));
-  return { now, usual, goesOn: isUnusual(lately, usualIn(LATELY_US)) };
+  const goesOn = isUnusual(lately, usualIn(LATELY_US));
+  return goesOn
+    ? { now: Math.round(count(atUs)), usual: usualIn(nowUs - atUs), goesOn }
+    : { now, usual, goesOn };
 }
 
 /** The promise that broke last since the deed, with the first sentence of what it says; null when none broke. */

@@ -3,6 +3,7 @@
  * it is the same however the run came there.
  */
 import type { Session } from '../session';
+import { asDrawn } from './as-drawn';
 import { newestDeed } from './deed';
 import { alsoWords, deedWords, done } from './deed-words';
 import { factsOf, type Facts, type Said } from './facts';
@@ -24,12 +25,14 @@ export function tell(session: Session, without = new Without()): Told | null {
   const deed = newestDeed(session);
   if (!deed) return null;
   const facts = factsOf(new Look(session, deed), () => without.at(session, deed));
-  const head = capital(healedBySystem(facts) ?? deedWords(session.model, deed));
+  const drawn = (parts: ToldPart[]): ToldPart[] => asDrawn(session, deed, parts);
+  const sentence = (parts: ToldPart[]): ToldPart[] => capital(drawn(parts));
+  const head = sentence(healedBySystem(facts) ?? deedWords(session.model, deed));
   const first = facts.answers.at(0);
   const about = {
     aboutInput: deed.input.id,
-    deed: textOf(done(session.model, deed.input)),
-    answer: first ? { atUs: first.atUs, text: textOf(first.parts).split(/, which |: /)[0] } : null,
+    deed: textOf(sentence(done(session.model, deed.input))),
+    answer: first ? { atUs: first.atUs, text: textOf(drawn(first.parts)).split(/, which |: /)[0] } : null,
   };
   const said = deed.healedUs === null ? firstOf(facts) : afterwards(facts);
   if (!said) return { parts: say`${head}.`, rule: 'healing', tone: 'calm', ...about };
@@ -39,8 +42,8 @@ export function tell(session: Session, without = new Without()): Told | null {
   const names = (one: ToldPart[]): boolean => textOf(parts).includes(textOf(one));
   const open = isShared ? alsoWords(deed.alsoOpen) : null;
   const addition = said.addition ?? (open && !names(open) ? open : null);
-  const more = addition ? say`. ${capital(addition)}` : [];
-  return { parts: say`${head}. ${capital(parts)}${more}.`, rule, tone, ...about };
+  const more = addition ? say`. ${sentence(addition)}` : [];
+  return { parts: say`${head}. ${sentence(parts)}${more}.`, rule, tone, ...about };
 }
 
 /** The deed and its end, when a node has ended it and not the user. */

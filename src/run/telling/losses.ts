@@ -107,7 +107,7 @@ function reach({ look, fate: { share, since, from }, through }: Facts): ToldPart
 /** A killed process differs from a crash in this: nobody waits for a timeout. */
 function refused(facts: Facts): ToldPart[] | null {
   const share = reach(facts);
-  if (facts.look.deed.input.action !== 'kill') return share;
+  if (facts.look.deed.input.action !== 'kill' || !facts.look.victim) return share;
   return share ? say`${share}. Its machine refuses calls at once` : say`its machine refuses calls at once`;
 }
 
@@ -168,7 +168,8 @@ export function ended(facts: Facts): Said | null {
 export function blame(facts: Facts): string {
   const { look, fate, byDeed } = facts;
   if (byDeed === null || byDeed === fate.since.givenUp) return soFar(facts);
-  const part = byDeed > 0 ? `${grouped(byDeed)} of them because of` : 'as many as without';
+  const same = byDeed < 0 ? 'fewer than' : 'as many as';
+  const part = byDeed > 0 ? `${grouped(byDeed)} of them because of` : `${same} without`;
   return `since then, ${part} this ${deedNoun(look.deed)}`;
 }
 

@@ -2,6 +2,7 @@
 import { takesDown, type Input } from '../../kernel/input';
 import { alsoWords, deedNoun } from './deed-words';
 import { factsOf, type Facts, type Said } from './facts';
+import { endsOf, inputsIn } from './group-faults';
 import { harmOf, harmsOf, newestBreak } from './harm';
 import { Look } from './look';
 import { hasEnded, lossWords, outage, soFar, waits } from './losses';
@@ -48,7 +49,7 @@ function ownWords(look: Look): ToldPart[] | null {
 function stopsSource(look: Look, input: Input): boolean {
   return (
     (takesDown(input.action) || input.action === 'pause') &&
-    sourcesOf(look).some(({ id }) => id === input.target)
+    sourcesOf(look).some(({ id }) => endsOf(input).includes(id))
   );
 }
 
@@ -67,9 +68,8 @@ function isOnlyCause(
   { look: { deed, usualFromUs }, fate }: Facts,
   { session, nowUs, deed: newest }: Look,
 ): boolean {
-  const others = session.branch.inputs.filter(
-    (one) => !one.muted && one !== deed.input && one !== newest.input && one.atUs <= nowUs,
-  );
+  const own = [deed.input, newest.input].flatMap(inputsIn);
+  const others = session.branch.inputs.filter((one) => !one.muted && !own.includes(one) && one.atUs <= nowUs);
   return fate.wasCalm && others.every(({ atUs, untilUs }) => (untilUs ?? atUs) < usualFromUs);
 }
 

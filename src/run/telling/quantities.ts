@@ -21,7 +21,7 @@ export function shareWords(share: number): string {
   if (share > 0.7) return 'three in four';
   if (share > 0.58) return 'two in three';
   if (share > 0.42) return 'one in two';
-  return `one in ${WORDS[Math.min(10, Math.max(3, Math.round(1 / share)))]}`;
+  return `one in ${numberWord(Math.max(3, Math.round(1 / share)))}`;
 }
 
 /** The duration of an answer: `278 ms`, `1.4 s`. */

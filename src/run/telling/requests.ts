@@ -152,7 +152,7 @@ export function fateOfRequests(look: Look): Fate {
 }
 
 /**
- * The number of lost requests that would not have been lost without the deed.
+ * The number of lost requests that would not have been lost without the deed; below 0 when the deed has saved some.
  * @param without the numbers of the same run without it
  * @returns null when other requests were asked there: clients that wait for an answer before they ask again
  */
@@ -160,5 +160,5 @@ export function lostByDeed(look: Look, { since, from }: Fate, without: Metrics):
   const sources = from.length > 0 ? from : sourcesOf(look);
   const columns = sources.flatMap((source) => columnsOf(look, without, source));
   const there = stretch(look, columns, since.fromUs, since.toUs);
-  return there.asked === since.asked ? Math.max(0, since.givenUp - there.givenUp) : null;
+  return there.asked === since.asked ? since.givenUp - there.givenUp : null;
 }

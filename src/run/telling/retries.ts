@@ -1,4 +1,6 @@
 /** Retries that keep an outage going: a part gets many more requests than its callers do. */
+import { cardOf } from '../../drawing/cards';
+import { unitOf } from '../../drawing/palette';
 import type { ModelNode } from '../../kernel/model';
 import { US_PER_S } from '../../kernel/time';
 import { grouped } from '../../nodes/serving/phrases';
@@ -14,6 +16,14 @@ const FEWEST_PER_SEC = 5;
 
 function mayRetry({ params, kind }: ModelNode): boolean {
   return params.retry === true || kind.tells?.retries === true;
+}
+
+function whoGets({ session }: Look, name: string, members: readonly ModelNode[]): ToldPart[] {
+  if (members.length === 1) return say`${node(members[0].id)} gets`;
+  const card = cardOf(session.spec.scenario, name);
+  return card && card.name !== name
+    ? say`the ${unitOf(card.part)[1]} of ${card.name} get`
+    : say`${name} gets`;
 }
 
 /** The part that retries load most, with its requests now and before; null when there is none. */
@@ -35,11 +45,11 @@ export function retryLoad(look: Look): ToldPart[] | null {
       // A cold cache raises the calls too, but not above one for each request.
       const callsEach = Math.max(1, own.usual / Math.max(1, callers.usual));
       const isRetried = own.now > Math.max(FEWEST_PER_SEC, MANY * own.usual, MANY * callsEach * callers.now);
-      return isRetried && own.usual >= 1 ? [{ name: to.length === 1 ? node(to[0].id) : name, ...own }] : [];
+      return isRetried && own.usual >= 1 ? [{ who: whoGets(look, name, to), ...own }] : [];
     },
   );
   const most = loads.sort((a, b) => b.now / b.usual - a.now / a.usual).at(0);
   if (!most) return null;
   const [now, usual] = [most.now, most.usual].map((rate) => grouped(Math.round(rate)));
-  return say`retries keep the load high: ${most.name} gets ${now} requests a second instead of ${usual}`;
+  return say`retries keep the load high: ${most.who} ${now} requests a second instead of ${usual}`;
 }

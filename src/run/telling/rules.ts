@@ -10,6 +10,7 @@ import { alsoWords, deedNoun } from './deed-words';
 import { leaderless, newLeader, tellsOf } from './answers';
 import { explanation } from './explanation';
 import type { Facts, Said } from './facts';
+import { endsOf } from './group-faults';
 import { harmOf, newestBreak } from './harm';
 import type { Look } from './look';
 import { blame, ended, failedBefore, loses, lossWords, outage, waits } from './losses';
@@ -196,7 +197,7 @@ function goesOn({ look, fate }: Facts, victim: SimNode): ToldPart[] | null {
 /** Other nodes of the same kind run and can be reached. */
 function hasOthers({ victim, world, deed }: Look): boolean {
   const isCutOff = (id: string): boolean =>
-    deed.alsoOpen.some(({ action, target }) => action === 'isolate' && target === id);
+    deed.alsoOpen.some((fault) => fault.action === 'isolate' && endsOf(fault).includes(id));
   return world.nodes.some(
     (one) => one.up && one.pauses === 0 && !isCutOff(one.id) && one !== victim && one.kind === victim?.kind,
   );

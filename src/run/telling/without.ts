@@ -6,6 +6,7 @@ import { checkpointAtTime } from '../history/checkpoints';
 import type { Branch } from '../history/log';
 import type { Session } from '../session';
 import type { Deed } from './deed';
+import { inputsIn, type Fault } from './group-faults';
 
 /** Events that are handled at most at one look: some ten milliseconds. */
 const MOST_EVENTS = 8_000;
@@ -28,7 +29,7 @@ export class Without {
   at(session: Session, { input }: Deed): Readonly<World> | null {
     const { playheadUs, branch } = session;
     if (this.inputs !== branch.inputs || this.id !== input.id || this.atUs > playheadUs) {
-      this.begin(session, input.id, input.atUs);
+      this.begin(session, input);
     }
     const { sim } = this;
     if (!sim) return null;
@@ -44,11 +45,12 @@ export class Without {
     }
   }
 
-  private begin({ model, kept, branch }: Session, id: string, atUs: number): void {
+  private begin({ model, kept, branch }: Session, fault: Fault): void {
+    const { id, atUs } = fault;
     const from = checkpointAtTime(kept, atUs - 1);
     this.sim ??= new Simulation(model, { without: ['hash'] });
     this.sim.restore(copyWorld(from.world));
-    this.sim.setInputs(branch.inputs.filter((input) => input.id !== id));
+    this.sim.setInputs(branch.inputs.filter((input) => !inputsIn(fault).includes(input)));
     this.inputs = branch.inputs;
     this.id = id;
     this.atUs = from.nowUs;
