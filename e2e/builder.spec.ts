@@ -40,7 +40,7 @@ test('a shop is drawn, runs, takes a cache while it runs, and is undone to the e
   await type(page, 'Timeout', 'soon');
   await expect(page.getByRole('alert')).toContainText('Timeout must be a number');
   await type(page, 'Timeout', '0.5 s');
-  await expect(button(page, 'Link from api to db')).toHaveText('500 ms');
+  await expect(button(page, 'Link from api to db')).toHaveText('timeout 500 ms');
   expect(await barriers(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Run', exact: true }).click();
@@ -80,14 +80,15 @@ test('keys add, link, copy, paste and delete; traps and limits are told at once'
   await card(page, 'db').press('F2');
   await expect(page.getByRole('textbox', { name: 'Name' })).toBeFocused();
   await type(page, 'Note', '<b>{ours}</b>');
-  await type(page, 'Count', '199');
+  await expect(page.getByRole('textbox', { name: 'Workers per server' })).toHaveValue('4');
+  await type(page, 'Servers', '199');
   await expect(page.getByRole('alert')).toContainText('That needs 201 nodes');
-  await type(page, 'Count', '3');
+  await type(page, 'Servers', '3');
   await button(page, 'Copies').press('Enter');
   await expect(card(page, 'db')).toContainText('3 copies<b>{ours}</b>');
 
   // What is typed counts, also when a drag follows without Enter.
-  await page.getByRole('textbox', { name: 'Count', exact: true }).fill('4');
+  await page.getByRole('textbox', { name: 'Servers', exact: true }).fill('4');
   await button(page, 'Draw a link from clients').dragTo(card(page, 'api'));
   await expect(button(page, 'Link from clients to api')).toBeVisible();
   await expect(card(page, 'db')).toContainText('4 copies');

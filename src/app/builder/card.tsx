@@ -2,6 +2,7 @@ import { hasStandby, type DrawnCard } from '../../drawing/cards';
 import { specOf, valuesOf } from '../../drawing/kinds';
 import { isGiven } from '../../drawing/limits';
 import { setCount } from '../../drawing/members';
+import { unitOf } from '../../drawing/palette';
 import { trapOf } from '../../drawing/traps';
 import { cardAt, endLink, fits, joinWords, moveCard, reveal, spotOf } from './acts';
 import styles from './canvas.module.css';
@@ -20,7 +21,7 @@ function figureOf(card: DrawnCard): [string, string] {
   const { isSource } = specOf(kinds, front);
   if (isSource && mode === 'closed') return [(Number(users) * count).toLocaleString('en'), 'users'];
   if (isSource && ratePerSec !== undefined) return [(Number(ratePerSec) * count).toLocaleString('en'), '/s'];
-  const [one, many] = part ? (part.unit ?? ['server', 'servers']) : ['node', 'nodes'];
+  const [one, many] = unitOf(part);
   return [String(count), members.length > count ? `of ${members.length}` : count === 1 ? one : many];
 }
 

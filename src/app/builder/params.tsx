@@ -3,7 +3,7 @@ import { groupOf, nodesCalled, type DrawnCard } from '../../drawing/cards';
 import { setParam } from '../../drawing/edits';
 import { specOf, valuesOf } from '../../drawing/kinds';
 import { isFree, type Limits } from '../../drawing/limits';
-import { partOf } from '../../drawing/palette';
+import { partOf, unitOf } from '../../drawing/palette';
 import { adviceOn, conditionsOf, isRelevant, type ParamSpec } from '../../kernel/params';
 import type { ScenarioNode } from '../../scenario/types';
 import { Button } from '../../ui/button';
@@ -44,7 +44,9 @@ function settingsOf(node: ScenarioNode, limits: Limits | undefined, heading: str
         heading ??
         named ??
         (above?.type === 'switch' && main.some((one) => params[one] === above) ? above.title : 'General');
-      return { node, param, spec, rank: main.indexOf(param), group };
+      // Beside the number of servers, *Workers* alone reads as that number.
+      const title = param === 'workers' ? `${spec.title} per ${unitOf(partOf(node))[0]}` : spec.title;
+      return { node, param, spec: { ...spec, title }, rank: main.indexOf(param), group };
     })
     .filter(
       ({ param, spec, rank }) =>

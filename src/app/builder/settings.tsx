@@ -6,6 +6,7 @@ import { specOf } from '../../drawing/kinds';
 import { isGiven } from '../../drawing/limits';
 import { setCount, setZones, zonesOf } from '../../drawing/members';
 import { sentencesOf } from '../../drawing/operations';
+import { unitOf } from '../../drawing/palette';
 import { trapOf } from '../../drawing/traps';
 import { choice } from '../../kernel/params';
 import { LIMITS } from '../../scenario/schema';
@@ -20,7 +21,6 @@ import { PartIcon } from './part-icon';
 import styles from './settings.module.css';
 
 const COUNT = {
-  title: 'Count',
   help: 'So many run side by side.',
   unit: '',
   min: 1,
@@ -82,6 +82,7 @@ export function Settings({ cards }: { cards: readonly DrawnCard[] }) {
 function OfCard({ card }: { card: DrawnCard }) {
   const { scenario, limits, apply } = useDesk();
   const { name, front, part, count } = card;
+  const [, many] = unitOf(part);
   const trap = trapOf(kinds, scenario, name);
   const setName = (text: string): string | null => {
     const wish = text.replace(/\s+/g, '-');
@@ -95,7 +96,11 @@ function OfCard({ card }: { card: DrawnCard }) {
       {!isGiven(limits, front) && (
         <section>
           <TextField title="Name" value={name} set={setName} />
-          <NumberField spec={COUNT} value={count} set={(to) => apply(setCount(kinds, scenario, name, to))} />
+          <NumberField
+            spec={{ ...COUNT, title: many[0].toUpperCase() + many.slice(1) }}
+            value={count}
+            set={(to) => apply(setCount(kinds, scenario, name, to))}
+          />
           {(!limits || limits.zones?.[0]) && <Zones card={card} />}
           <TextField
             title="Note"

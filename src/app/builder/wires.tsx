@@ -15,7 +15,7 @@ function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
   return [
     facts?.carries !== 'all' && facts?.carries,
     share !== undefined && formatPercent(share),
-    timeoutMs && `${timeoutMs} ms`,
+    timeoutMs && `timeout ${timeoutMs} ms`,
     attempts && `${attempts} ×`,
     optional && 'optional',
     sideBySide && 'parallel',
@@ -66,7 +66,8 @@ export function Handles({ layout, chosen }: Props) {
         aria-expanded={link === chosen}
         onClick={choose(link)}
       >
-        <span>{words[0]}</span>
+        {/* Two lines fit between two cards. */}
+        <span>{words.at(0)?.replace('timeout ', 'timeout\n')}</span>
       </button>
     );
   });
