@@ -154,6 +154,7 @@ describe('an own challenge', () => {
   });
 
   it.each([
+    [{ title: '' }, 'title of the challenge must not be empty.'],
     [{ targets: [] }, 'must not be empty'],
     [{ targets: [{ says: 'a', of: 'p95' }] }, 'needs atLeast or atMost'],
     [{ targets: [{ says: 'a', of: 'p95', atMost: 1, at: 'db' }] }, 'must name given clients'],

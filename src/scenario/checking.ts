@@ -64,6 +64,8 @@ export function describeIssue(issue: v.BaseIssue<unknown>, subject: string, wher
   const message = issue.message.startsWith('Invalid')
     ? `must be ${issue.expected ?? 'something else'}`
     : issue.message;
+  // This check reports a length, which is not the value.
+  if (issue.type === 'min_length' && issue.received === '0') return `${where} ${message}${place}.`;
   return `${where} ${message}; it is ${shorten(issue.received)}${place}.`;
 }
 

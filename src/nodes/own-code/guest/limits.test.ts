@@ -37,6 +37,7 @@ it.each([
   ['Promise.reject({ code: 5 })', 'n1 stopped: {"code":5}.'],
   ['queueMicrotask(() => null.x)', 'n1 stopped in line 2: TypeError'],
   ['throw Object.create(null)', 'n1 stopped: {}.'],
+  ['console.log(“hi”)', 'This line has curly quotes.'],
   ['const b = ;', 'n1 stopped in line 2: SyntaxError'],
   ['if (node) {', 'n1 stopped in line 2: SyntaxError: the brackets do not match'],
   ['import fs from "fs"', 'line 2: SyntaxError: a node is one file without import and export.'],
@@ -62,6 +63,17 @@ it.each([
     says: '',
     printed: ['15000000'],
   });
+});
+
+it.each([
+  ['```js\nconsole.log(1);\n```', 1],
+  ['\n```\nconsole.log(`a ${1}`);\n```', 2],
+  ['Here is the code:\n```js\nconsole.log(1);\n```', 2],
+])('names the Markdown fence in %j', (source, line) => {
+  for (const language of ['js', 'ts'] as const)
+    expect(tried({ ...twoNodes(''), programs: { main: { language, source } } }).says).toContain(
+      `line ${line}: this line is a Markdown fence.`,
+    );
 });
 
 it('code that replaces what the prelude uses cannot make the engine fail', () => {
