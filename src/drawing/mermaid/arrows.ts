@@ -68,11 +68,13 @@ function whyImpossible({ from, to }: Link): string | undefined {
 
 /** The number of links from a source, or from a part that nobody calls. */
 function depthsOf(links: readonly Link[]): Map<Guess, number> {
-  const tails = links.map(({ from }) => from);
+  const tails = links.map(({ from }) => from).filter(({ part }) => part !== 'autoscaler');
   const starts = tails.filter((one) => isAmong(SOURCES, one) || !links.some(({ to }) => to === one));
   // In a flowchart that is all circles, requests most likely come in at a gateway.
   const doors = starts.length > 0 ? starts : tails.filter((one) => isAmong(FORWARDERS, one));
-  const depths = new Map(doors.map((one) => [one, isAmong(SOURCES, one) ? 0 : 1]));
+  const depths = new Map<Guess, number>(
+    doors.map((one) => [one, isAmong(SOURCES, one) ? 0 : 1] as const).sort((a, b) => a[1] - b[1]),
+  );
   for (const [part, depth] of depths)
     for (const { from, to } of links) if (from === part && !depths.has(to)) depths.set(to, depth + 1);
   return depths;

@@ -12,6 +12,7 @@ import { freeName, nameProblem, takenNames } from '../names';
 import { partById } from '../palette';
 import type { Edit } from '../settle';
 import { drop, isKept, type Link } from './arrows';
+import { keptDrawing } from './kept';
 import { doubt, isAmong, isDrawn, type Guess } from './parts';
 import { FORWARDERS } from './words';
 
@@ -129,11 +130,15 @@ export function drawCards(
   links: readonly Link[],
   isExport: boolean,
 ): Checked<{ scenario: Scenario; names: Names }> {
-  let scenario = empty;
-  const names = new Map<Guess, string>();
-  const seconds = guesses.flatMap((guess) => secondGroupOf(guess, links, isExport) ?? []);
+  const begun = keptDrawing(kinds, empty, guesses, links);
+  if (!begun.ok) return begun;
+  let scenario = begun.value;
+  const old = drawnLinks(kinds, scenario);
+  const names = new Map(guesses.filter(({ card }) => card).map((guess) => [guess, guess.label]));
+  const fresh = guesses.filter(({ card }) => !card);
+  const seconds = fresh.flatMap((guess) => secondGroupOf(guess, links, isExport) ?? []);
   const firsts = links.filter((link) => !seconds.includes(link));
-  const shares = guesses.filter(isDrawn).map((guess) => [guess, sharesOf(guess, firsts)] as const);
+  const shares = fresh.filter(isDrawn).map((guess) => [guess, sharesOf(guess, firsts)] as const);
   for (const [guess] of shares) {
     const name = nameOf(guess, scenario);
     const added = withCard(kinds, scenario, guess, name, names.size);
@@ -144,7 +149,8 @@ export function drawCards(
   const kept = links.filter(isKept);
   const pairs = kept
     .filter((link) => !isWatching(link, kept) && !seconds.includes(link))
-    .map(({ from, to }) => [names.get(from) ?? '', names.get(to) ?? ''] as const);
+    .map(({ from, to }) => [names.get(from) ?? '', names.get(to) ?? ''] as const)
+    .filter(([from, to]) => !old.some((one) => one.from === from && one.to === to));
   const { edit } = connectAll(kinds, scenario, [
     ...new Map(pairs.map((pair) => [pair.join(), pair])).values(),
   ]);
@@ -157,7 +163,7 @@ export function drawCards(
   }
   for (const [scaler, name] of names) {
     const watched = kept.find((link) => link.from === scaler && isWatching(link, kept));
-    if (scaler.part === 'autoscaler' && isExport)
+    if (scaler.part === 'autoscaler' && isExport && !scaler.card)
       scenario = or(
         setParam(kinds, scenario, name, 'balancer', (watched && names.get(watched.to)) ?? ''),
         scenario,

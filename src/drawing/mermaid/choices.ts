@@ -1,5 +1,10 @@
 /** What the user says that a box or an arrow is: in the table of an import, or in a comment of the flowchart. */
+import * as v from 'valibot';
 import type { Checked } from '../../patterns/reading/checked';
+import { readJson } from '../../patterns/reading/json';
+import { nodeForm } from '../../scenario/schema';
+import type { ScenarioNode } from '../../scenario/types';
+import type { Kinds } from '../kinds';
 import { PALETTE } from '../palette';
 import type { Arrow, Flowchart } from './flowchart';
 
@@ -9,6 +14,8 @@ export interface Choice {
   /** A key of `BOX_CHOICES` or of `ARROW_CHOICES`. */
   is?: string;
   count?: number;
+  /** The nodes of a box, where the palette cannot draw the system. */
+  nodes?: readonly ScenarioNode[];
 }
 
 /** By the id of a box, or the key of an arrow. */
@@ -33,8 +40,20 @@ export const commentOf = (key: string, is: string, count?: number): string =>
 
 const COMMENT = /^(\S+?)(?: ?(?:--+>|-\.->|[–—]-?>) ?(\S+))? is (?:an? )?(.+?)(?: [x×] ?(\d+))?\.?$/i;
 
+const NODE = /^(\S+)\s+has\s+(\{.*)$/;
+
+function nodeIn(kinds: Kinds, text: string): ScenarioNode | undefined {
+  const json = readJson(text);
+  const node = json.ok ? v.safeParse(nodeForm, json.value.value) : undefined;
+  return node?.success && kinds.kind(node.output.kind) ? node.output : undefined;
+}
+
 /** @param arrows those between boxes */
-export function choicesIn({ comments, boxes }: Flowchart, arrows: readonly Arrow[]): Checked<Choices> {
+export function choicesIn(
+  kinds: Kinds,
+  { comments, boxes }: Flowchart,
+  arrows: readonly Arrow[],
+): Checked<Choices> {
   const choices = new Map<string, Choice>();
   const keys = new Set([...boxes.map(({ id }) => id), ...arrows.map(arrowKey)]);
   for (const comment of comments) {
@@ -42,6 +61,13 @@ export function choicesIn({ comments, boxes }: Flowchart, arrows: readonly Arrow
       ok: false,
       problem: `The comment “${comment.slice(0, 60)}” ${why}.`,
     });
+    const has = NODE.exec(comment);
+    if (has) {
+      const [node, old] = [nodeIn(kinds, has[2]), choices.get(has[1])];
+      if (!node) return wrong('holds no node of a known kind: export the system again, or remove it');
+      choices.set(has[1], { ...old, nodes: [...(old?.nodes ?? []), node] });
+      continue;
+    }
     const found = COMMENT.exec(comment.replace(/\s+/g, ' ').slice(0, 500));
     if (!found) return wrong(`needs a form such as: ${commentOf('api', 'service', 3)}`);
     const [from, to, word, count] = [found[1], found.at(2), found[3].toLowerCase(), found.at(4)];

@@ -11,7 +11,7 @@ import { readFlowchart, type Arrow, type Flowchart } from './flowchart';
 import { fillGaps, markUnused } from './gaps';
 import { madeHealthy } from './healthy';
 import { merge } from './merging';
-import { doubt, guessOf, isAmong, isDrawn, isPlain, placeAmongArrows, readCount } from './parts';
+import { doubt, guessOf, isAmong, isDrawn, isPlain, keptGuessOf, placeAmongArrows, readCount } from './parts';
 import { rowsOf, type Row } from './rows';
 import { titledPart } from './words';
 
@@ -24,6 +24,8 @@ export interface Imported {
   hasGuesses: boolean;
 }
 
+const AS_WRITTEN = 'The settings are those in the comments. Links have the usual delays.';
+
 const refused = (problem: string): Checked<never> => ({ ok: false, problem });
 
 /** @param chosen what the user has changed in the table. It overrules the comments of the flowchart */
@@ -35,17 +37,20 @@ export function fromMermaid(kinds: Kinds, text: string, chosen: Choices = new Ma
   if (arrows.length > LIMITS.links)
     return refused('The arrows at subgraphs make more than 2,000 links: leave some out.');
   if (boxes.length === 0) return refused('The flowchart has no boxes. Add some, as in: clients --> api.');
-  const written = choicesIn(chart.value, arrows);
+  const written = choicesIn(kinds, chart.value, arrows);
   if (!written.ok) return written;
   const choices = new Map([...written.value, ...chosen]);
   const isTitled = boxes.every(titledPart);
-  const guesses = boxes.map((box) => guessOf(box, written.value, chosen, isTitled));
+  const guesses = boxes.map(
+    (box) => keptGuessOf(box, written.value, chosen) ?? guessOf(box, written.value, chosen, isTitled),
+  );
+  const hasNodes = guesses.some(({ card }) => card);
   if (guesses.every((one) => !one.isChosen && (!isDrawn(one) || isAmong(['', 'clients'], one))))
     return refused(
       'These look like steps, not like parts. Name the boxes with words such as service, cache, queue or database.',
     );
   // An export is a drawing already, so nothing of it is merged, turned or added.
-  const isExport = isTitled && chosen.size === 0;
+  const isExport = hasNodes || (isTitled && chosen.size === 0);
   placeAmongArrows(guesses, arrows);
   guesses.forEach(readCount);
   if (!isExport) merge(guesses, arrows, choices);
@@ -63,19 +68,21 @@ export function fromMermaid(kinds: Kinds, text: string, chosen: Choices = new Ma
     isExport,
   );
   if (!drawn.ok) return drawn;
-  markUnused(guesses, links);
+  if (!hasNodes) markUnused(guesses, links);
   const { names } = drawn.value;
   const free = [...names].filter(([one]) => one.count === undefined && isAmong(['service', 'worker'], one));
-  const { scenario, says } = madeHealthy(
-    kinds,
-    drawn.value.scenario,
-    free.map(([, name]) => name),
-  );
+  const { scenario, says } = hasNodes
+    ? { scenario: drawn.value.scenario, says: [AS_WRITTEN] }
+    : madeHealthy(
+        kinds,
+        drawn.value.scenario,
+        free.map(([, name]) => name),
+      );
   for (const [guess, name] of free)
     if (cardOf(scenario, name)?.count !== 1) doubt(guess, 'One server would be too few.');
   const valid = checkScenario(scenario);
   if (!valid.ok) return valid;
-  const rows = rowsOf(scenario, guesses, links, names);
+  const rows = rowsOf(kinds, scenario, guesses, links, names);
   const notes = [...says, ...(hasMore ? ['Only the first flowchart was read.'] : [])];
   const hasGuesses =
     rows.some(({ isDoubtful }) => isDoubtful) ||

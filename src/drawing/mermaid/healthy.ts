@@ -4,7 +4,7 @@ import { cardOf, cardsOf, changed, type DrawnCard } from '../cards';
 import { setParam } from '../edits';
 import { specOf, valuesOf, withParams, type Kinds } from '../kinds';
 import { callFacts, setCall } from '../link-settings';
-import { drawnLinks } from '../links';
+import { drawnLinks, reached } from '../links';
 import { loadsOf, type Load } from '../load';
 import { setCount } from '../members';
 
@@ -17,6 +17,8 @@ const MOST_SERVERS = 4;
 const TIMEOUTS = ['timeoutMs', 'downstreamTimeoutMs', 'visibilityTimeoutMs'];
 /** So many workers more has a service for each call that it can do without. */
 const WAITING = 16;
+/** So many a second pass a rate limiter behind a queue or a topic. */
+const MESSAGES = 500;
 const LONGEST_MS = 600_000;
 
 const sourcesOf = (kinds: Kinds, scenario: Scenario): DrawnCard[] =>
@@ -96,13 +98,29 @@ function withPatience(kinds: Kinds, scenario: Scenario): Scenario {
   }, scenario);
 }
 
+/** A limit for each client is too low for messages, which all count as one client. */
+function withRoomForMessages(kinds: Kinds, scenario: Scenario): Scenario {
+  const brokers = cardsOf(scenario).filter(({ front }) => specOf(kinds, front).takes === 'events');
+  const behind = reached(
+    drawnLinks(kinds, scenario),
+    brokers.map(({ name }) => name),
+  );
+  const limiters = cardsOf(scenario).filter(({ name, part }) => part?.id === 'limiter' && behind.has(name));
+  return limiters.reduce(
+    (now, { nodes }) =>
+      changed(now, nodes, (node) => withParams(node, { limiterLimit: MESSAGES, limiterBurst: MESSAGES })),
+    scenario,
+  );
+}
+
 /** @param free the services whose count may be raised */
 export function madeHealthy(
   kinds: Kinds,
   drawn: Scenario,
   free: readonly string[],
 ): { scenario: Scenario; says: string[] } {
-  const roomy = withRoomToWait(kinds, drawn);
+  const open = withRoomForMessages(kinds, drawn);
+  const roomy = withRoomToWait(kinds, open);
   let [sized, limit] = [roomy, ''];
   for (const rate of RATES) {
     sized = atRate(kinds, sized, rate);
@@ -121,7 +139,8 @@ export function madeHealthy(
     : limit && `With more, requests would wait at ${limit}.`;
   const says = [
     rates.length > 0 ? `Requests a second: ${rates.join(', ')}. ${why}`.trim() : '',
-    roomy === drawn ? '' : 'A service has more workers where it makes a call that is not needed.',
+    open === drawn ? '' : `A rate limiter behind a queue or a topic lets ${MESSAGES} requests a second pass.`,
+    roomy === open ? '' : 'A service has more workers where it makes a call that is not needed.',
     scenario === sized ? '' : 'Timeouts are longer than usual where a request passes many parts.',
   ];
   return { scenario, says: says.filter(Boolean) };

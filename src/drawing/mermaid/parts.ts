@@ -1,4 +1,5 @@
 /** Guesses which part each box is: from its words, and from where it stands among the arrows. */
+import { cardsOf, type DrawnCard } from '../cards';
 import { partById } from '../palette';
 import { LEFT_OUT, type Choices } from './choices';
 import type { Arrow, Box } from './flowchart';
@@ -19,6 +20,8 @@ export interface Guess {
   isChosen: boolean;
   /** The part of which this box is one member. */
   host?: Guess;
+  /** What comments hold of it, node by node. */
+  card?: DrawnCard;
 }
 
 export const isAmong = (parts: readonly string[], { part }: Guess): boolean => parts.includes(part);
@@ -34,6 +37,30 @@ export function retake(guess: Guess, part: string, because: string): void {
   if (guess.isChosen) return;
   Object.assign(guess, { part, because: [] });
   doubt(guess, because);
+}
+
+/** Stands for a kind that the palette lacks. */
+export const OTHER_KIND = 'other-kind';
+
+/** Undefined for a box without nodes in comments, and for one that shall become another part. */
+export function keptGuessOf(box: Box, written: Choices, chosen: Choices): Guess | undefined {
+  const choice = { ...written.get(box.id), ...chosen.get(box.id) };
+  const card = cardsOf({ nodes: choice.nodes ?? [] }).at(0);
+  const part = card?.part?.family ? card.part.id : OTHER_KIND;
+  if (!card || (choice.is ?? part) !== part) return undefined;
+  const count = choice.count ?? Number(/× ?(\d+)/.exec(box.lines.join())?.[1] ?? 1);
+  const because = ['A comment says so.'];
+  return {
+    key: box.id,
+    box,
+    label: box.lines[0],
+    part,
+    count,
+    because,
+    isDoubtful: false,
+    isChosen: true,
+    card,
+  };
 }
 
 /** @param isTitled each box of the flowchart has the title of its part, so these titles are no guesses */

@@ -1,10 +1,11 @@
 /** The table of an import: what became of each box, and of each arrow that is not as it was drawn. */
 import type { Scenario } from '../../scenario/types';
 import { cardOf } from '../cards';
+import type { Kinds } from '../kinds';
 import type { Link } from './arrows';
 import type { Names } from './cards';
 import { ARROW_CHOICES, arrowKey, BOX_CHOICES } from './choices';
-import type { Guess } from './parts';
+import { OTHER_KIND, type Guess } from './parts';
 
 export const HEADS = ['Your box', 'Becomes', 'How many', 'Because'];
 
@@ -27,6 +28,7 @@ const short = (text: string): string => (text.length > 60 ? `${text.slice(0, 59)
 
 /** Doubtful rows come first. */
 export function rowsOf(
+  kinds: Kinds,
   scenario: Scenario,
   guesses: readonly Guess[],
   links: readonly Link[],
@@ -42,8 +44,10 @@ export function rowsOf(
       key,
       isArrow: false,
       yours: labels.get(key) ?? key,
-      is: host ? '' : part,
-      becomes: host ? `One of ${card ?? ''}` : (BOX_CHOICES.get(part) ?? part),
+      is: host || part === OTHER_KIND ? '' : part,
+      becomes: host
+        ? `One of ${card ?? ''}`
+        : (BOX_CHOICES.get(part) ?? kinds.kind(guess.card?.front.kind ?? '')?.title ?? part),
       card,
       count: host ? undefined : cardOf(scenario, card ?? '')?.count,
       because: because.join(' '),

@@ -7,6 +7,7 @@ import { drawnLinks, type DrawnLink } from '../links';
 import { weighed } from '../operations';
 import { partOf } from '../palette';
 import { arrowKey, commentOf } from './choices';
+import { needsNodes } from './kept';
 
 /** Any character that Mermaid, Markdown or HTML could act on is written by its number. */
 const asText = (text: string): string =>
@@ -16,8 +17,8 @@ const asText = (text: string): string =>
  * The title stands in YAML, which has escapes and no entities. Escaped is also what could be taken for a tag, a fence,
  * a directive, an entity or a quote.
  */
-const asYaml = (text: string): string =>
-  JSON.stringify(text).replace(
+const asYaml = (data: unknown): string =>
+  JSON.stringify(data).replace(
     /[<`“”„\u007f-\u009f\u200b\u2028\u2029\ufeff\ufffe\uffff]|%(?=%)|[#&](?=#?\w+;)/g,
     (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
@@ -54,9 +55,14 @@ export function toMermaid(kinds: Kinds, written: Scenario): string {
     const label = share === undefined ? '' : `|"${Number((100 * share).toPrecision(3))} %"|`;
     return `${idOf(link.from)} ${line}${label} ${idOf(link.to)}`;
   });
+  const hasNodes = needsNodes(kinds, scenario);
   const comments = [
-    ...cards.flatMap(({ name, part, count }) =>
-      part?.family ? commentOf(idOf(name), part.id, Math.max(1, count)) : [],
+    ...cards.flatMap(({ name, part, count, nodes }) =>
+      hasNodes
+        ? nodes.map((node) => `%% faultline: ${idOf(name)} has ${asYaml(node)}`)
+        : part?.family
+          ? commentOf(idOf(name), part.id, Math.max(1, count))
+          : [],
     ),
     ...spared.map(({ from, to }) => commentOf(arrowKey({ from: idOf(from), to: idOf(to) }), 'not-needed')),
   ];
