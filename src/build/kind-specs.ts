@@ -5,8 +5,8 @@ import { kindNames, loadKinds, nodeKinds } from '../nodes/index';
 await loadKinds(kindNames);
 
 export const specs = [...nodeKinds].map(
-  ([name, { title, glyph, params, groups, takes, isSource, hasTables }]): [string, KindSpec] => [
+  ([name, { title, glyph, params, groups, takes, isSource, hasTables, hasRouting }]): [string, KindSpec] => [
     name,
-    { title, glyph, params, groups, takes, isSource, hasTables },
+    { title, glyph, params, groups, takes, isSource, hasTables, hasRouting },
   ],
 );

@@ -50,7 +50,7 @@ function differences(
       return [];
     return `${name} must be ${JSON.stringify(wanted[name])}, not ${JSON.stringify(own[name])}`;
   });
-  const fields = (['operations', 'memoryLimitBytes'] as const)
+  const fields = (['operations', 'routing', 'memoryLimitBytes'] as const)
     .filter((field) => canonical(node[field]) !== canonical(pattern[field]))
     .map((field) => `${field} must ${pattern[field] ? 'stay as given' : 'be left out'}`);
   const hasShares = canonical(sharesOf(node)) !== canonical(sharesOf(pattern));

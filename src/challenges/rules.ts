@@ -17,7 +17,7 @@ export const STORES: Readonly<Record<string, string>> = {
 
 const isStore = ({ kind }: ModelNode): boolean => kind.kind in STORES;
 const NO_WAY = { read: ['callsOnWrite', 'events', 'takesFrom'], write: ['callsOnRead'] };
-const ROUTES = ['replicas', 'shards', 'around', 'canary', 'operations'];
+const ROUTES = ['replicas', 'shards', 'around', 'canary', 'operations', 'routing'];
 
 function portOf({ from, param }: Wire) {
   const spec = param in from.kind.params ? from.kind.params[param] : undefined;

@@ -1,15 +1,16 @@
 /** Draws and removes links. */
-import type { RefSpec } from '../kernel/params';
+import { ref, type RefSpec } from '../kernel/params';
 import type { LinkSettings } from '../nodes/serving/operations';
 import { NEEDS } from '../scenario/needs';
 import type { Scenario, ScenarioNode } from '../scenario/types';
 import { cardOf, changed, namesOf, type DrawnCard } from './cards';
 import { defined, namedIn, refsOf, specOf, withParams, type Kinds } from './kinds';
 import { byFlow, flowing } from './lanes';
-import { drawnLinks, isCall, portsOf, reached, type DrawnLink } from './links';
+import { drawnLinks, isCall, portsOf, reached, ROUTE_PORT, type DrawnLink } from './links';
 import { merge, setCount } from './members';
 import { repointed } from './names';
 import { withCalls } from './operations';
+import { withNewRoute } from './routes';
 import { missing, refused, saying, settle, andThen, type Edit } from './settle';
 
 /** A dead cache must not hold a request for as long as a slow database may. */
@@ -25,14 +26,19 @@ interface Filling {
   spec: RefSpec;
 }
 
+/** Routes are a table, and are linked like a list of names. */
+const ROUTES = ref({ title: 'Routes', help: '', many: true, port: { type: 'requests' } });
+
 function fillingOf(kinds: Kinds, from: DrawnCard, port: string, to: DrawnCard): Filling | null {
+  if (port === ROUTE_PORT && specOf(kinds, from.front).hasRouting)
+    return { owner: from, named: to, param: 'routing', spec: ROUTES };
   const reversed = port === 'events' && specOf(kinds, from.front).takes === 'events';
   const [owner, named] = reversed ? [to, from] : [from, to];
   const fitting = refsOf(kinds, owner.front).filter(([param, spec]) =>
     spec.port ? spec.port.type === port && (spec.port.reversed ?? false) === reversed : `.${param}` === port,
   );
-  const ref = fitting.find(([, { many }]) => many) ?? fitting.at(0);
-  return ref ? { owner, named, param: ref[0], spec: ref[1] } : null;
+  const found = fitting.find(([, { many }]) => many) ?? fitting.at(0);
+  return found ? { owner, named, param: found[0], spec: found[1] } : null;
 }
 
 function typeProblem(kinds: Kinds, { owner, named, param, spec }: Filling): string | null {
@@ -81,7 +87,7 @@ export function linkProblem(
     return `${from.name} sends no ${port.replace('.', '')}. Draw the link from the part that asks.`;
   }
   const isSame = (link: DrawnLink): boolean =>
-    link.port === port || (link.type !== 'own' && !port.startsWith('.'));
+    link.port === port || (link.type !== 'own' && filling.spec.port !== undefined);
   if (links.some((link) => link.from === from.name && link.to === to.name && isSame(link)))
     return `${from.name} is already linked to ${to.name}.`;
   const isCircle =
@@ -105,6 +111,7 @@ export function withSettings(node: ScenarioNode, name: string, settings: LinkSet
 }
 
 function filled(kinds: Kinds, scenario: Scenario, { owner, named, param, spec }: Filling): Scenario {
+  if (spec === ROUTES) return changed(scenario, owner.nodes, (node) => withNewRoute(node, named.name));
   const isPlainCache = named.front.kind === 'cache' && !named.front.params?.database;
   const next = changed(
     scenario,
@@ -205,7 +212,9 @@ export function connect(
   );
   return saying(
     chosen === 'members' ? andThen(edit, (one) => scaled(kinds, one, filling)) : edit,
-    old && `This port of ${from} has one link: it now goes to ${to}, and no longer to ${old.name}.`,
+    chosen === ROUTE_PORT
+      ? `Click the new link to choose which requests go to ${to}.`
+      : old && `This port of ${from} has one link: it now goes to ${to}, and no longer to ${old.name}.`,
   );
 }
 

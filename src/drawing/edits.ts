@@ -9,7 +9,7 @@ import { arranged, lanesOf } from './lanes';
 import { drawnLinks } from './links';
 import { setCount } from './members';
 import { freeName, nameProblem, renamed, repointed, takenNames } from './names';
-import { partById } from './palette';
+import { OF_WHOLE_CARD, partById } from './palette';
 import { andThen, missing, refused, settle, type Edit } from './settle';
 
 const NOTE_LENGTH = 200;
@@ -79,7 +79,8 @@ export function setParam(
   param: string,
   value: ParamValue,
 ): Edit {
-  const nodes = nodesCalled(scenario, name).filter((node) =>
+  const whole = OF_WHOLE_CARD.includes(param) && cardOf(scenario, name);
+  const nodes = (whole && whole.part?.trio ? whole.nodes : nodesCalled(scenario, name)).filter((node) =>
     Object.hasOwn(specOf(kinds, node).params, param),
   );
   if (nodes.length === 0) return refused(`${name} has no setting called ${param}.`);
@@ -125,7 +126,8 @@ export function convert(kinds: Kinds, scenario: Scenario, name: string, id: stri
     param in specs && paramProblem(param, specs[param], value) === null;
   const shared = Object.fromEntries(Object.entries(card.front.params ?? {}).filter(fits));
   const nodes = nodesOfPart(part, name, card.count, takenNames(before)).map((node, i) => {
-    if (i === 0) return defined({ ...node, note: card.front.note });
+    const ofCard = Object.entries(shared).filter(([param]) => OF_WHOLE_CARD.includes(param));
+    if (i === 0) return defined({ ...withParams(node, Object.fromEntries(ofCard)), note: card.front.note });
     return node.kind === part.kind
       ? defined({ ...withParams(node, shared), zone: card.members[i - 1].zone })
       : node;

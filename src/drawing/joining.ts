@@ -70,7 +70,7 @@ function nodeObstacle(kinds: Kinds, { running, before }: Versions, node: Scenari
   const hasOtherCalls = [...called, ...Object.keys(node.callSettings ?? {})].some(
     (to) => cardOf(running, to) && differ(live.callSettings?.[to], node.callSettings?.[to]),
   );
-  if (hasOtherCalls || differ(old.operations, node.operations))
+  if (hasOtherCalls || differ(old.operations, node.operations) || differ(old.routing, node.routing))
     return `the settings of the links of ${name} are set at the start`;
   const [{ params }, values] = [specOf(kinds, node), { ...valuesOf(kinds, old) }];
   for (const param of turnedParams(kinds, old, node)) {

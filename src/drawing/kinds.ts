@@ -5,7 +5,7 @@ import type { ScenarioNode } from '../scenario/types';
 
 export type KindSpec = Pick<
   AnyNodeKind,
-  'title' | 'glyph' | 'params' | 'groups' | 'takes' | 'isSource' | 'hasTables'
+  'title' | 'glyph' | 'params' | 'groups' | 'takes' | 'isSource' | 'hasTables' | 'hasRouting'
 >;
 
 /** A catalogue fits. */

@@ -49,6 +49,14 @@ export function breachOf(kinds: Kinds, limits: Limits, before: Scenario, after: 
     );
     if (fixed) return `“${fixed[1].title}” of ${groupOf(node)} is fixed in this challenge.`;
   }
+  if (
+    after.nodes.some(
+      ({ id, routing }) =>
+        routing &&
+        JSON.stringify(routing) !== JSON.stringify(before.nodes.find((old) => old.id === id)?.routing),
+    )
+  )
+    return 'Routes are fixed in a challenge. Use the port “requests”.';
   return linkBreach(kinds, before, after);
 }
 

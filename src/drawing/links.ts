@@ -27,6 +27,9 @@ export interface DrawnLink {
   reversed: boolean;
 }
 
+/** The port of a balancer or an API gateway for its routes. */
+export const ROUTE_PORT = '.routing';
+
 export const keyOf = ({ from, port, to }: Pick<DrawnLink, 'from' | 'port' | 'to'>): string =>
   `${from} ${port} ${to}`;
 
@@ -62,8 +65,15 @@ function linksOfNode(kinds: Kinds, scenario: Scenario, own: string, node: Scenar
     });
   });
   const called = cards(calleesOf(node)).map((card): DrawnLink => {
-    const type = callType(kinds, card);
-    return { from: own, to: card.name, port: type, type, params: [], reversed: false };
+    const type = node.routing ? 'requests' : callType(kinds, card);
+    return {
+      from: own,
+      to: card.name,
+      port: node.routing ? ROUTE_PORT : type,
+      type,
+      params: [],
+      reversed: false,
+    };
   });
   return [...named, ...called];
 }
@@ -103,6 +113,8 @@ export function portsOf(kinds: Kinds, scenario: Scenario, card: DrawnCard): Draw
         ports.set(`.${param}`, { id: `.${param}`, type: 'own', title: title.toLowerCase(), required: false });
     }
   }
+  if (specOf(kinds, card.front).hasRouting)
+    ports.set(ROUTE_PORT, { id: ROUTE_PORT, type: 'requests', title: 'routes', required: false });
   const order = ['requests', 'data', 'events', 'members', 'own'];
   return [...ports.values()].sort((a, b) => order.indexOf(a.type) - order.indexOf(b.type));
 }

@@ -3,13 +3,19 @@
  * includes its calls. A rate limiter is full at its limit. Waiting in queues and retries are left out.
  */
 import type { ParamValues } from '../kernel/params';
-import { entryOf, type OperationCall, type OperationStep, type Way } from '../nodes/serving/operations';
+import {
+  entryOf,
+  routeShares,
+  type OperationCall,
+  type OperationStep,
+  type Way,
+} from '../nodes/serving/operations';
 import type { Scenario } from '../scenario/types';
 import { cardOf, cardsOf, hasStandby, type DrawnCard } from './cards';
 import { busiestShare, hitShare } from './hits';
 import { namedIn, remembered, specOf, valuesOf, type Kinds } from './kinds';
 import { wireOf } from './link-settings';
-import { drawnLinks, isCall } from './links';
+import { drawnLinks, isCall, ROUTE_PORT } from './links';
 import { meanMs, weighed } from './operations';
 
 export interface Load {
@@ -84,7 +90,9 @@ const LOOK = 'a look';
 function passedOn(walk: Walk, card: DrawnCard, isWrite: boolean): OperationCall[] {
   const { kinds, scenario, clients } = walk;
   const { kind } = card.front;
-  const links = drawnLinks(kinds, scenario).filter(({ from }) => from === card.name);
+  const links = drawnLinks(kinds, scenario).filter(
+    ({ from, port }) => from === card.name && port !== ROUTE_PORT,
+  );
   if (specOf(kinds, card.front).takes === 'events') {
     const takers = links.filter(({ reversed }) => reversed);
     const shareOf = (to: string): number => {
@@ -124,7 +132,10 @@ function waysOf(walk: Walk, card: DrawnCard, isWrite: boolean, operation: string
     kind === 'service'
       ? serviceSteps(walk, card, isWrite)
       : [{ calls: operation === LOOK ? [] : passedOn(walk, card, isWrite) }];
-  return [{ steps: [{ workMs }, ...steps] }];
+  return routeShares(card.front.routing ?? {}, isWrite, operation).map(({ to, share }) => ({
+    share,
+    steps: [{ workMs }, ...(to === '' ? steps : [{ calls: [{ to }] }])],
+  }));
 }
 
 function visitOf(walk: Walk, card: DrawnCard, writes: boolean, operation: string): Visit {

@@ -1,6 +1,7 @@
 /** The operations of a service: their calls, and their words. */
 import type { OperationCall, OperationStep, Time, Way } from '../nodes/serving/operations';
 import type { ScenarioNode } from '../scenario/types';
+import { defined } from './kinds';
 
 /** Ways that are rarer than this get no sentence. */
 const RARE = 0.02;
@@ -10,6 +11,12 @@ export function withCalls(
   node: ScenarioNode,
   change: (call: OperationCall) => OperationCall[],
 ): ScenarioNode {
+  if (node.routing) {
+    const routes = Object.entries(node.routing).flatMap(([to, route]) =>
+      change({ to }).map((call) => [call.to, route] as const),
+    );
+    return defined({ ...node, routing: routes.length > 0 ? Object.fromEntries(routes) : undefined });
+  }
   if (!node.operations) return node;
   const way = (one: Way): Way => ({
     ...one,

@@ -46,6 +46,9 @@ export const NEWER = {
 export type Newer = keyof typeof NEWER;
 const { skipsDead, outlivesWitness, spread, returnsAtOnce, dropsCancelled } = NEWER;
 
+/** A database with replicas or shards has one switch for each of these, which also sets it for its router. */
+export const OF_WHOLE_CARD = ['dropsLate', 'dropsCancelled'];
+
 const SOURCE = {
   family: 'Traffic',
   kind: 'traffic-source',
@@ -53,7 +56,7 @@ const SOURCE = {
   free: [],
   rank: 0,
   unit: ['source', 'sources'],
-  main: list('ratePerSec writeRatio keys timeoutMs triesOthers retry'),
+  main: list('ratePerSec writeRatio keys timeoutMs triesOthers retry operation'),
 } as const;
 const SERVICE = {
   family: 'Services',
@@ -243,9 +246,9 @@ export const PALETTE: readonly Part[] = [
     price: 165,
     count: 3,
     unit: ['copy', 'copies'],
-    params: { workers: 4, serviceTimeMs: 30, shipEveryMs: 200, outlivesWitness },
-    free: list('waitsFor waitsForCount fallsBackMs'),
-    main: list('workers serviceTimeMs waitsFor waitsForCount'),
+    params: { workers: 4, serviceTimeMs: 30, shipEveryMs: 200, outlivesWitness, dropsCancelled },
+    free: list('waitsFor waitsForCount fallsBackMs dropsLate spareTimeMs'),
+    main: list('workers serviceTimeMs waitsFor waitsForCount dropsLate'),
     trio: { router: 'replica-router', helper: 'witness', members: 'replicas', back: 'witness' },
   },
   {
@@ -255,8 +258,8 @@ export const PALETTE: readonly Part[] = [
     name: 'router',
     help: 'Sends writes to the primary.',
     kind: 'replica-router',
-    params: { skipsDead },
-    free: list('readsFrom ownWrites timeoutMs'),
+    params: { skipsDead, dropsCancelled },
+    free: list('readsFrom ownWrites timeoutMs dropsLate'),
     main: list('readsFrom timeoutMs'),
   },
   {
@@ -279,7 +282,9 @@ export const PALETTE: readonly Part[] = [
     price: 165,
     count: 3,
     unit: ['shard', 'shards'],
-    params: { workers: 4, serviceTimeMs: 30, queueCapacity: 100 },
+    params: { workers: 4, serviceTimeMs: 30, queueCapacity: 100, dropsCancelled },
+    free: list('dropsLate spareTimeMs'),
+    main: [...STORE.main, 'dropsLate'],
     trio: { router: 'shard-router', helper: 'shard-planner', members: 'shards', back: 'planner' },
   },
   {
@@ -289,7 +294,8 @@ export const PALETTE: readonly Part[] = [
     name: 'router',
     help: 'Finds the shard of a key.',
     kind: 'shard-router',
-    free: [],
+    params: { dropsCancelled },
+    free: ['dropsLate'],
     main: ['shardTimeoutMs'],
   },
   {

@@ -322,9 +322,10 @@ function cancelAttempt(sim: Simulation, node: SimNode, call: Call, attempt: Atte
 }
 
 /** Gives a call up before its end. */
-export function cancelCall(sim: Simulation, node: SimNode, id: number): void {
+export function cancelCall(sim: Simulation, node: SimNode, id: number, isSilent?: true): void {
   const call = node.calls.find((one) => one.id === id && id > 0);
   if (call === undefined) return;
+  if (isSilent) markDead(node, call.to);
   for (const attempt of call.open.slice()) cancelAttempt(sim, node, call, attempt);
   endCall(sim, node, call, 'cancelled', null, '');
 }

@@ -88,9 +88,9 @@ export class NodeContext implements Context {
     return startCall(this.sim, this.node, to, type, body, options);
   }
 
-  cancelCall(call: number): void {
+  cancelCall(call: number, isSilent?: true): void {
     const { node } = this;
-    cancelCall(this.sim, node, call);
+    cancelCall(this.sim, node, call, isSilent);
     this.node = node;
   }
 

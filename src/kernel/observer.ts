@@ -14,6 +14,8 @@ export interface DataWay<P = ParamValues> {
   answerBytes?: (params: P) => number | undefined;
   /** Tells whether a source sends no reads. */
   onlyWrites?: (params: P) => boolean;
+  /** The nodes or groups that get requests though no parameter names them. */
+  alsoTo?: (tables?: object) => readonly string[];
   /** The nodes or groups whose answers it may pass on. Those of the first one that leads to a store count. */
   answersFrom?: (
     params: P,
@@ -95,8 +97,10 @@ export class Observer {
           { name: store === 'together' || members.length > 1 ? group : model.nodes[index].id, isStore: true },
         ];
       const { params } = world.nodes[index];
-      const next =
-        answersFrom?.(params, op, (one) => kindOf(model, one), tables) ?? talkedTo(kind.params, params);
+      const next = answersFrom?.(params, op, (one) => kindOf(model, one), tables) ?? [
+        ...talkedTo(kind.params, params),
+        ...(kind.data?.alsoTo?.(tables) ?? []),
+      ];
       if (next.length === 0) return [{ name, isStore: false }];
       const ends = next.map((one) => this.endsOf(one, op, known));
       return (answersFrom && ends.find((some) => some.some(({ isStore }) => isStore))) ?? ends.flat();
@@ -112,9 +116,10 @@ export class Observer {
     for (const { index, params } of reached) {
       const { kind, tables } = model.nodes[index];
       if (kind.data?.store) continue;
-      const next =
-        kind.data?.answersFrom?.(params, 'read', (one) => kindOf(model, one), tables) ??
-        talkedTo(kind.params, params);
+      const next = kind.data?.answersFrom?.(params, 'read', (one) => kindOf(model, one), tables) ?? [
+        ...talkedTo(kind.params, params),
+        ...(kind.data?.alsoTo?.(tables) ?? []),
+      ];
       for (const to of next.flatMap((name) => model.groups.get(name) ?? [])) {
         const node = world.nodes[to];
         if (node.up && node.pauses === 0 && isOpen(index, to) && isOpen(to, index)) reached.add(node);

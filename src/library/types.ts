@@ -50,6 +50,7 @@ export interface ScenarioNode {
   zone?: string;
   /** Of a service, by callee and by name: see `docs/services.md`. */
   callSettings?: Readonly<Record<string, object | undefined>>;
+  routing?: Readonly<Record<string, object | undefined>>;
   operations?: Readonly<Record<string, readonly object[] | undefined>>;
   /** Its entry in the builder's palette, and a note on its card. */
   part?: string;

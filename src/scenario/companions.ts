@@ -77,6 +77,20 @@ const ignoredCancels: Rule = ({ params }, own) => {
   });
 };
 
+/** A database learns of the deadline and the cancellation of a caller only through its router. */
+const halfDropping: Rule = ({ kind, params }, own) => {
+  const wire = kind.kind.endsWith('-router') ? wireOf(own, 'replicas', 'shards') : undefined;
+  if (!wire) return [];
+  return ['dropsLate', 'dropsCancelled']
+    .filter((param) => params[param] !== wire.to[0].params[param] && param in wire.to[0].params)
+    .map((param) => `{me}.${param} and ${wire.name}.${param} work only together. Set both.`);
+};
+
+const loneStandby: Rule = (_node, own) =>
+  wireOf(own, 'copies')?.to.length === 1
+    ? ['{me}.standby has no effect with one server. Give {me} a count of 2.']
+    : [];
+
 const sharedCounters: Rule = (node, _own, wires) => {
   const { kind, params, group } = node;
   if (kind.kind !== 'gateway' || !params.limiter || params.scope !== 'shared' || params.store !== '')
@@ -217,6 +231,8 @@ const RULES = [
   policies,
   idleBulkhead,
   ignoredCancels,
+  halfDropping,
+  loneStandby,
   sharedCounters,
   news,
   scaledGroup,

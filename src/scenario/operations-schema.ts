@@ -62,4 +62,5 @@ const way = v.strictObject({
 export const serviceTables = {
   callSettings: byName(v.strictObject({ ...settings, sideBySide: yesNo })),
   operations: byName(listOf(way, MOST.ways)),
+  routing: byName(v.strictObject({ only: v.optional(listOf(idText, MOST.calls)), share: settings.share })),
 };

@@ -18,11 +18,20 @@ export function tableMistakes(
   );
   const named = [
     ...Object.keys(callSettings).map((to) => ({ to, path: ['callSettings', to] })),
+    ...Object.keys(node.routing ?? {}).map((to) => ({ to, path: ['routing', to] })),
     ...callsOf(node).map(({ call: { to }, path }) => ({ to, path: [...path, 'to'] })),
   ];
   return [
     ...(zone && isName(zone)
       ? [{ says: `The zone ${zone} has the name of a node or group: give it another one.`, path: ['zone'] }]
+      : []),
+    ...(node.routing && !catalogue.kind(kind)?.hasRouting
+      ? [
+          {
+            says: `${id} is a ${kind}, and only a balancer or an api-gateway has routing: leave it out.`,
+            path: ['routing'],
+          },
+        ]
       : []),
     ...foreign.map((field) => ({
       says: `${id} is a ${kind}, and only a service has ${field}: leave it out.`,
@@ -48,6 +57,8 @@ export function idleTables(
     one.params.operation,
     ...callsOf(tablesOf(one)).map(({ call }) => call.operation),
   ];
+  const routedBy = (one: ModelNode) =>
+    Object.values(tablesOf(one).routing ?? {}).flatMap(({ only = [] }) => only);
   const isOwnName = (name: unknown): name is string =>
     typeof name === 'string' && !['', 'read', 'write'].includes(name);
   const { callSettings = {}, operations = {} } = tablesOf(node);
@@ -60,12 +71,15 @@ export function idleTables(
       ),
     ...askedBy(node)
       .filter(isOwnName)
-      .filter((name) => !nodes.some((one) => entryOf(tablesOf(one).operations, name)))
+      .filter(
+        (name) =>
+          !nodes.some((one) => entryOf(tablesOf(one).operations, name) ?? routedBy(one).includes(name)),
+      )
       .map(
         (name) =>
           `{me} asks for the operation ${name}, which no service has. Add it to the operations of one.`,
       ),
-    ...Object.keys(operations)
+    ...[...Object.keys(operations), ...new Set(routedBy(node))]
       .filter((name) => isOwnName(name) && !nodes.some((one) => askedBy(one).includes(name)))
       .map(
         (name) =>

@@ -26,7 +26,12 @@ export function wiresOf({ nodes, groups, nodeIndex }: Model): Wire[] {
       if (spec.type !== 'ref' || !isRelevant(spec, from.params)) return [];
       return namesIn(spec, from.params[param]).map((name) => wire(param, name, refs?.[param]));
     });
-    return [...named, ...calleesOf(from.tables ?? {}).map((name) => wire('operations', name, refs?.calls))];
+    return [
+      ...named,
+      ...calleesOf(from.tables ?? {}).map((name) =>
+        from.kind.hasRouting ? wire('routing', name, {}) : wire('operations', name, refs?.calls),
+      ),
+    ];
   });
 }
 

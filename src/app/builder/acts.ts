@@ -80,7 +80,7 @@ export function fits(scenario: Scenario, { card, port }: Linking, other: DrawnCa
 /** Tells beforehand that the link that is being drawn would make one card of two, if it ended at `other`. */
 export function joinWords(scenario: Scenario, linking: Linking, other: DrawnCard): string | undefined {
   const begun = cardOf(scenario, linking.card);
-  if (!begun) return undefined;
+  if (!begun || linking.port?.startsWith('.')) return undefined;
   const [from, to] = linking.port === null ? [other, begun] : [begun, other];
   const host = hostFor(kinds, scenario, from, to);
   return host && fits(scenario, linking, other)

@@ -11,12 +11,14 @@ import {
   type CallFacts,
 } from '../../drawing/link-settings';
 import type { DrawnLink } from '../../drawing/links';
+import { routeOn, setRoute } from '../../drawing/routes';
 import { onOff } from '../../kernel/params';
 import { Button, IconButton } from '../../ui/button';
 import { removeSelected } from './acts';
 import { attempt, select, useDesk } from './desk';
 import { Field, NumberField } from './fields';
 import { kinds } from './kinds';
+import { RouteFields } from './route-fields';
 import styles from './settings.module.css';
 
 const TIME = { unit: 'ms', min: 0, max: 600_000 };
@@ -92,23 +94,7 @@ export function LinkBar({ link }: { link: DrawnLink }) {
         <h2>
           {link.from} → {link.to}
         </h2>
-        {facts?.carries && (
-          <span role="group" aria-label="Requests that make this call">
-            {(['all', 'reads', 'writes'] as const).map((carried) => (
-              <Button
-                key={carried}
-                size="small"
-                look={facts.carries === carried ? 'chosen' : 'plain'}
-                aria-pressed={facts.carries === carried}
-                onClick={() =>
-                  facts.carries !== carried && attempt(desk, setCarried(kinds, scenario, link, carried))
-                }
-              >
-                {carried}
-              </Button>
-            ))}
-          </span>
-        )}
+        <Carries link={link} />
         <IconButton
           look="ghost"
           label="Delete the link"
@@ -128,6 +114,7 @@ export function LinkBar({ link }: { link: DrawnLink }) {
       </header>
       <div className={facts ? styles.columns : undefined}>
         {facts && <CallFields link={link} facts={facts} />}
+        <RouteFields link={link} />
         {!limits && link.type !== 'members' && (
           <NumberField
             spec={DELAY}
@@ -137,6 +124,36 @@ export function LinkBar({ link }: { link: DrawnLink }) {
         )}
       </div>
     </section>
+  );
+}
+
+const ONLY = { all: undefined, reads: ['read'], writes: ['write'] };
+
+function Carries({ link }: { link: DrawnLink }) {
+  const desk = useDesk();
+  const { scenario } = desk;
+  const [route, carries] = [routeOn(scenario, link), callFacts(kinds, scenario, link)?.carries];
+  if (!route && !carries) return null;
+  return (
+    <span role="group" aria-label="Requests that make this call">
+      {(['all', 'reads', 'writes'] as const).map((carried) => {
+        const only = ONLY[carried];
+        const isChosen = route ? route.only?.join() === only?.join() : carries === carried;
+        const edit = () =>
+          route ? setRoute(scenario, link, { only }) : setCarried(kinds, scenario, link, carried);
+        return (
+          <Button
+            key={carried}
+            size="small"
+            look={isChosen ? 'chosen' : 'plain'}
+            aria-pressed={isChosen}
+            onClick={() => !isChosen && attempt(desk, edit())}
+          >
+            {carried}
+          </Button>
+        );
+      })}
+    </span>
   );
 }
 

@@ -3,7 +3,7 @@ import { groupOf, nodesCalled, type DrawnCard } from '../../drawing/cards';
 import { setParam } from '../../drawing/edits';
 import { specOf, valuesOf } from '../../drawing/kinds';
 import { isFree, type Limits } from '../../drawing/limits';
-import { partOf, unitOf } from '../../drawing/palette';
+import { OF_WHOLE_CARD, partOf, unitOf } from '../../drawing/palette';
 import { adviceOn, conditionsOf, isRelevant, type ParamSpec } from '../../kernel/params';
 import type { ScenarioNode } from '../../scenario/types';
 import { Button } from '../../ui/button';
@@ -63,7 +63,9 @@ export function Params({ card }: { card: DrawnCard }) {
     (node, i, all) => all.findIndex(({ kind }) => kind === node.kind) === i,
   );
   const each = firsts.map((node, i) =>
-    settingsOf(node, limits, i > 0 ? (partOf(node) ?? specOf(kinds, node)).title : null),
+    settingsOf(node, limits, i > 0 ? (partOf(node) ?? specOf(kinds, node)).title : null).filter(
+      ({ param }) => i === 0 || !OF_WHOLE_CARD.includes(param),
+    ),
   );
   const main = each.flatMap((some) => some.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank));
   const rest = each.flat().filter(({ rank }) => rank < 0);

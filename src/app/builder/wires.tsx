@@ -1,5 +1,6 @@
 import { callFacts } from '../../drawing/link-settings';
 import { keyOf, type DrawnLink } from '../../drawing/links';
+import { routeWords } from '../../drawing/routes';
 import type { Scenario } from '../../scenario/types';
 import { formatPercent } from '../format';
 import styles from './canvas.module.css';
@@ -13,6 +14,7 @@ function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
   const facts = callFacts(kinds, scenario, link);
   const { share, timeoutMs, attempts, connections, optional, sideBySide } = facts?.settings ?? {};
   return [
+    routeWords(scenario, link),
     facts?.carries !== 'all' && facts?.carries,
     share !== undefined && formatPercent(share),
     timeoutMs && `timeout ${timeoutMs} ms`,

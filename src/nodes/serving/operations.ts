@@ -1,4 +1,4 @@
-/** What a scenario can say of a service beside its parameters, which hold no tables. */
+/** What a scenario can say of a node beside its parameters, which hold no tables. */
 
 /** Milliseconds: a mean, or a table that says which share of the cases, from 0 to 1, takes at most how long. */
 export type Time = number | readonly (readonly [share: number, ms: number])[];
@@ -44,7 +44,17 @@ export type Way = {
   readonly steps: readonly OperationStep[];
 };
 
+/** The requests that a balancer or an API gateway sends to one node or group. */
+export type Route = {
+  /** `read`, `write`, or names of operations. Without it the route is for all requests. */
+  readonly only?: readonly string[];
+  /** So many of these requests take it, from 0 to 1. */
+  readonly share?: number;
+};
+
 export type ServiceTables = {
+  /** Of a balancer or an API gateway, by the name of the node or group that gets the requests. */
+  readonly routing?: Readonly<Record<string, Route>>;
   /** By the name of the node or group that is called. */
   readonly callSettings?: Readonly<Record<string, LinkSettings>>;
   /** The ways of each operation. `read` and `write` replace the ways that follow from the references. */
@@ -69,7 +79,29 @@ export function callsOf({
   );
 }
 
-/** The nodes and groups that the operations call. */
+/** The nodes and groups that the operations and routes call. */
 export function calleesOf(tables: ServiceTables): string[] {
-  return [...new Set(callsOf(tables).map(({ call }) => call.to))];
+  return [...new Set([...callsOf(tables).map(({ call }) => call.to), ...Object.keys(tables.routing ?? {})])];
+}
+
+/**
+ * Where requests of one sort go. The routes that name their operation take their shares first, then those for reads or
+ * writes, then those for all. Shares that add up to more than 1 are weights. The last entry, with no name, is the rest.
+ */
+export function routeShares(
+  routing: NonNullable<ServiceTables['routing']>,
+  isWrite: boolean,
+  operation: string,
+): { to: string; share: number }[] {
+  const rankOf = ({ only }: Route): number =>
+    only ? [operation, isWrite ? 'write' : 'read'].findIndex((name) => only.includes(name)) : 2;
+  let rest = 1;
+  const shares = [0, 1, 2].flatMap((rank) => {
+    const routes = Object.entries(routing).filter(([, route]) => rankOf(route) === rank);
+    const sum = routes.reduce((all, [, { share = 1 }]) => all + share, 0);
+    const each = rest / Math.max(1, sum);
+    rest *= Math.max(0, 1 - sum);
+    return routes.map(([to, { share = 1 }]) => ({ to, share: each * share }));
+  });
+  return [...shares, { to: '', share: rest }];
 }

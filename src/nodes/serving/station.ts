@@ -163,10 +163,15 @@ export function admit<M extends Message>(
   return fits;
 }
 
-/** Gives waiting jobs to idle workers, the oldest first. */
-export function takeWaiting<M extends Message>(owner: Owner, station: Station<M>, serve: Serve<M>): void {
+/** Gives waiting jobs to idle workers. */
+export function takeWaiting<M extends Message>(
+  owner: Owner,
+  station: Station<M>,
+  serve: Serve<M>,
+  newestFirst = false,
+): void {
   while (station.idle.length > 0) {
-    const next = dequeue(station, false);
+    const next = dequeue(station, newestFirst);
     if (next === null) break;
     serve(next, assign(station, next, owner.nowUs));
   }

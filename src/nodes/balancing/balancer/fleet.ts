@@ -17,6 +17,7 @@ import { meanUtilisation, type Watched } from '../../serving/load-answer';
 import type { Lookup } from '../../serving/traits/looking-up';
 import type { LoadAnswer } from '../../serving/messages';
 import { counted } from '../../serving/phrases';
+import { routedBy } from '../../serving/routes';
 import type { BalancerMessages } from '../messages';
 import { nothingInFlight, writeOff, type InFlight } from './in-flight';
 import type { balancerParams } from './params';
@@ -39,6 +40,8 @@ export type Fleet = {
   candidates: Candidate[];
   health: ServerHealth[];
   servers: FleetServer[];
+  /** The servers that only routes lead to. */
+  routed: Set<string>;
   /** Number of open requests at all servers. */
   inFlight: number;
   /** The open requests of servers that have left. */
@@ -61,6 +64,7 @@ export function createFleet(): Fleet {
     candidates: [],
     health: [],
     servers: [],
+    routed: new Set(),
     inFlight: 0,
     departed: new Map(),
     panic: false,
@@ -77,7 +81,9 @@ export function enrolMembers(ctx: BalancerContext, fleet: Fleet, first: boolean)
   const newcomer = first ? 'healthy' : 'unhealthy';
   const { servers, canary } = ctx.params;
   const usual = fleet.lookup ? (fleet.lookup.instances ?? []) : ctx.members(servers);
-  const ids = canary === '' ? usual : [...new Set([...usual, ...ctx.members(canary)])];
+  const own = new Set([...usual, ...(canary === '' ? [] : ctx.members(canary))]);
+  fleet.routed = new Set(routedBy(ctx).flatMap((name) => ctx.members(name).filter((id) => !own.has(id))));
+  const ids = [...own, ...fleet.routed];
   const places = ids.map((id) => before.candidates.findIndex((candidate) => candidate.id === id));
   partWith(ctx, fleet, ids);
   fleet.candidates = ids.map((id, i) =>
@@ -90,6 +96,11 @@ export function enrolMembers(ctx: BalancerContext, fleet: Fleet, first: boolean)
   );
   fleet.servers = places.map((place, i) => (place >= 0 ? before.servers[place] : newServer(fleet, ids[i])));
   showHealthy(ctx, fleet);
+}
+
+/** Tells whether a server is for the requests of a route, or for those without one. */
+export function serves(ctx: BalancerContext, { routed }: Fleet, route: string, id: string): boolean {
+  return route === '' ? !routed.has(id) : ctx.members(route).includes(id);
 }
 
 /** Removes servers that have left. Their open requests continue to count until they end. */
@@ -175,9 +186,9 @@ export function showHealthy(ctx: BalancerContext, fleet: Fleet): void {
   ctx.log(panic ? `panic, ${count}: all servers get requests` : `panic ended, ${count}`);
 }
 
-/** The mean utilisation of the servers that get requests, as far as they have reported it. */
-export function loadOf({ health, servers, panic }: Fleet): LoadAnswer {
-  const usable = servers.filter((_, i) => getsRequests(health[i], panic));
+/** The mean utilisation of the usual servers that get requests, as far as they have reported it. */
+export function loadOf({ candidates, routed, health, servers, panic }: Fleet): LoadAnswer {
+  const usable = servers.filter((_, i) => getsRequests(health[i], panic) && !routed.has(candidates[i].id));
   return { servers: usable.length, utilisation: meanUtilisation(usable) };
 }
 

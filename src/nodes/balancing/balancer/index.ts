@@ -11,11 +11,12 @@ import { policyUse } from '../../serving/policies/flatten';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
 import { clientFields } from '../../serving/client-fields';
 import { fetchingLists, followRegistry, LOOKUP_ANSWERS, staleCopy } from '../../serving/traits/looking-up';
+import { routedBy, routedWay } from '../../serving/routes';
 import { forward } from '../../serving/routing';
 import { within } from '../../serving/traits/timeout';
 import { BALANCER } from '../kinds';
 import type { BalancingMessages } from '../messages';
-import { chooseGroup } from './canary';
+import { chooseGroup, chooserOf, routeFor } from './groups';
 import { takeEndpoints } from './endpoints';
 import { face, inspect, machinesOf } from './face';
 import {
@@ -28,6 +29,7 @@ import {
   noteHealth,
   refreshCandidates,
   rulesOf,
+  serves,
   showHealthy,
   type BalancerContext,
   type Fleet,
@@ -49,6 +51,7 @@ import { beginRetirement, endRetirements } from './retirement';
 import type { BalancerNodeState } from './state';
 import {
   createLine,
+  letOvertake,
   limitOf,
   lineLength,
   nextInLine,
@@ -61,8 +64,7 @@ function createState(ctx: BalancerContext): BalancerNodeState {
   return {
     made: madeOf(ctx),
     group: groupsOf(ctx),
-    balancer: newBalancer(ctx),
-    canaryBalancer: newBalancer(ctx),
+    ...newBalancers(ctx),
     fleet: createFleet(),
     line: createLine(),
     retiring: new Map(),
@@ -79,9 +81,14 @@ function onStart(ctx: BalancerContext, state: BalancerNodeState): void {
   giveTurns(ctx, state.fleet);
 }
 
-function newBalancer(ctx: BalancerContext): BalancerState {
+function newBalancers(ctx: BalancerContext) {
   const { strategy, withReplacement, loadFactor, decayMs } = ctx.params;
-  return createBalancer(strategy, { withReplacement, loadFactor, decayMs });
+  const one = (): BalancerState => createBalancer(strategy, { withReplacement, loadFactor, decayMs });
+  return {
+    balancer: one(),
+    canaryBalancer: one(),
+    routeBalancers: new Map(routedBy(ctx).map((name) => [name, one()])),
+  };
 }
 
 const groupsOf = ({ params }: BalancerContext): string => `${params.servers} ${params.canary}`;
@@ -109,7 +116,8 @@ function onMessage(
     takeEndpoints(ctx, state.fleet, message.body.ready);
     ctx.reply(message, 'completed');
   } else if (message.role !== 'control') {
-    passOn(ctx, state, { message, refusedBy: [], sinceUs: ctx.nowUs });
+    const route = routeFor(ctx, message, TIES_CLIENTS.includes(ctx.params.strategy));
+    passOn(ctx, state, { message, route, refusedBy: [], sinceUs: ctx.nowUs });
   } else if (message.type === 'retirement') beginRetirement(ctx, state.fleet, state.retiring, message);
   else {
     state.fleet.isScaled = true;
@@ -119,20 +127,23 @@ function onMessage(
 
 /** A balancer without a server is of no use to the balancer in front of it. */
 function onProbe(ctx: BalancerContext, { fleet }: BalancerNodeState, probe: Probe): void {
-  if (loadOf(fleet).servers > 0) ctx.answerProbe(probe);
+  if (fleet.health.some((one) => getsRequests(one, fleet.panic))) ctx.answerProbe(probe);
   else ctx.reply(probe, 'failed');
 }
 
 /** Sends a request to a server that has not refused it yet, or lets it wait for a server. */
 function passOn(ctx: BalancerContext, state: BalancerNodeState, request: Request): void {
   const { fleet } = state;
-  const { message, refusedBy } = request;
+  const { message, refusedBy, route } = request;
   const tiesClients = TIES_CLIENTS.includes(ctx.params.strategy);
   refreshCandidates(ctx, fleet, rulesOf(ctx.params));
-  for (const candidate of fleet.candidates) if (refusedBy.includes(candidate.id)) candidate.usable = false;
+  for (const candidate of fleet.candidates)
+    if (refusedBy.includes(candidate.id) || !serves(ctx, fleet, route, candidate.id))
+      candidate.usable = false;
   const someUsable = passOverFull(fleet, limitOf(ctx, tiesClients));
   const { client = 0 } = clientFields(message);
-  const balancer = chooseGroup(ctx, state, tiesClients ? client : undefined);
+  const balancer =
+    state.routeBalancers.get(route) ?? chooseGroup(ctx, state, tiesClients ? client : undefined);
   const index = pick(balancer, fleet.candidates, { client, nowUs: ctx.nowUs }, () => ctx.uniform('pick'));
   if (index < 0) {
     if (!someUsable || !waitInLine(ctx, state.line, request)) ctx.reply(message, 'rejected');
@@ -140,7 +151,7 @@ function passOn(ctx: BalancerContext, state: BalancerNodeState, request: Request
   }
   const { id } = fleet.candidates[index];
   // Only the first server counts. After a refusal, the next server says nothing about where the client belongs.
-  if (refusedBy.length === 0 && tiesClients) noteClient(ctx, state, client, index);
+  if (refusedBy.length === 0 && tiesClients && route === '') noteClient(ctx, state, client, index);
   if (fleet.panic) ctx.count('sentInPanic');
   const call = forward(ctx, id, message, { policies: id, serving: message, data: request });
   noteSent(ctx, fleet, index, call, message);
@@ -153,10 +164,11 @@ function callNext(ctx: BalancerContext, state: BalancerNodeState): void {
   const limit = limitOf(ctx, TIES_CLIENTS.includes(ctx.params.strategy));
   const { candidates, servers, health, panic } = fleet;
   const hasRoom = (i: number): boolean => getsRequests(health[i], panic) && servers[i].load.length < limit;
+  const mayGo = ({ refusedBy, route }: Request): boolean =>
+    candidates.some(({ id }, i) => hasRoom(i) && !refusedBy.includes(id) && serves(ctx, fleet, route, id));
   while (candidates.some((_, i) => hasRoom(i))) {
-    const next = nextInLine(ctx, line, ({ refusedBy }) =>
-      candidates.some(({ id }, i) => hasRoom(i) && !refusedBy.includes(id)),
-    );
+    if (state.routeBalancers.size > 0) letOvertake(line, mayGo);
+    const next = nextInLine(ctx, line, mayGo);
     if (next === null) return;
     passOn(ctx, state, next);
   }
@@ -220,9 +232,8 @@ function onOutcome(ctx: BalancerContext, state: BalancerNodeState, end: CallEnd)
       requestEnded(health, fleet.health, rules, !isGood(end.status), ctx.nowUs),
       rules,
     );
-    const isCanary = ctx.params.canary !== '' && ctx.members(ctx.params.canary).includes(end.to);
     observe(
-      isCanary ? state.canaryBalancer : state.balancer,
+      chooserOf(ctx, state, request.route, end.to),
       end.to,
       (ctx.nowUs - end.startedAtUs) / US_PER_MS,
       ctx.nowUs,
@@ -258,8 +269,7 @@ function onParams(ctx: BalancerContext, state: BalancerNodeState): void {
     enrolMembers(ctx, state.fleet, true);
   }
   if (state.made !== madeOf(ctx)) {
-    state.balancer = newBalancer(ctx);
-    state.canaryBalancer = newBalancer(ctx);
+    Object.assign(state, newBalancers(ctx));
     state.made = madeOf(ctx);
     forgetClients(state);
   }
@@ -288,6 +298,8 @@ export const kind = defineNode({
   title: 'Load balancer',
   glyph: 'balancer',
   takes: 'requests',
+  hasRouting: true,
+  data: routedWay,
   policies: [breakerPolicy, timeoutPolicy],
   params: balancerParams,
   metrics: balancerMetrics,

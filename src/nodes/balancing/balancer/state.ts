@@ -10,8 +10,9 @@ export type BalancerNodeState = {
   /** The groups from which the servers are. */
   group: string;
   balancer: BalancerState;
-  /** The second group has its own turns. */
+  /** The second group and each route have their own turns. */
   canaryBalancer: BalancerState;
+  routeBalancers: Map<string, BalancerState>;
   fleet: Fleet;
   line: WaitingLine;
   retiring: Retirements;

@@ -8,6 +8,8 @@ import type { BalancerContext, Fleet } from './fleet';
 /** A request that is sent to a server or waits for one. */
 export type Request = {
   readonly message: Message;
+  /** The group of its route; empty for none. */
+  readonly route: string;
   /** Servers that have refused the connection, or whose circuit breaker has refused the request. */
   readonly refusedBy: readonly string[];
   /** The time of its arrival. */
@@ -52,6 +54,12 @@ export function waitInLine(ctx: BalancerContext, line: WaitingLine, request: Req
   line.places.push(request);
   ctx.gauge('queueLength', lineLength(line));
   return true;
+}
+
+/** Moves the first request that may go to the head, so that a full route does not hold up the others. */
+export function letOvertake({ places, head }: WaitingLine, mayGo: (request: Request) => boolean): void {
+  const at = places.findIndex((request) => request !== null && mayGo(request));
+  if (at > head) places.splice(head, 0, ...places.splice(at, 1));
 }
 
 /**

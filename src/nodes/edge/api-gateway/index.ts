@@ -12,6 +12,7 @@ import { policy as breakerPolicy } from '../../serving/policies/circuit-breaker/
 import { breakerParams } from '../../serving/policies/circuit-breaker/params';
 import { policyUse } from '../../serving/policies/flatten';
 import { policy as timeoutPolicy } from '../../serving/policies/timeout/index';
+import { routedBy, routedWay } from '../../serving/routes';
 import { probeForwarder } from '../../serving/routing';
 import type { Beliefs, Matrix } from '../../serving/shown';
 import { skippingDead } from '../../serving/traits/skipping-dead';
@@ -66,7 +67,7 @@ function onStart(ctx: GatewayContext, state: GatewayState): void {
 function onParams(ctx: GatewayContext, state: GatewayState): void {
   const { params } = ctx;
   const breaker = policyUse('circuit-breaker', 'breaker', breakerParams, params);
-  for (const service of namesOf(`${params.routes} ${params.to}`))
+  for (const service of [...namesOf(`${params.routes} ${params.to}`), ...routedBy(ctx)])
     ctx.usePolicies(service, [...within(params.timeoutMs), ...breaker]);
   ctx.usePolicies(HELPERS.auth, within(params.authTimeoutMs));
   ctx.usePolicies(HELPERS.policy, within(params.policyTimeoutMs));
@@ -115,6 +116,8 @@ export const kind = defineNode({
   title: 'API gateway',
   glyph: 'gateway',
   takes: 'requests',
+  hasRouting: true,
+  data: routedWay,
   policies: [breakerPolicy, timeoutPolicy],
   params: gatewayParams,
   metrics: gatewayMetrics,

@@ -4,6 +4,7 @@ import { lookup, store } from '../../../patterns/cache/index';
 import { ORDERS, routeOf } from '../../../patterns/edge/index';
 import { clientFields } from '../../serving/client-fields';
 import { httpRequestIn, type HttpQuestion } from '../../serving/http';
+import { chooseRoute } from '../../serving/routes';
 import type { EdgeMessages } from '../messages';
 import { audit } from './auditing';
 import { accessOf, CHECKS, isLogin, resultOf, type Result } from './checks';
@@ -22,7 +23,9 @@ export function arrive(ctx: GatewayContext, state: GatewayState, message: Messag
   const { params } = ctx;
   const routes = namesOf(params.routes);
   const request = httpRequestIn(message) ?? requestOf(message, routes);
-  const service = isLogin(params, request) ? params.auth : (routeOf(routes, request) ?? params.to);
+  const service = isLogin(params, request)
+    ? params.auth
+    : chooseRoute(ctx, message) || (routeOf(routes, request) ?? params.to);
   const start = { passed: 0, user: '', attempt: 0, waitedUs: 0, key: '' };
   check(ctx, state, { $shared: true, message, request, order: params.order, service, ...start });
 }

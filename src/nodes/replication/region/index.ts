@@ -3,6 +3,7 @@
  * Where all regions take writes, each is the primary of its own database, and `writing.ts` joins them.
  */
 import { defineNode, isAnswered, isGood, NO_EVENT, US_PER_MS, US_PER_S } from '../../../kernel/index';
+import { dropCancelled } from '../../serving/dropping';
 import type { Ended, Handlers, Named, NoteMeaning, Received } from '../../../kernel/index';
 import { createCopy } from '../../../patterns/consistency/index';
 import { backUp } from '../../../patterns/regions/index';
@@ -207,6 +208,7 @@ export const kind = defineNode({
   works,
   expects: { received: { read: 'key', write: 'key' }, answers: { who: 'term' } },
   onMessage,
+  onCancel: dropCancelled,
   onOutcome,
   onParams: (ctx, state) => {
     ctx.usePolicies(WITNESS, within(database.witnessTimeoutMs(ctx.params)));

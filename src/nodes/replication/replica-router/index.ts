@@ -15,7 +15,7 @@ import type { Context, Face, Status } from '../../../kernel/index';
 import { isTooLate } from '../../../patterns/retrying/index';
 import { living } from '../../serving/routing';
 import { skippingDead } from '../../serving/traits/skipping-dead';
-import { timeout } from '../../serving/traits/timeout';
+import { cancelPassed, forgetPassed, notePassed, passingOn, type Passed } from '../../serving/passing-on';
 import type { DatabaseEnd, Lead, ReadBody, ReplicaAnswer, RoutedRequest, RouterMessages } from '../messages';
 import { replicaRouterParams } from './params';
 
@@ -38,6 +38,7 @@ export type ReplicaRouterState = {
   /** By avoided replica: when it was last asked whether it is back. */
   checkedAtUs: Map<string, number>;
   open: number;
+  passed: Passed;
   isAsking: boolean;
   note: string;
 };
@@ -67,6 +68,7 @@ function createState(ctx: RouterContext): ReplicaRouterState {
     avoided: new Map(),
     checkedAtUs: new Map(),
     open: 0,
+    passed: new Map(),
     isAsking: false,
     note: '',
   };
@@ -97,9 +99,11 @@ function pass(ctx: RouterContext, state: ReplicaRouterState, sent: Sent): void {
   }
   const { value = 0 } = message.body ?? {};
   const options = { policies: DATABASE, serving: message, data: { ...sent, tries: sent.tries + 1 } };
-  if (reads) ctx.call(to, 'read', bodyOf(ctx, state, sent, to), options);
   // Each request that is no read goes to the primary with its own type. The primary refuses unknown types.
-  else ctx.call(to, message.type as 'write', { key: sent.key, value }, options);
+  const call = reads
+    ? ctx.call(to, 'read', bodyOf(ctx, state, sent, to), options)
+    : ctx.call(to, message.type as 'write', { key: sent.key, value }, options);
+  notePassed(ctx, state.passed, message, call);
 }
 
 /** The database for a read: the primary when the options demand it, otherwise any database that answers. */
@@ -137,9 +141,22 @@ function checkOn(ctx: RouterContext, state: ReplicaRouterState, id: string): voi
   ctx.call(id, 'who', null, { policies: DATABASE, control: true, data: CHECK });
 }
 
+/** A caller with a short timeout cancels before the router's own timeout can tell of a dead database. */
+const wasSilent = (callEnd: DatabaseEnd): boolean => isUnanswered(callEnd) || callEnd.status === 'cancelled';
+
+function isUnwanted(
+  { params, nowUs }: RouterContext,
+  { deadlineUs }: RoutedRequest,
+  status: Status,
+): boolean {
+  return (
+    status === 'cancelled' || (params.dropsLate && (status === 'dropped' || isTooLate(deadlineUs, nowUs, 0)))
+  );
+}
+
 function noteLife(ctx: RouterContext, { avoided }: ReplicaRouterState, callEnd: DatabaseEnd): void {
   if (isGood(callEnd.status)) avoided.delete(callEnd.to);
-  else if (isUnanswered(callEnd)) avoided.set(callEnd.to, ctx.nowUs + ctx.params.avoidMs * US_PER_MS);
+  else if (wasSilent(callEnd)) avoided.set(callEnd.to, ctx.nowUs + ctx.params.avoidMs * US_PER_MS);
 }
 
 function bodyOf(ctx: RouterContext, state: ReplicaRouterState, { key, client }: Sent, to: string): ReadBody {
@@ -163,6 +180,11 @@ function onOutcome(ctx: RouterContext, state: ReplicaRouterState, callEnd: Datab
     const answer = isAnswered(callEnd) ? callEnd.answer : null;
     if (answer !== null) note(ctx, state, sent, answer);
     end(ctx, state, message, status, answer);
+    return;
+  }
+  if (isUnwanted(ctx, message, status)) {
+    if (to === state.lead.primary) findPrimary(ctx, state);
+    end(ctx, state, message, status, null);
     return;
   }
   // No replica is asked for such a read, so none would name the next primary.
@@ -218,7 +240,9 @@ function end(
   answer: ReplicaAnswer | null,
 ): void {
   ctx.gauge('inFlight', --state.open);
-  ctx.reply(message, status, answer);
+  forgetPassed(state.passed, message);
+  if (status === 'cancelled') ctx.abandon(message, status);
+  else ctx.reply(message, status, answer);
 }
 
 function face({ lead, note: problem }: ReplicaRouterState): Face {
@@ -257,9 +281,10 @@ export const kind = defineNode({
       'less',
     ),
   },
-  traits: [timeout(DATABASE, 'timeoutMs'), skippingDead],
+  traits: [passingOn(DATABASE, 'timeoutMs'), skippingDead],
   state: createState,
   onMessage,
+  onCancel: cancelPassed,
   onOutcome,
   tells: { retries: true },
   face,

@@ -1,4 +1,5 @@
 import { choice, int, ref } from '../../../kernel/index';
+import { passingParams } from '../../serving/passing-on';
 
 const MS = { unit: 'ms', max: 600_000, logScale: true } as const;
 
@@ -65,4 +66,5 @@ export const replicaRouterParams = {
     default: 2000,
     high: 'ten minutes is longer than most outages.',
   }),
+  ...passingParams,
 };

@@ -1,5 +1,6 @@
 /** What a replica does at each event. A region does the same with its database. */
 import { US_PER_MS } from '../../../kernel/index';
+import { underOverload } from '../../serving/dropping';
 import type { Handlers, NoteMeaning, Received, Timer, Work } from '../../../kernel/index';
 import { createProgress } from '../../../patterns/replication/index';
 import { STORING } from '../../serving/step-words';
@@ -76,7 +77,11 @@ function answer(ctx: ReplicaContext, state: ReplicaState, request: ClientRequest
   else takeWrite(ctx, state, request);
 }
 
-export const pool = workerPool([], answer, { work: ['read', 'write'], spans: spanCalled() });
+export const pool = workerPool([], answer, {
+  work: ['read', 'write'],
+  spans: spanCalled(),
+  ...underOverload,
+});
 
 export const works: Handlers<ReplicaContext, ReplicaState, Work> = {
   [APPLYING]: noteApplied,

@@ -3,6 +3,7 @@
  * A witness appoints the primary, and gives it a lease.
  */
 import { defineNode } from '../../../kernel/index';
+import { dropCancelled } from '../../serving/dropping';
 import { timeout } from '../../serving/traits/timeout';
 import { REPLICA } from '../kinds';
 import { MESSAGE_NAMES } from '../message-names';
@@ -52,6 +53,7 @@ export const kind = defineNode({
   timers,
   works,
   onMessage,
+  onCancel: dropCancelled,
   onOutcome: noteRenewal,
   onParams: settle,
   onMembers,

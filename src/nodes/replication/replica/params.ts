@@ -1,6 +1,7 @@
 import { choice, int, onOff, real, ref } from '../../../kernel/index';
 import { cvParam, shapeParam } from '../../serving/distribution-params';
 import { stationParams } from '../../serving/station-params';
+import { overloadParams } from '../../serving/overload-params';
 
 const MANY_MS = { min: 0, max: 600_000, unit: 'ms', logScale: true } as const;
 
@@ -88,6 +89,7 @@ export const replicaParams = {
   workers: { ...stationParams.workers, default: 4 },
   queueCapacity: { ...stationParams.queueCapacity, default: 100 },
   serviceTimeMs: { ...stationParams.serviceTimeMs, default: 5 },
+  ...overloadParams,
   renewEveryMs: int({
     title: 'Lease renewal interval',
     help: 'How often the primary renews its lease.',

@@ -22,7 +22,7 @@ import { busyMeter, createStation, QUEUED, queueSlots, waitingCount } from '../s
 import type { Job, Station } from '../station';
 import { DATABASE } from '../kinds';
 import { serviceUs, waitingAndServing, workerPool } from '../traits/worker-pool';
-import { dropCancelled, dropLate } from './dropping';
+import { dropCancelled, underOverload } from '../dropping';
 import { databaseParams } from './params';
 
 type DatabaseContext = Context<typeof databaseParams, StoreMessages>;
@@ -177,9 +177,7 @@ export const kind = defineNode({
       'less',
     ),
   },
-  traits: [
-    workerPool(['read', 'write'], answer, { durationUs, spans: waitingAndServing, beforeNext: dropLate }),
-  ],
+  traits: [workerPool(['read', 'write'], answer, { durationUs, spans: waitingAndServing, ...underOverload })],
   disk: () => ({ table: new Map<number, Row>(), log: createLog<Row>() }),
   state: (_ctx, durable): DatabaseState => ({ station: createStation(), durable }),
   onMessage,

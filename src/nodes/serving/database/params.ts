@@ -1,5 +1,5 @@
 import { int, onOff, real } from '../../../kernel/index';
-import { lateParams } from '../late-params';
+import { overloadParams } from '../overload-params';
 import { sizeParam } from '../sizes';
 import { stationParams } from '../station-params';
 
@@ -46,12 +46,7 @@ export const databaseParams = {
     default: false,
     breaks: 'writers that read the same row overwrite each other, so updates are lost',
   }),
-  ...lateParams,
-  dropsCancelled: onOff({
-    title: 'Drop cancelled requests',
-    help: 'A waiting request leaves the queue when its caller cancels it. A query that has begun runs to its end.',
-    default: false,
-  }),
+  ...overloadParams,
   answerKb: {
     ...sizeParam('Answer size', 'Size of its answer to a read. With 0 the clients say it.'),
     restarts: true,

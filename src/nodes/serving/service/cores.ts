@@ -8,6 +8,8 @@ import {
   createPool,
   type Pool,
 } from '../../../patterns/bulkhead/index';
+import { slowdownOf } from '../overload-params';
+import type { Station } from '../station';
 import type { ServiceContext } from './context';
 
 export type Cores = {
@@ -23,7 +25,7 @@ export type Cores = {
   reported: { workerUs: number; coreUs: number; busyUs: number };
 };
 
-type Working = { cores: Cores; works: EventHandle[] };
+type Working = { cores: Cores; works: EventHandle[]; station: Station };
 
 export function createCores({ params, nowUs }: ServiceContext): Cores {
   const reported = { workerUs: 0, coreUs: 0, busyUs: 0 };
@@ -38,7 +40,8 @@ export function createCores({ params, nowUs }: ServiceContext): Cores {
 }
 
 /** A worker begins own work, or waits for a core. Work that begins while there is no limit holds none. */
-export function compute(ctx: ServiceContext, state: Working, worker: number, us: number): void {
+export function compute(ctx: ServiceContext, state: Working, worker: number, calmUs: number): void {
+  const us = calmUs * slowdownOf(ctx.params, state.station);
   const { pool, wantedUs } = state.cores;
   if (pool.size === Infinity || us === 0) state.works[worker] = ctx.work('serve', us, worker);
   else {

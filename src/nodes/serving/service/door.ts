@@ -1,11 +1,11 @@
 /** The admission of a service: it decides which requests are accepted, wait or are refused. */
-import type { Message, Timer } from '../../../kernel/index';
+import type { Message, Probe, Timer } from '../../../kernel/index';
 import { letsIn } from '../../../patterns/concurrency-limit/index';
 import { displacedBy } from '../../../patterns/load-shedding/index';
 import { timeUs } from '../distribution-params';
 import { assign, enqueue, removeWaiting, showBusy, takeOut, waitingCount, type Job } from '../station';
 import { rankOf, ranksOf } from './priority';
-import { dropLate, isLate, serve } from './serving';
+import { answerProbe, dropLate, isLate, serve } from './serving';
 import { freeMemory, holdMemory, insideCount, type ServiceState } from './state';
 import type { ServiceContext } from './context';
 import { answerScrape, recordRequest } from './telemetry';
@@ -21,6 +21,13 @@ export function onRequest(ctx: ServiceContext, state: ServiceState, message: Mes
     recordRequest(ctx, state, job, -1, 'rejected');
     ctx.reply(message, 'rejected');
   }
+}
+
+/** A probe that waits takes a place in the queue, and no time of its worker. */
+export function onProbe(ctx: ServiceContext, state: ServiceState, probe: Probe): void {
+  if (!ctx.params.probesWait || state.station.idle.length > 0) answerProbe(ctx, state, probe);
+  else if (!hasRoom(ctx, state)) ctx.reply(probe, 'rejected');
+  else takeIn(ctx, state, { message: probe, arrivedAtUs: ctx.nowUs, startedAtUs: -1, status: 'completed' });
 }
 
 function hasRoom({ params }: ServiceContext, state: ServiceState): boolean {

@@ -4,11 +4,11 @@
  * retries, and a fallback if it is optional. Workers, cores, connections and memory are limited.
  */
 import { defineNode, US_PER_MS } from '../../../kernel/index';
-import type { Message, Plain, Probe, Unaffected } from '../../../kernel/index';
+import type { Message, Plain, Unaffected } from '../../../kernel/index';
 import { changeLimits, createLimit } from '../../../patterns/concurrency-limit/index';
 import { SERVING } from '../step-words';
 import { inspectLookup, lookingUp, LOOKUP_ANSWERS, staleCopy } from '../traits/looking-up';
-import { findWaiting, findWorker, probeStation, QUEUED, waitingCount } from '../station';
+import { findWaiting, findWorker, QUEUED, waitingCount } from '../station';
 import { isClosing } from '../subscribing';
 import { SERVICE } from '../kinds';
 import { ownPool } from '../traits/worker-pool';
@@ -17,10 +17,10 @@ import { skippingDead } from '../traits/skipping-dead';
 import { awaitedBy, createState, limitSettings, type ServiceState, type ServiceTrait } from './state';
 import type { ServiceContext } from './context';
 import { serviceActions, shutDown, STOP } from './actions';
-import { busyUsOf, handOutCores } from './cores';
+import { handOutCores } from './cores';
 import { useDependencies } from './dependencies';
 import { callingOthers, giveUp, onOutcome } from './steps';
-import { cancelWaiting, onPatience, onRequest } from './door';
+import { cancelWaiting, onPatience, onProbe, onRequest } from './door';
 import { face } from './face';
 import { isFetched, loseTopic, takingMessages } from './feed';
 import { serviceMetrics } from './metrics';
@@ -62,12 +62,6 @@ const withSidecar: ServiceTrait = {
     },
   },
 };
-
-function onProbe(ctx: ServiceContext, state: ServiceState, probe: Probe): void {
-  probeStation(ctx, state, probe, { weight: ctx.params.weight, draining: state.draining }, (us) =>
-    busyUsOf(ctx, state.cores, us),
-  );
-}
 
 /** The caller has given up. The request is removed from the queue, or its worker stops. */
 function onCancel(ctx: ServiceContext, state: ServiceState, note: Message): void {

@@ -1,5 +1,6 @@
-import { choice, int, onOff, real, ref } from '../../../kernel/index';
+import { int, onOff, real, ref } from '../../../kernel/index';
 import { lateParams } from '../late-params';
+import { disciplineParam, slowdownParams } from '../overload-params';
 import { lookupParams } from '../traits/looking-up';
 import { registeringParams } from '../traits/registering';
 import { stationParams } from '../station-params';
@@ -19,15 +20,7 @@ export const serviceParams = {
     default: 1,
     high: 'with larger weights, a round of the load balancer would take too long.',
   }),
-  discipline: choice({
-    title: 'Queue order',
-    help: 'Which waiting request is processed next.',
-    options: [
-      { value: 'fifo', title: 'oldest first', help: 'fair, but under overload all requests are late' },
-      { value: 'lifo', title: 'newest first', help: 'unfair, but under overload some requests are in time' },
-    ],
-    default: 'fifo',
-  }),
+  discipline: disciplineParam,
   ...lateParams,
   patienceMs: real({
     title: 'Queue patience',
@@ -97,6 +90,12 @@ export const serviceParams = {
     max: 600_000,
     default: 2000,
     logScale: true,
+  }),
+  ...slowdownParams,
+  probesWait: onOff({
+    title: 'Probes wait in the queue',
+    help: 'A health probe needs a free worker, like a request. So a server that is only busy can fail its health checks.',
+    default: false,
   }),
   ...orderParams,
   ...telemetryParams,

@@ -1,12 +1,21 @@
 /** The workers of a service: the choice of the next request, its service time, and its end. */
-import { isGood, US_PER_MS, type Plain, type Status } from '../../../kernel/index';
+import { isGood, US_PER_MS, type Plain, type Probe, type Status } from '../../../kernel/index';
 import { learn } from '../../../patterns/concurrency-limit/index';
 import { nextServed } from '../../../patterns/load-shedding/index';
 import { isTooLate } from '../../../patterns/retrying/index';
 import { countServed } from '../../../patterns/rollout/tally';
-import { assign, dequeue, release, showBusy, takeOut, waitingCount, type Job } from '../station';
+import {
+  assign,
+  dequeue,
+  probeStation,
+  release,
+  showBusy,
+  takeOut,
+  waitingCount,
+  type Job,
+} from '../station';
 import { serviceUs } from '../traits/worker-pool';
-import { compute } from './cores';
+import { busyUsOf, compute } from './cores';
 import { drawUs, drawWay } from './drawing';
 import { beginErrand } from './errand';
 import { demand } from './feed';
@@ -94,12 +103,21 @@ export function showLimit(ctx: ServiceContext, limit: ServiceState['limit']): vo
   ctx.gauge('concurrencyLimit', limit === null ? 0 : Math.floor(limit.value));
 }
 
+export function answerProbe(ctx: ServiceContext, state: ServiceState, probe: Probe): void {
+  probeStation(ctx, state, probe, { weight: ctx.params.weight, draining: state.draining }, (us) =>
+    busyUsOf(ctx, state.cores, us),
+  );
+}
+
 export function takeNext(ctx: ServiceContext, state: ServiceState): void {
   const { station } = state;
   while (station.idle.length > 0) {
     const next = nextJob(ctx, state);
     if (next === null) break;
-    if (isLate(ctx, next)) {
+    if (next.message.type === 'probe') {
+      freeMemory(ctx);
+      answerProbe(ctx, state, next.message as Probe);
+    } else if (isLate(ctx, next)) {
       freeMemory(ctx);
       dropLate(ctx, next);
     } else serve(ctx, state, next, assign(station, next, ctx.nowUs));

@@ -35,6 +35,9 @@ interface PoolOptions<C, R extends Message> {
   spans?: (ctx: C, job: Job<R>) => void;
   /** Runs before a free worker takes the next job. It may take jobs out of the queue. */
   beforeNext?: (ctx: C, station: Station) => void;
+  newestFirst?: (ctx: C) => boolean;
+  /** A factor on the time of the work. */
+  slowdown?: (ctx: C, station: Station) => number;
 }
 
 export interface WorkerPool<C extends Server, S extends Pooled> extends Trait<C, S> {
@@ -57,19 +60,21 @@ export function workerPool<C extends Server, S extends Pooled>(
     durationUs,
     spans = spanCalled('serving'),
     beforeNext,
+    newestFirst,
+    slowdown,
   }: NoInfer<PoolOptions<C, RequestOf<S>>> = {},
 ): WorkerPool<C, S> {
   const beginAt =
-    (ctx: C) =>
+    (ctx: C, station: Station) =>
     ({ message }: Job, worker: number): void => {
       ctx.work(
         typeof work === 'string' ? work : message.type,
-        durationUs?.(ctx, message) ?? serviceUs(ctx),
+        (durationUs?.(ctx, message) ?? serviceUs(ctx)) * (slowdown?.(ctx, station) ?? 1),
         worker,
       );
     };
   const offer = (ctx: C, { station }: S, request: Message): boolean =>
-    admit(ctx, station, request, withPool(ctx).params.queueCapacity, beginAt(ctx));
+    admit(ctx, station, request, withPool(ctx).params.queueCapacity, beginAt(ctx, station));
   const take = (ctx: C, state: S, request: Message): void => {
     if (!offer(ctx, state, request)) ctx.reply(request, 'rejected');
   };
@@ -79,7 +84,7 @@ export function workerPool<C extends Server, S extends Pooled>(
     spans(ctx, job);
     answer(ctx, state, job.message, job);
     beforeNext?.(ctx, state.station);
-    takeWaiting(ctx, state.station, beginAt(ctx));
+    takeWaiting(ctx, state.station, beginAt(ctx, state.station), newestFirst?.(ctx));
   };
   return {
     ...ownPool,
@@ -91,7 +96,7 @@ export function workerPool<C extends Server, S extends Pooled>(
     works: Object.fromEntries([work].flat().map((name) => [name, finish])),
     onParams: (ctx, state) => {
       resize(ctx, state);
-      takeWaiting(ctx, state.station, beginAt(ctx));
+      takeWaiting(ctx, state.station, beginAt(ctx, state.station), newestFirst?.(ctx));
     },
   };
 }

@@ -4,7 +4,7 @@
  */
 import { counter, defineNode, gauge, histogram, isAnswered, US_PER_MS } from '../../../kernel/index';
 import type { Face, Plain } from '../../../kernel/index';
-import { timeout } from '../../serving/traits/timeout';
+import { cancelPassed, passingOn } from '../../serving/passing-on';
 import type { RouterEnd } from '../messages';
 import { shardRouterParams } from './params';
 import { askForMap, hearOfMap, noteAnswer, sendOut, SHARD, take } from './requests';
@@ -68,10 +68,11 @@ export const kind = defineNode({
     halfWrites: counter('requests', 'writes that only some of their shards completed', 'less'),
     shardsAScan: histogram('shards', 'number of shards asked for one range of keys', 'less'),
   },
-  traits: [timeout(SHARD, 'shardTimeoutMs')],
+  traits: [passingOn(SHARD, 'shardTimeoutMs')],
   state: (): RouterState => ({
     map: null,
     jobs: new Map(),
+    passed: new Map(),
     lastJob: 0,
     waiting: [],
     isAsking: false,
@@ -92,6 +93,7 @@ export const kind = defineNode({
     if (message.type === 'read' || message.type === 'write') take(ctx, state, message);
     else if (message.role !== 'note') ctx.reply(message, 'failed');
   },
+  onCancel: cancelPassed,
   onOutcome,
   face,
   inspect,

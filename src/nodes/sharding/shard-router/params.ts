@@ -1,4 +1,5 @@
 import { int, ref } from '../../../kernel/index';
+import { passingParams } from '../../serving/passing-on';
 
 export const shardRouterParams = {
   shards: ref({ title: 'Shards', help: 'The group of shards that store the keys.', restarts: true }),
@@ -32,4 +33,5 @@ export const shardRouterParams = {
     low: 'the router would send requests without a pause.',
     logScale: true,
   }),
+  ...passingParams,
 };

@@ -4,6 +4,7 @@
  */
 import { isAnswered, US_PER_MS, type Ended, type Question, type Status } from '../../../kernel/index';
 import { ownerOf, ownersBetween, type ShardMap } from '../../../patterns/sharding/index';
+import { forgetPassed, notePassed } from '../../serving/passing-on';
 import { counted } from '../../serving/phrases';
 import type {
   ClientRequest,
@@ -63,25 +64,25 @@ export function sendOut(ctx: RouterContext, state: RouterState, id: number): voi
   job.rounds++;
   job.version = map.version;
   job.isRefused = false;
-  if (message.type !== 'write' && to - from > 1) scan(ctx, map, id, job);
-  else askForKeys(ctx, map, id, job);
+  const asks = message.type !== 'write' && to - from > 1 ? scan : askForKeys;
+  for (const call of asks(ctx, map, id, job)) notePassed(ctx, state.passed, message, call);
 }
 
 /** Asks all shards that can have rows of the range. */
-function scan(ctx: RouterContext, map: ShardMap, id: number, job: Job): void {
+function scan(ctx: RouterContext, map: ShardMap, id: number, job: Job): number[] {
   const { from, to } = job;
   const shards = ownersBetween(map, from, to);
   job.open = shards.length;
   job.rows = 0;
   if (job.rounds === 1) ctx.observe('shardsAScan', shards.length);
-  for (const shard of shards) {
+  return shards.map((shard) => {
     const body: ScanBody = { from, to, changedIn: map.changedIn[shard] };
-    ask(ctx, shard, 'scan', body, job, { job: id, places: [] });
-  }
+    return ask(ctx, shard, 'scan', body, job, { job: id, places: [] });
+  });
 }
 
 /** Sends the keys of each shard in one request: the shard serves all of them or none. */
-function askForKeys(ctx: RouterContext, map: ShardMap, id: number, job: Job): void {
+function askForKeys(ctx: RouterContext, map: ShardMap, id: number, job: Job): number[] {
   const { from, message, versions } = job;
   const byShard = new Map<string, number[]>();
   for (let place = 0; place < versions.length; place++) {
@@ -94,10 +95,10 @@ function askForKeys(ctx: RouterContext, map: ShardMap, id: number, job: Job): vo
   const { value = 0 } = message.body ?? {};
   if (job.rounds === 1 && byShard.size > 1) ctx.count('crossShardWrites');
   job.open = byShard.size;
-  for (const [shard, places] of byShard) {
+  return [...byShard].map(([shard, places]) => {
     const body: KeysBody = { keys: places.map((place) => from + place), value };
-    ask(ctx, shard, message.type === 'write' ? 'write' : 'read', body, job, { job: id, places });
-  }
+    return ask(ctx, shard, message.type === 'write' ? 'write' : 'read', body, job, { job: id, places });
+  });
 }
 
 function ask<T extends keyof KeyMessages>(
@@ -107,8 +108,8 @@ function ask<T extends keyof KeyMessages>(
   body: Question<KeyMessages, T>,
   { message: serving }: Job,
   part: Part,
-): void {
-  ctx.call(shard, type, body, { policies: SHARD, serving, data: part });
+): number {
+  return ctx.call(shard, type, body, { policies: SHARD, serving, data: part });
 }
 
 /** The call to a shard has ended. After the last call, the request ends or another round begins. */
@@ -125,7 +126,7 @@ export function noteAnswer(ctx: RouterContext, state: RouterState, end: Ended<Ke
   } else {
     job.bad = status;
     // A shard that does not answer can have left the cluster, and another shard can own its keys.
-    if (by !== '') askForMap(ctx, state);
+    if (by !== '' || status === 'cancelled') askForMap(ctx, state);
   }
   if (--job.open > 0) return;
   if (job.bad !== null || !job.isRefused) finish(ctx, state, id, job);
@@ -170,7 +171,10 @@ function end(
   const job = state.jobs.get(id);
   state.jobs.delete(id);
   ctx.gauge('inFlight', state.jobs.size);
-  if (job !== undefined) ctx.reply(job.message, status, answer);
+  if (job === undefined) return;
+  forgetPassed(state.passed, job.message);
+  if (status === 'cancelled') ctx.abandon(job.message, status);
+  else ctx.reply(job.message, status, answer);
 }
 
 /** Asks one of the shards for its map. */

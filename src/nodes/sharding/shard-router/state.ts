@@ -2,6 +2,7 @@ import type { Context, Status } from '../../../kernel/index';
 import type { ShardMap } from '../../../patterns/sharding/index';
 import type { ClientRequest, RouterMessages } from '../messages';
 import type { shardRouterParams } from './params';
+import type { Passed } from '../../serving/passing-on';
 
 export type RouterContext = Context<typeof shardRouterParams, RouterMessages>;
 
@@ -28,6 +29,7 @@ export type RouterState = {
   /** The newest map that a shard has sent; null until the first. */
   map: ShardMap | null;
   jobs: Map<number, Job>;
+  passed: Passed;
   lastJob: number;
   /** Jobs that wait for the first map. */
   waiting: number[];

@@ -3,6 +3,7 @@
  * move to another shard. It refuses requests for other keys, and sends its map with the refusal.
  */
 import { counter, defineNode, gauge, US_PER_MS, type Received } from '../../../kernel/index';
+import { dropCancelled, underOverload } from '../../serving/dropping';
 import { createStore, keepsOrder } from '../../../patterns/sharding/index';
 import { STORING } from '../../serving/step-words';
 import { spanCalled, workerPool } from '../../serving/traits/worker-pool';
@@ -36,7 +37,11 @@ function onMessage(ctx: ShardContext, state: ShardState, message: Received<Shard
   } else ctx.reply(message, 'failed');
 }
 
-const pool = workerPool([], answer, { work: ['read', 'write', 'scan'], spans: spanCalled() });
+const pool = workerPool([], answer, {
+  work: ['read', 'write', 'scan'],
+  spans: spanCalled(),
+  ...underOverload,
+});
 
 /** The reason why a shard cannot be split when keys are placed by their hash. */
 const SPREAD = 'With hashing, keys are spread over all shards. Add a shard instead.';
@@ -72,6 +77,7 @@ export const kind = defineNode({
   },
   expects: { received: { read: 'keys', write: 'keys', scan: 'from', map: 'type', store: 'rows' } },
   onMessage,
+  onCancel: dropCancelled,
   actions: {
     split: {
       title: 'Split',

@@ -1,5 +1,6 @@
 import { choice, onOff, real, ref } from '../../../kernel/index';
 import { stationParams } from '../../serving/station-params';
+import { overloadParams } from '../../serving/overload-params';
 
 export const shardParams = {
   planner: ref({
@@ -11,6 +12,7 @@ export const shardParams = {
   workers: { ...stationParams.workers, default: 2 },
   queueCapacity: { ...stationParams.queueCapacity, default: 50 },
   serviceTimeMs: { ...stationParams.serviceTimeMs, default: 20 },
+  ...overloadParams,
   copyTimeMs: real({
     title: 'Copy time',
     help: 'Time to read or write one row during a copy, in addition to the requests.',

@@ -1,9 +1,9 @@
 /** The messages of queues and the entries of ledgers, for the promises about work queues. */
 import { diskOf, stateOf, type SeenNode, type SeenWorld } from '../../../../kernel/index';
-import type { Entry, Lease, WorkQueue } from '../../../../patterns/work-queue/standby';
+import type { Entry, Lease, WorkQueue } from '../../../../patterns/work-queue/index';
 import { LEDGER, QUEUE } from '../../kinds';
 import type { Booking } from '../../ledger/state';
-import type { StoredBody } from '../../queue/index';
+import type { StoredBody } from '../../queue/standby';
 
 /** The books of a node that is a queue; of one that is down, those on its disk, and null when it has none. */
 export function booksOf(node: SeenNode): WorkQueue | null {

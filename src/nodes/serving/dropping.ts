@@ -1,0 +1,39 @@
+/** Waiting requests whose answer nobody needs any more. */
+import { US_PER_MS, type Context, type Message } from '../../kernel/index';
+import { isTooLate } from '../../patterns/retrying/index';
+import { dequeue, findWaiting, removeWaiting, showLoad, type Station } from './station';
+import { slowdownOf, type overloadParams } from './overload-params';
+
+type Dropping = Pick<
+  Context<typeof overloadParams>,
+  'params' | 'nowUs' | 'span' | 'gauge' | 'abandon' | 'reply'
+>;
+
+/** Drops the late requests that would be next. A caller that still waits is told. */
+function dropLate(ctx: Dropping, station: Station): void {
+  const newestFirst = ctx.params.discipline === 'lifo';
+  while (ctx.params.dropsLate) {
+    const job = station.queue.at(newestFirst ? -1 : station.head);
+    if (!job || !isTooLate(job.message.deadlineUs, ctx.nowUs, ctx.params.spareTimeMs * US_PER_MS)) return;
+    dequeue(station, newestFirst);
+    ctx.span('waiting', job.arrivedAtUs, job.message);
+    if (ctx.nowUs >= job.message.deadlineUs) ctx.abandon(job.message, 'dropped');
+    else ctx.reply(job.message, 'dropped');
+  }
+}
+
+export function dropCancelled(ctx: Dropping, { station }: { station: Station }, note: Message): void {
+  const job = ctx.params.dropsCancelled ? findWaiting(station, note) : null;
+  if (job === null) return;
+  removeWaiting(station, job.message);
+  ctx.span('waiting', job.arrivedAtUs, job.message);
+  ctx.abandon(job.message, 'cancelled');
+  showLoad(ctx, station);
+}
+
+/** The options of the `workerPool` of a kind with `overloadParams`. */
+export const underOverload = {
+  beforeNext: dropLate,
+  newestFirst: ({ params }: Dropping): boolean => params.discipline === 'lifo',
+  slowdown: ({ params }: Dropping, station: Station): number => slowdownOf(params, station),
+};

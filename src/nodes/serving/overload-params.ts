@@ -1,0 +1,61 @@
+/** What a service or a database does when more requests come than it can serve. */
+import { choice, int, onOff, real, type ParamsOf } from '../../kernel/index';
+import { lateParams } from './late-params';
+import { waitingCount, type Station } from './station';
+
+export const disciplineParam = choice({
+  title: 'Queue order',
+  help: 'Which waiting request is processed next.',
+  options: [
+    { value: 'fifo', title: 'oldest first', help: 'fair, but under overload all requests are late' },
+    { value: 'lifo', title: 'newest first', help: 'unfair, but under overload some requests are in time' },
+  ],
+  default: 'fifo',
+});
+
+const when = { param: 'slowsDown', is: [true] };
+
+export const slowdownParams = {
+  slowsDown: onOff({
+    title: 'Slow down under load',
+    help: 'Work takes longer when the server holds many requests, as with lock contention or garbage collection.',
+    default: false,
+  }),
+  slowsAbove: int({
+    title: 'Full speed up to',
+    help: 'So many requests can be in work or in the queue before the server slows down.',
+    unit: 'requests',
+    min: 1,
+    max: 1_000_000,
+    default: 10,
+    logScale: true,
+    when,
+  }),
+  slowdownRatio: real({
+    title: 'Slowdown per request',
+    help: 'Each further request adds this share to the time of work. With 0.05, twenty more requests double it.',
+    unit: '',
+    min: 0,
+    max: 10,
+    default: 0.05,
+    when,
+  }),
+};
+
+/** The factor on the time of work that begins now. */
+export function slowdownOf(params: ParamsOf<typeof slowdownParams>, station: Station): number {
+  if (!params.slowsDown) return 1;
+  return 1 + params.slowdownRatio * Math.max(0, station.busy + waitingCount(station) - params.slowsAbove);
+}
+
+/** Of databases, replicas and shards. */
+export const overloadParams = {
+  discipline: disciplineParam,
+  ...lateParams,
+  dropsCancelled: onOff({
+    title: 'Drop cancelled requests',
+    help: 'A waiting request leaves the queue when its caller cancels it. A query that has begun runs to its end.',
+    default: false,
+  }),
+  ...slowdownParams,
+};
