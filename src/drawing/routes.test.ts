@@ -13,7 +13,7 @@ import { remove, rename } from './edits';
 import { drawnLinks, ROUTE_PORT } from './links';
 import { loadsOf } from './load';
 import { routeWords, setRoute } from './routes';
-import { draw, linkTo, made, tuned } from './testing/draw';
+import { draw, linkTo, made, throughMermaid, tuned } from './testing/draw';
 
 function routed(scenario: Scenario, from: string, to: string, route: Route = {}): Scenario {
   const linked = made(connect(kinds, scenario, from, ROUTE_PORT, to));
@@ -45,6 +45,10 @@ describe.each([
     }
     expect([check(kinds, all).about, lacksOf(buildModel(kinds, all))]).toEqual(['ready', []]);
     expect(words(all)).toEqual(['rest', 'writes', '25 %', 'export']);
+  });
+
+  it('survive Mermaid', () => {
+    expect(words(throughMermaid(all))).toEqual(words(all));
   });
 
   it('fail alone when their servers are dead', () => {

@@ -5,10 +5,12 @@ import { runSystem } from '../labs/testing/own-system';
 import type { DatabaseState } from '../nodes/serving/database/index';
 import { builtIn as kinds } from '../scenario/parts';
 import type { Scenario } from '../scenario/types';
+import { cardsOf, hasStandby } from './cards';
 import { check } from './check';
 import { costOf } from './cost';
 import { setParam } from './edits';
-import { draw, made, tuned } from './testing/draw';
+import { draw, made, throughMermaid, tuned } from './testing/draw';
+import { drawings } from './testing/random';
 
 type Run = ReturnType<typeof runSystem>;
 const FAULTS = ['crash', 'kill', 'pause', 'isolate'];
@@ -51,6 +53,14 @@ describe.each([
   it.each(FAULTS)('does not notice a %s of the standby', (fault) => {
     const run = runSystem(pair, 10, [`2s..6s ${fault} cache2`]);
     expect([failed(run, 0), run.count('cache2.lookups')]).toEqual([0, 0]);
+  });
+
+  it('survives Mermaid', () => {
+    expect(
+      cardsOf(throughMermaid(pair))
+        .filter(hasStandby)
+        .map(({ name }) => name),
+    ).toEqual(['cache']);
   });
 
   it('does not let a primary that restarts at once empty the standby', () => {
@@ -101,3 +111,17 @@ describe('a queue with a standby', () => {
     fc.assert(fc.property(fc.noBias(fc.array(fault, { maxLength: 6 })), holds), { numRuns, seed: 1 });
   }, 600_000);
 });
+
+it('a standby takes over in random drawings, whoever calls it', () => {
+  const answered = (run: Run): number => 1 / (1 + failed(run, 13) / run.count('requests.completed', 13));
+  const holds = (drawn: Scenario, fault: string): void => {
+    const card = cardsOf(drawn).find(({ front }) => ['cache', 'queue'].includes(front.kind));
+    fc.pre(card !== undefined);
+    const scenario = made(setParam(kinds, drawn, card.name, 'standby', true));
+    fc.pre(check(kinds, scenario).about === 'ready');
+    const [primary] = cardsOf(scenario).filter(hasStandby)[0].members;
+    expect(answered(runSystem(scenario, 18, [`3s ${fault} ${primary.id}`]))).toBeGreaterThan(0.95);
+  };
+  const numRuns = process.env.FAULTLINE_LONG ? 200 : 20;
+  fc.assert(fc.property(drawings, fc.constantFrom(...FAULTS), holds), { numRuns, seed: 1 });
+}, 600_000);

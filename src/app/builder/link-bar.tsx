@@ -112,9 +112,9 @@ export function LinkBar({ link }: { link: DrawnLink }) {
           }}
         />
       </header>
+      <RouteFields link={link} />
       <div className={facts ? styles.columns : undefined}>
         {facts && <CallFields link={link} facts={facts} />}
-        <RouteFields link={link} />
         {!limits && link.type !== 'members' && (
           <NumberField
             spec={DELAY}

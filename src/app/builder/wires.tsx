@@ -14,7 +14,7 @@ function wordsOf(scenario: Scenario, link: DrawnLink): string[] {
   const facts = callFacts(kinds, scenario, link);
   const { share, timeoutMs, attempts, connections, optional, sideBySide } = facts?.settings ?? {};
   return [
-    routeWords(scenario, link),
+    routeWords(scenario, link)?.replace(/( of|,) /g, '$1\n'),
     facts?.carries !== 'all' && facts?.carries,
     share !== undefined && formatPercent(share),
     timeoutMs && `timeout ${timeoutMs} ms`,

@@ -1,6 +1,6 @@
 /** A system that the palette cannot draw keeps its nodes in comments. Its boxes and arrows can still be edited. */
 import type { Scenario } from '../../scenario/types';
-import { cardsOf, namesOf } from '../cards';
+import { cardsOf, hasStandby, namesOf } from '../cards';
 import { disconnect } from '../connect';
 import { rename } from '../edits';
 import type { Kinds } from '../kinds';
@@ -24,7 +24,10 @@ export function needsNodes(kinds: Kinds, scenario: Scenario): boolean {
   );
   const lacksRouter = cardsOf(scenario).some(({ part, front }) => part?.trio && front.kind === part.kind);
   const hasOtherNames = cardsOf(scenario).some(({ name }) => nameProblem(name, []) !== null);
-  return !scenario.programs && (hasOtherNames || hasOtherKinds || hasOtherLinks || lacksRouter);
+  const hasOtherWays = cardsOf(scenario).some((card) => hasStandby(card) || card.front.routing);
+  return (
+    !scenario.programs && (hasOtherWays || hasOtherNames || hasOtherKinds || hasOtherLinks || lacksRouter)
+  );
 }
 
 /** The nodes of the comments, with the names, counts and arrows that the flowchart has now. */

@@ -6,6 +6,7 @@ import { callFacts } from '../link-settings';
 import { drawnLinks, type DrawnLink } from '../links';
 import { weighed } from '../operations';
 import { partOf } from '../palette';
+import { routeWords } from '../routes';
 import { arrowKey, commentOf } from './choices';
 import { needsNodes } from './kept';
 
@@ -52,7 +53,12 @@ export function toMermaid(kinds: Kinds, written: Scenario): string {
   const arrows = links.map((link) => {
     const line = link.type === 'events' || spared.includes(link) ? '-.->' : '-->';
     const share = shareOn(kinds, scenario, link);
-    const label = share === undefined ? '' : `|"${Number((100 * share).toPrecision(3))} %"|`;
+    const route = routeWords(scenario, link);
+    const label = route
+      ? `|"${route}"|`
+      : share === undefined
+        ? ''
+        : `|"${Number((100 * share).toPrecision(3))} %"|`;
     return `${idOf(link.from)} ${line}${label} ${idOf(link.to)}`;
   });
   const hasNodes = needsNodes(kinds, scenario);

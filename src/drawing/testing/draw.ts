@@ -7,6 +7,8 @@ import { connect } from '../connect';
 import { setParam } from '../edits';
 import { drawnLinks, type DrawnLink } from '../links';
 import type { Edit } from '../settle';
+import { fromMermaid } from '../mermaid/from-mermaid';
+import { toMermaid } from '../mermaid/to-mermaid';
 
 export function made(edit: Edit): Scenario {
   if (!edit.ok) throw new Error(edit.problem);
@@ -34,4 +36,10 @@ export function tuned(begun: Scenario, values: ParamValues): Scenario {
     const [name, param] = knob.split('.');
     return made(setParam(builtIn, scenario, name, param, value));
   }, begun);
+}
+
+export function throughMermaid(scenario: Scenario): Scenario {
+  const imported = fromMermaid(builtIn, toMermaid(builtIn, scenario));
+  if (!imported.ok) throw new Error(imported.problem);
+  return imported.value.scenario;
 }
