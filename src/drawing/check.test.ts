@@ -62,7 +62,7 @@ describe('the line', () => {
       '{limiter} would refuse requests: one client sends 60 a second, and the limit allows 20',
       connect(
         kinds,
-        draw('clients queue worker limiter service clients>jobs jobs>worker limiter>api'),
+        draw('clients topic worker limiter service clients>news news>worker limiter>api'),
         'worker',
         null,
         'limiter',

@@ -7,19 +7,13 @@ import type { Scenario } from '../scenario/types';
 import { cardOf, cardsOf, type DrawnCard } from './cards';
 import { check } from './check';
 import { valuesOf } from './kinds';
-import { drawnLinks } from './links';
 import { loadsOf } from './load';
 import { setCount } from './members';
 import { made } from './testing/draw';
-import { drawings, pick } from './testing/random';
+import { drawings, pick, sketch } from './testing/random';
 
 const numRuns = process.env.FAULTLINE_LONG ? 2000 : 100;
 type Run = ReturnType<typeof runSystem>;
-
-function sketch(scenario: Scenario): string {
-  const cards = cardsOf(scenario).map(({ name, part, count }) => `${name}:${part?.id ?? ''}*${count}`);
-  return [...cards, ...drawnLinks(kinds, scenario).map(({ from, to }) => `${from}>${to}`)].join(' ');
-}
 
 function answered({ count }: Run, fromSec: number): number {
   const ends = ['completed', 'failed', 'rejected', 'timedOut', 'dropped'];

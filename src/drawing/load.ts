@@ -43,7 +43,7 @@ interface Visit {
   workMs: number;
   timeMs: number;
   perSec: number;
-  /** Those of the busiest client. All workers count as one client. */
+  /** Those of the busiest client. The messages of a topic count as those of one client. */
   ofOnePerSec: number;
   next: { visit: Visit; share: number }[];
 }
@@ -185,7 +185,7 @@ function visitsFrom(kinds: Kinds, scenario: Scenario, source: DrawnCard): Visit[
   for (const { card, perSec, ofOnePerSec, next } of walk.order) {
     for (const { visit, share } of next) {
       visit.perSec += perSec * share;
-      visit.ofOnePerSec += (specOf(kinds, card.front).takes === 'events' ? perSec : ofOnePerSec) * share;
+      visit.ofOnePerSec += (card.front.kind === 'broker' ? perSec : ofOnePerSec) * share;
     }
   }
   return walk.order;

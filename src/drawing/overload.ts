@@ -32,13 +32,14 @@ const tightLimit: Rule = (kinds, scenario) => {
   const { name, perSec, share } = load;
   const { limitPer, limiterLimit, limiterBurst } = valuesOf(kinds, card.front);
   const links = drawnLinks(kinds, scenario);
-  const workers = links.find(({ to, reversed }) => reversed && reached(links, [to]).has(name))?.to;
+  const topic = cardsOf(scenario).find(
+    (one) => one.front.kind === 'broker' && reached(links, [one.name]).has(name),
+  );
   const who = limitPer === 'everyone' ? 'it gets' : 'one client sends';
   const says = `{${name}} ${share < 1 ? 'may' : 'would'} refuse requests: ${who} ${rounded(perSec)} a second, and the limit allows ${rounded(perSec / share)}.`;
   // To refuse one greedy client is the job of a limiter.
   const about = limitPer === 'everyone' ? 'overload' : 'ready';
-  if (workers === undefined)
-    return { about, says, hint: 'Raise its limit, unless you want that.', fixes: [] };
+  if (!topic) return { about, says, hint: 'Raise its limit, unless you want that.', fixes: [] };
   const limit = Math.ceil(2 * share * Number(limiterLimit));
   const raised = { limiterLimit: limit, limiterBurst: Math.max(limit, Number(limiterBurst)) };
   const edit = Object.entries(raised).reduce<Edit>(
@@ -48,7 +49,7 @@ const tightLimit: Rule = (kinds, scenario) => {
   return {
     about: 'overload',
     says,
-    hint: `All of {${workers}} counts as one client. A limit of ${limit.toLocaleString('en')} would leave room.`,
+    hint: `All messages of {${topic.name}} count as one client. A limit of ${limit.toLocaleString('en')} would leave room.`,
     fixes: forMe(edit),
   };
 };

@@ -168,6 +168,7 @@ function growing(one: Case, links: readonly DrawnLink[]): Idea[] {
     says: `Give ${name} ${all} ${unit}, not ${count}${skips.length > 0 ? ', and let callers skip a dead one' : ''}`,
     means: `more ${unit}`,
     why: whyMore(one),
+    ...(part.family === 'Messages' && { catch: 'The messages of a dead server wait until it is back.' }),
     steps: [sized(all), ...skips],
   }));
 }

@@ -25,7 +25,7 @@ export function ReportRows({
   onOpen: (title: string, run: Sample) => void;
 }) {
   const [isWhole, setWhole] = useState(false);
-  const { failures, slowness, load } = report;
+  const { failures, slowness, load, growth } = report;
   const calm = calmWords(report);
   const worst = failures.filter(({ harms, also }, i) => i === 0 || harms || also !== null).slice(0, WORST);
   const hasMore = worst.length < failures.length || slowness.length > 1;
@@ -77,6 +77,7 @@ export function ReportRows({
           {loadRows(report).map(({ title, note, run }) => (
             <Row key={title} title={title} note={note} onClick={opens(rateWords(run), run)} />
           ))}
+          {growth.length > 0 && <p className={styles.rest}>{growth.join(' ')}</p>}
         </section>
       )}
     </>

@@ -6,6 +6,7 @@ import { add } from '../add';
 import { cardsOf } from '../cards';
 import { check } from '../check';
 import { connect } from '../connect';
+import { drawnLinks } from '../links';
 import { PALETTE } from '../palette';
 import { made } from './draw';
 
@@ -39,3 +40,9 @@ export const drawings: fc.Arbitrary<Scenario> = fc
   .array(card, { minLength: 2, maxLength: 9, size: 'max' })
   .map((cards) => finished(cards.reduce(withCard, made(add(kinds, emptyScenario(), 'clients')))))
   .filter((scenario) => cardsOf(scenario).length <= 12);
+
+/** A drawing in one line, for the message of a failed test. */
+export function sketch(scenario: Scenario): string {
+  const cards = cardsOf(scenario).map(({ name, part, count }) => `${name}:${part?.id ?? ''}*${count}`);
+  return [...cards, ...drawnLinks(kinds, scenario).map(({ from, to }) => `${from}>${to}`)].join(' ');
+}

@@ -1,6 +1,7 @@
 /** Single systems whose limit, names or ranges an engineer can work out, each with the right value. */
 import { describe, expect, it } from 'vitest';
 import { part, systemOf, team } from '../../labs/testing/own-system';
+import type { KnobValues } from '../../scenario/build';
 import type { Scenario } from '../../scenario/types';
 import { askOf, drawn, planOf, resultOf } from '../testing/breaking';
 import type { Load, Report } from './findings';
@@ -35,6 +36,25 @@ describe('the tipping load', BUSY, () => {
     const { load } = await reportOn(drawn(steps, { ...SLOW_WORKER, 'clients.ratePerSec': 8 }));
     expectLimit(load, 2 / 0.2 / 0.5, 'worker');
     expect(load?.fallsBehind).toBe(true);
+  });
+
+  it('is that of the part that refuses the workers of a queue', async () => {
+    const loadOf = async (steps: string, values: KnobValues) => {
+      const plan = planOf(
+        drawn(`clients queue push clients>jobs jobs>push ${steps}`, { 'clients.ratePerSec': 12, ...values }),
+      );
+      return resultOf(await makeReport(plan, askOf(plan), { budgetEvents: 400_000 })).load;
+    };
+    expectLimit(
+      await loadOf('database push>db', { 'db.workers': 1, 'db.queueCapacity': 20 }),
+      1 / 0.03,
+      'db',
+    );
+    expectLimit(
+      await loadOf('limiter partner push>limiter limiter>partner', { 'limiter.limitPer': 'everyone' }),
+      20,
+      'limiter',
+    );
   });
 
   it('is that of the database for which the workers of a queue wait', async () => {

@@ -90,6 +90,8 @@ export interface Report {
   load: Load | null;
   /** For a rise so slow that the autoscalers start all their servers in time; null without an autoscaler. */
   slowRise: Load | null;
+  /** Where more servers do harm, in a sentence each. */
+  growth: string[];
   /** What was left out to save time, in a sentence each. */
   cuts: string[];
 }

@@ -36,7 +36,7 @@ export function fullPartOf(compared: Compared, parts: readonly Part[]): Full | n
   return { name, why: earlyWords(part, strains, parts) };
 }
 
-/** The workers, unless they wait for a part that is full. */
+/** The workers, unless they wait for a part that is full or refuses them. */
 function behindPartOf(
   { taker }: Backlog,
   strains: readonly Strain[],
@@ -44,7 +44,9 @@ function behindPartOf(
 ): Part | undefined {
   const workers = partAt(parts, taker);
   const full = strains
-    .flatMap(({ node, busy }) => (busy >= BUSY ? (partAt(parts, node) ?? []) : []))
+    .flatMap(({ node, busy, refused }) =>
+      busy >= BUSY || refused > TOO_MUCH / 2 ? (partAt(parts, node) ?? []) : [],
+    )
     .filter(({ name }) => workers?.calls.includes(name));
   return full.sort((a, b) => a.calls.length - b.calls.length).at(0) ?? workers;
 }

@@ -51,6 +51,8 @@ export interface Survey {
   scalingUs: number | null;
   /** The time for which caches that start empty may fill before the load rises. */
   fillingUs: number;
+  /** Where more servers do harm, in a sentence each. */
+  growth: string[];
 }
 
 export type Fault = ({ action: 'crash' | 'kill' } | { action: 'slow'; factor: number }) & {
@@ -98,6 +100,8 @@ export interface Backlog {
   /** The node that is slowest to take them. */
   taker: string;
   share: number;
+  /** The taker fails at messages, so it may get less done than under a lower load. */
+  isFailing: boolean;
   /** A topic sends the taker at most so many at a time, which is no more than it has workers. */
   window: { topic: string; size: number } | null;
 }

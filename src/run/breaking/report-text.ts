@@ -15,7 +15,7 @@ export function reportText(report: Report): string {
     slowness.length > 0
       ? [SLOWNESS_HEADING, ...slowness.map(({ run, title }) => row(percents(run.share), title))]
       : [],
-    loadRows(report).map(({ title, note }) => `${title}. ${note}`),
+    [...loadRows(report).map(({ title, note }) => `${title}. ${note}`), ...report.growth],
     [methodWords(report)],
   ];
   return blocks.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n');

@@ -78,7 +78,8 @@ export async function makeReport(
     harmed: rangeOf(calms.map(shareOf)),
     p99Ms: survey.p99Us / US_PER_MS,
   };
-  const found = { limitMs, seeds, runs: made.runs, calm, failures, slowness, ...loads, cuts };
+  const { growth } = survey;
+  const found = { limitMs, seeds, runs: made.runs, calm, failures, slowness, ...loads, growth, cuts };
   return { ...verdictOf(found, size.parts), ...found };
 }
 

@@ -13,6 +13,11 @@ const FIRST_READS = 30;
 const ENOUGH = 2_000;
 /** Workers fall behind when they leave this share of the messages, and messages wait nearly all the time. */
 const BEHIND = { share: 0.02, waits: 0.8 };
+/** The messages that wait or had no room to wait, and those that a worker has failed at. */
+const [LEFT, FAILED] = [
+  ['waiting', 'lost'],
+  ['postponed', 'dead'],
+];
 
 class NodeGauge {
   readonly node: SimNode;
@@ -29,7 +34,8 @@ class NodeGauge {
     this.sim = sim;
     this.node = node;
     this.gauges = [QUEUE, 'busyWorkers', 'busyCores'].map((name) => `${node.id}.${name}`);
-    for (const name of ['arrived', 'completed', 'rejected', 'dropped']) this.before[name] = this.count(name);
+    for (const name of ['arrived', 'completed', 'failed', 'rejected', 'dropped'])
+      this.before[name] = this.count(name);
   }
 
   /** The requests since the gauge was made. */
@@ -68,22 +74,24 @@ class FeedGauge {
   private readonly sim: Simulation;
   private readonly node: SimNode;
   private readonly takers: NodeGauge[];
-  private readonly before: number;
+  /** The reads at which failed messages waited for their next try, and no others waited. */
+  retries = 0;
+  private readonly before: { left: number; failed: number };
 
   constructor(sim: Simulation, node: SimNode, takers: NodeGauge[]) {
     this.sim = sim;
     this.node = node;
     this.takers = takers;
-    this.before = this.left();
+    this.before = { left: this.sum(LEFT), failed: this.sum(FAILED) };
   }
 
-  /** The messages that wait, or that had no room to wait. */
-  private left(): number {
-    return valueOf(this.sim, `${this.node.id}.waiting`) + valueOf(this.sim, `${this.node.id}.lost`);
+  private sum(metrics: readonly string[]): number {
+    return metrics.reduce((all, metric) => all + valueOf(this.sim, `${this.node.id}.${metric}`), 0);
   }
 
   read(): void {
-    if (valueOf(this.sim, `${this.node.id}.waiting`) > 0) this.waits++;
+    if (this.sum(['waiting']) > 0) this.waits++;
+    else if (this.sum(['postponed']) > 0) this.retries++;
   }
 
   private slowest(): NodeGauge {
@@ -101,12 +109,15 @@ class FeedGauge {
     );
   }
 
-  backlog(): Backlog {
-    const left = Math.max(0, this.left() - this.before);
-    const { id, params } = this.slowest().node;
+  backlog(countsFailed: boolean): Backlog {
+    const failed = countsFailed ? this.sum(FAILED) - this.before.failed : 0;
+    const left = Math.max(0, this.sum(LEFT) - this.before.left + failed);
+    const taker = this.slowest();
+    const { id, params } = taker.node;
+    const isFailing = taker.count('failed') + taker.count('rejected') > BEHIND.share * taker.count('arrived');
     const size = Number(this.node.params.window);
     const window = size <= Number(params.workers) ? { topic: this.node.id, size } : null;
-    return { taker: id, share: left / Math.max(1, left + this.done()), window };
+    return { taker: id, share: left / Math.max(1, left + this.done()), isFailing, window };
   }
 }
 
@@ -136,7 +147,7 @@ export class Gauges {
 
   /** Messages wait often, and too few were done to tell whether that lasts. */
   isUnsure(): boolean {
-    return this.feeds.some((one) => one.waits > this.reads / 2 && one.done() < ENOUGH);
+    return this.feeds.some((one) => one.waits + one.retries > this.reads / 2 && one.done() < ENOUGH);
   }
 
   strains(): Strain[] {
@@ -144,9 +155,13 @@ export class Gauges {
   }
 
   backlog(): Backlog | null {
+    // Messages that fail while no part is full would fail under any load.
+    const isFull = this.strains().some(
+      ({ queued, refused }) => queued > BEHIND.waits || refused > BEHIND.share,
+    );
     const all = this.feeds
-      .filter(({ waits }) => waits > BEHIND.waits * this.reads)
-      .map((one) => one.backlog());
+      .filter(({ waits, retries }) => waits + (isFull ? retries : 0) > BEHIND.waits * this.reads)
+      .map((one) => one.backlog(isFull));
     return all.sort((a, b) => b.share - a.share).find(({ share }) => share > BEHIND.share) ?? null;
   }
 }

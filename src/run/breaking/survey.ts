@@ -8,6 +8,7 @@ import type { ParamSpec } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
 import { ENTRY } from '../../kernel/trace';
 import type { Ground } from './ground';
+import { growthWords } from './growth';
 import type { JobOf, Part, Sliced, Survey } from './jobs';
 import { Ledger, type Request } from './ledger';
 import { scalingUs } from './scaling';
@@ -48,6 +49,7 @@ export function* survey(ground: Ground, { fromUs, toUs }: JobOf<'survey'>): Slic
     p99Us: times.sort((a, b) => a - b).at(Math.floor(0.99 * times.length)) ?? null,
     eventsPerSec,
     fillingUs: isCold ? Math.min(FILLING.sec, Math.floor(FILLING.events / eventsPerSec)) * US_PER_S : 0,
+    growth: growthWords(ground.catalogue, ground.plan.scenario),
     scalingUs: scalingUs(ground.model),
   };
 }

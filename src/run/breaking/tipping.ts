@@ -13,7 +13,7 @@ const LEAST_US = 2 * US_PER_S;
 /** Slow calls fill workers and queues slowly. So a load is held for this many times the calm p99, up to a limit. */
 const HOLD = { p99s: 30, mostSec: 600 };
 
-type Loaded = Compared & { factor: number };
+type Loaded = Compared & { factor: number; heldPerSec?: number };
 type Spike = (factor: number) => Promise<Compared>;
 
 /** The highest load of a seed that held, and the lowest that did not. */
@@ -56,7 +56,7 @@ async function edgeAbove(run: Spike): Promise<Edge> {
   for (let factor = 2, left = HALVINGS; factor <= FACTOR.most;) {
     const loaded = { ...(await run(factor)), factor };
     const { held } = edge;
-    if (loaded.added > TOO_MUCH) edge.tipped = loaded;
+    if (loaded.added > TOO_MUCH || loaded.tried.backlog?.isFailing) edge.tipped = loaded;
     // Workers that are behind do all that they can, so one such run tells their limit.
     else if (loaded.tried.backlog) return { ...edge, tipped: loaded };
     else if (loaded.run.toUs - loaded.run.fromUs >= LEAST_US) edge.held = loaded;
@@ -87,18 +87,22 @@ export function perSecOf({ asked, fromUs, toUs }: Tried): number {
 }
 
 /** The load of a run, without the part that was too much: what piled up, or the first requests that were refused. */
-function limitOf({ tried, calm, added }: Loaded): number {
+function limitOf({ tried, calm, added, heldPerSec = 0 }: Loaded): number {
   const refused = Math.max(
     0,
     ...tried.strains.map((one, index) => one.refused - calm.strains[index].refused),
   );
-  return perSecOf(tried) * (1 - (tried.backlog?.share ?? Math.min(refused, added, 2 * TOO_MUCH)));
+  const limit = perSecOf(tried) * (1 - (tried.backlog?.share ?? Math.min(refused, added, 2 * TOO_MUCH)));
+  return tried.backlog?.isFailing ? Math.max(limit, heldPerSec) : limit;
 }
 
 function loadOf(edges: readonly Edge[], parts: readonly Part[]): Load | null {
   const tips = edges.some(({ tipped }) => tipped !== null);
   const runs = edges
-    .flatMap(({ held, tipped }) => (tips ? tipped : held) ?? [])
+    .flatMap(
+      ({ held, tipped }) =>
+        (tips ? tipped && { ...tipped, heldPerSec: held ? perSecOf(held.tried) : 0 } : held) ?? [],
+    )
     .sort((a, b) => limitOf(a) - limitOf(b));
   if (runs.length === 0) return null;
   const full = tips ? runs.flatMap((one) => fullPartOf(one, parts) ?? []) : [];
@@ -116,7 +120,8 @@ function loadOf(edges: readonly Edge[], parts: readonly Part[]): Load | null {
     why: full.find(({ why }) => why !== null)?.why ?? null,
     heldSec: Math.floor(Math.min(...heldUs) / US_PER_S),
     isClosedLoop: runs.every((one) => perSecOf(one.tried) < 0.6 * one.factor * perSecOf(one.calm)),
-    also: alsoOf(runs[0], runs[0].factor),
+    // Other harms are counted from the start, and this run may be longer than the calm one.
+    also: alsoOf(runs[0], runs[0].factor * Math.max(1, runs[0].tried.toUs / runs[0].calm.toUs)),
     run: runs[0].run,
   };
 }

@@ -12,7 +12,7 @@ const numberOf = ({ members }: DrawnCard, ...names: string[]): number =>
   Number(names.map((name) => valuesOf(kinds, members[0])[name]).find(Boolean) ?? 0);
 
 /**
- * For each card, the requests a second of all clients at which its workers are all held.
+ * For each card, the requests a second of all clients at which its workers are all held, or its rate limit is reached.
  * @param missesAt the share of the reads that a cache does not have
  */
 export function capacitiesOf(
@@ -20,6 +20,7 @@ export function capacitiesOf(
   missesAt: (cache: DrawnCard) => number,
 ): Map<string, number> {
   const held = new Map<string, { reads: number; writes: number }>();
+  const ofOneClient = new Map<string, number>();
   const behind = ({ name }: DrawnCard): DrawnCard[] =>
     drawnLinks(kinds, scenario).flatMap(({ from, to }) =>
       from === name ? (cardOf(scenario, to) ?? []) : [],
@@ -28,15 +29,18 @@ export function capacitiesOf(
   const isFeed = ({ part }: DrawnCard): boolean => part?.family === 'Messages';
   const isStore = (card: DrawnCard): boolean => card.part?.family === 'Data' && !isCache(card);
   /** @returns the milliseconds for which the caller waits */
-  const visit = (card: DrawnCard, sort: 'reads' | 'writes', perSec: number): number => {
+  const visit = (card: DrawnCard, sort: 'reads' | 'writes', perSec: number, senders: number): number => {
     const next = behind(card);
-    const call = (to: DrawnCard, share = 1): number => share * (TRIP_MS + visit(to, sort, share * perSec));
+    ofOneClient.set(card.name, (ofOneClient.get(card.name) ?? 0) + perSec / senders);
+    const call = (to: DrawnCard, share = 1): number =>
+      share * (TRIP_MS + visit(to, sort, share * perSec, senders));
     if (isFeed(card)) {
       for (const to of next)
         visit(
           to,
           'writes',
           perSec * (card.front.kind === 'queue' ? 1 / next.length : numberOf(to, 'sharesTopics') || to.count),
+          card.front.kind === 'queue' ? senders : 1,
         );
       return 0;
     }
@@ -57,11 +61,16 @@ export function capacitiesOf(
   let all = 0;
   for (const source of cardsOf(scenario).filter(({ front }) => front.kind === 'traffic-source')) {
     const [perSec, writes] = [numberOf(source, 'ratePerSec'), numberOf(source, 'writeRatio')];
-    visit(source, 'reads', perSec * (1 - writes));
-    visit(source, 'writes', perSec * writes);
+    visit(source, 'reads', perSec * (1 - writes), numberOf(source, 'clients'));
+    visit(source, 'writes', perSec * writes, numberOf(source, 'clients'));
     all += perSec;
   }
   const capacities = cardsOf(scenario).map((card) => {
+    if (card.part?.id === 'limiter') {
+      const allowed =
+        (card.count * numberOf(card, 'limiterLimit') * 1000) / numberOf(card, 'limiterWindowMs');
+      return [card.name, (all * allowed) / (ofOneClient.get(card.name) ?? 0)] as const;
+    }
     const { reads = 0, writes = 0 } = held.get(card.name) ?? {};
     const hasReplicas = card.part?.id === 'replica' && card.count > 1;
     const each = hasReplicas ? Math.max(writes, reads / (card.count - 1)) : (reads + writes) / card.count;

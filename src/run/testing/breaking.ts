@@ -1,6 +1,5 @@
 /** Plans for reports and rescues, whose jobs run in the thread of the test. */
-import { setParam } from '../../drawing/edits';
-import { draw, made } from '../../drawing/testing/draw';
+import { draw, tuned } from '../../drawing/testing/draw';
 import type { KnobValues } from '../../scenario/build';
 import { builtIn } from '../../scenario/parts';
 import type { Scenario } from '../../scenario/types';
@@ -9,10 +8,7 @@ import { runnerOf } from '../breaking/runner';
 
 /** A drawing from the palette, with some other values. */
 export function drawn(steps: string, values: KnobValues = {}): Scenario {
-  return Object.entries(values).reduce((scenario, [target, value]) => {
-    const [name, param] = target.split('.');
-    return made(setParam(builtIn, scenario, name, param, value));
-  }, draw(steps));
+  return tuned(draw(steps), values);
 }
 
 export function planOf(scenario: Scenario, more: Partial<BreakingPlan> = {}): BreakingPlan {
