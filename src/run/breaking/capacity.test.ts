@@ -57,6 +57,17 @@ describe('the tipping load', BUSY, () => {
     );
   });
 
+  it('is that of a part that only one request in thirty needs', async () => {
+    const steps = 'clients partner job database clients>partner job>db';
+    const values = {
+      'clients.ratePerSec': 29,
+      'db.workers': 1,
+      'db.writeTimeMs': 200,
+      'db.queueCapacity': 5,
+    };
+    expectLimit((await reportOn(drawn(steps, values))).load, 30 / 0.2, 'db');
+  });
+
   it('is that of the database for which the workers of a queue wait', async () => {
     const steps = 'clients service queue worker database clients>api api>jobs jobs>worker worker>db';
     const values = {

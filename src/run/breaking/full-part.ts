@@ -14,6 +14,8 @@ const BUSY = 0.9;
 const AT_FIRST = 0.1;
 /** Requests wait at a part for this share of the time, and so do the workers that call it. */
 const HOLDS_UP = 0.15;
+/** A queue that has requests for this share of the time does not drain. */
+const ALWAYS = 0.95;
 
 const partAt = (parts: readonly Part[], id: string): Part | undefined =>
   parts.find(({ nodes }) => nodes.includes(id));
@@ -21,6 +23,13 @@ const partAt = (parts: readonly Part[], id: string): Part | undefined =>
 /** Requests wait or are refused somewhere, so less load may help. */
 export const isPressed = ({ strains }: Tried): boolean =>
   strains.some(({ queued, refused }) => queued >= 0.5 || refused > TOO_MUCH / 2);
+
+/** A part that few requests need, such as the primary for writes, can be full while nearly all are answered. */
+export const hasFullPart = ({ tried, calm }: Compared): boolean =>
+  tried.strains.some(({ queued, refused }, index) => {
+    const usual = calm.strains[index];
+    return refused - usual.refused > TOO_MUCH || (queued > ALWAYS && usual.queued <= ALWAYS);
+  });
 
 export function fullPartOf(compared: Compared, parts: readonly Part[]): Full | null {
   const { backlog, strains } = compared.tried;

@@ -22,7 +22,7 @@ const [LEFT, FAILED] = [
 class NodeGauge {
   readonly node: SimNode;
   open = 0;
-  private queued = 0;
+  queued = 0;
   private workers = 0;
   private cores = 0;
   private atFirst = 0;
@@ -145,9 +145,14 @@ export class Gauges {
     for (const one of this.feeds) one.read();
   }
 
-  /** Messages wait often, and too few were done to tell whether that lasts. */
+  /** Requests or messages wait often, and too few were done to tell whether that lasts. */
   isUnsure(): boolean {
-    return this.feeds.some((one) => one.waits + one.retries > this.reads / 2 && one.done() < ENOUGH);
+    const isRare = (one: NodeGauge): boolean =>
+      one.queued > this.reads / 2 && one.count('arrived') < ENOUGH / 4;
+    return (
+      this.nodes.some(isRare) ||
+      this.feeds.some((one) => one.waits + one.retries > this.reads / 2 && one.done() < ENOUGH)
+    );
   }
 
   strains(): Strain[] {

@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import { alsoOf, rangeOf, shareOf, TOO_MUCH, type Compared, type Run } from './comparing';
 import type { Load, Report } from './findings';
-import { fullPartOf, isPressed } from './full-part';
+import { fullPartOf, hasFullPart, isPressed } from './full-part';
 import type { Part, Survey, Tried } from './jobs';
 
 const FACTOR = { least: 1 / 32, most: 128 };
@@ -59,6 +59,7 @@ async function edgeAbove(run: Spike): Promise<Edge> {
     if (loaded.added > TOO_MUCH || loaded.tried.backlog?.isFailing) edge.tipped = loaded;
     // Workers that are behind do all that they can, so one such run tells their limit.
     else if (loaded.tried.backlog) return { ...edge, tipped: loaded };
+    else if (hasFullPart(loaded)) edge.tipped = loaded;
     else if (loaded.run.toUs - loaded.run.fromUs >= LEAST_US) edge.held = loaded;
     else return { ...edge, isCut: true };
     // Users who wait for their answers cannot send more.
@@ -92,7 +93,9 @@ function limitOf({ tried, calm, added, heldPerSec = 0 }: Loaded): number {
     0,
     ...tried.strains.map((one, index) => one.refused - calm.strains[index].refused),
   );
-  const limit = perSecOf(tried) * (1 - (tried.backlog?.share ?? Math.min(refused, added, 2 * TOO_MUCH)));
+  const limit =
+    perSecOf(tried) *
+    (1 - (tried.backlog?.share ?? Math.min(refused, Math.max(added, TOO_MUCH), 2 * TOO_MUCH)));
   return tried.backlog?.isFailing ? Math.max(limit, heldPerSec) : limit;
 }
 
