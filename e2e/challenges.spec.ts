@@ -73,4 +73,12 @@ test('a dropped scenario becomes the design, until it is undone', async ({ page 
   await expect(panel(page)).toContainText('A hundred a second');
   await button(page, 'Undo').click();
   await expect(page.locator('[data-card="db"]')).toBeVisible();
+  for (const [text, cause] of [
+    ['graph LR\n a[API --> b', 'both its brackets, at line 2'],
+    ['{ "faultline": "challenge", "title": "" }', 'must not be empty'],
+  ]) {
+    await drop(page, text);
+    await expect(page.getByText(cause)).toBeVisible();
+    await expect(page.locator('[data-card="db"]')).toBeVisible();
+  }
 });

@@ -54,7 +54,9 @@ function notesOf(design: Scenario, run: Scenario): string[] {
 /** A misspelt counter would be 0, and meet every upper limit. */
 function counterProblems({ targets }: Challenge, model: Model): string[] {
   const [{ catalog }, followed] = [model, subjectsOf(model, targets)];
-  const blind = targets.find((target) => target.of === 'twice' && !followed.has(target));
+  const blind = targets.find(
+    (target) => (target.of === 'twice' || target.beforeAnswer) && !followed.has(target),
+  );
   if (blind)
     return [
       `The target “${blind.says}” needs a part's requests.completed or writes, over the answers of clients.`,

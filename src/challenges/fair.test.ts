@@ -1,10 +1,15 @@
 /** A challenge is won by a sound design, and by any. */
 import { describe, expect, it } from 'vitest';
 import { draw } from '../drawing/testing/draw';
+import { finish } from '../run/judging/walk';
 import { builtIn } from '../scenario/parts';
+import { parseInput } from '../scenario/words';
 import { CHALLENGES } from './list/index';
 import { closingWords } from './means';
+import { trierOf } from './seed';
 import { byId, drawn, judged } from './testing/judged';
+import { TEMPTING } from './testing/tempting';
+import { sketched } from './testing/textbook';
 import type { Sketch } from './types';
 
 const changed = (id: string, changes: Sketch) => drawn(byId(id), { ...byId(id).reference, ...changes });
@@ -64,7 +69,38 @@ it('separate databases are no store', async () => {
   expect([passes, broken.stored]).toEqual([false, expect.stringContaining('separate databases')]);
 });
 
+it('a fault comes at another moment in each seed', () => {
+  const challenge = byId('cold-cache');
+  const trier = trierOf(builtIn, { challenge, scenario: drawn(challenge) });
+  const moments = [1, 2, 3, 4, 5].map((seed) => parseInput(finish(trier(seed))[0].inputs[0], 'i'));
+  const quarters = moments.map((read) => (read.ok ? Math.floor(read.value.atUs / 250_000) / 4 : NaN));
+  expect(new Set(quarters)).toEqual(new Set([8, 8.25, 8.5, 8.75]));
+}, 60_000);
+
+it.each([
+  ['failover', 'wait for nobody', 0, /confirms a write before any copy has it/],
+  ['keep', 'one is enough', 0, /waits for 1 of the 5 copies in db, and a read for 1/],
+  ['keep', 'write to all, read from one', 1, /db reaches too few copies/],
+  ['tide', 'always two', 2, /api is (full|overloaded)/],
+  ['fresh', 'two CDN nodes that know nothing of each other', 0, /passes one server of cdn/],
+  ['votes', 'a queue in memory', 1, /votes loses .* only in memory/],
+  ['flaky', 'three attempts', 2, /api repeats calls/],
+  ['greedy', 'one limit for everyone', 0, /rate limit of door/],
+  ['sick-bank', 'four servers for all', 2, /bank is 1,000 times slower, .* from api/],
+])('%s with "%s" is told its cause', { timeout: 60_000 }, async (id, design, target, cause) => {
+  const { targets } = await judged(byId(id), drawn(byId(id), TEMPTING[id][design]), 3);
+  expect(targets[target].worst?.miss?.cause).toMatch(cause);
+});
+
 describe('the closing words', () => {
+  it('name no part and no setting that does nothing', () => {
+    const steps =
+      'cdn service*2 cache queue clients>cdn cdn>api api>db api>jobs api.bulkhead api.retryAttempts=5';
+    expect(closingWords(builtIn, byId('hot'), sketched(byId('hot'), steps)).means).toBe(
+      'Your design uses “CDN”, “Service × 2”. It passes without “Cache”, which the reference uses.',
+    );
+  });
+
   it.each(CHALLENGES)('give the reference of $id its lesson', (challenge) => {
     const { means, lesson } = closingWords(builtIn, challenge, drawn(challenge));
     expect(means).toMatch(/^Your design uses “[^.]+”\.$/);

@@ -1,5 +1,6 @@
 /** Reads the figure of a target from a finished run. */
-import type { Model } from '../kernel/model';
+import type { Model, ModelNode } from '../kernel/model';
+import type { Traced } from '../run/history/past';
 import { hasMetric } from '../run/measuring/metrics-of';
 import type { RunView } from '../scenario/types';
 import type { Handled } from './handled';
@@ -9,26 +10,35 @@ import { WARM_UP_SEC, type Target } from './types';
 export interface Finished {
   model: Model;
   view: RunView;
+  /** To play the run again. */
+  traced: () => Traced;
   /** Null when no target follows single requests. */
   handled: Handled | null;
 }
 export type Span = readonly [fromSec: number, toSec: number];
 
-const ENDS = ['completed', 'failed', 'rejected', 'timedOut', 'dropped'];
+export const BAD_ENDS = ['failed', 'rejected', 'timedOut', 'dropped'];
+const ENDS = ['completed', ...BAD_ENDS];
 const percent = (part: number, all: number): number => (100 * part) / Math.max(1, all);
 
 export const spanOf = ({ view }: Finished, { between }: Target): Span =>
   between ?? [WARM_UP_SEC, view.untilSec];
 
+/** 0 for a counter that the design lacks. */
+export const countIn = ({ model, view }: Finished, name: string, span: Span): number =>
+  hasMetric(model, name) ? view.count(name, ...span) : 0;
+
+export const sourcesOf = ({ model }: Finished, at: string | undefined): ModelNode[] =>
+  model.nodes.filter(({ id, group, kind }) => kind.isSource && [id, group, undefined].includes(at));
+
 /** Null where there is nothing to measure. */
-export function valueOf({ model, view, handled }: Finished, target: Target, span: Span): number | null {
+export function valueOf(run: Finished, target: Target, span: Span): number | null {
+  const { view, handled } = run;
   const { of, at, metric = '', over } = target;
   const followed = handled?.percent(target, span) ?? null;
   if (followed !== null) return followed;
-  const count = (name: string): number => (hasMetric(model, name) ? view.count(name, ...span) : 0);
-  const sources = model.nodes.filter(
-    ({ id, group, kind }) => kind.isSource && [id, group, undefined].includes(at),
-  );
+  const count = (name: string): number => countIn(run, name, span);
+  const sources = sourcesOf(run, at);
   const sum = (name: string): number => sources.reduce((all, { id }) => all + count(`${id}.${name}`), 0);
   if (of === 'count') return over ? percent(count(metric), count(over)) : count(metric);
   if (of === 'stale') return percent(count('staleReads'), count('reads'));

@@ -47,9 +47,13 @@ export function subjectsOf(model: Model, targets: readonly Target[]): Map<Target
 export class Handled {
   private readonly ledger: Ledger;
   private readonly timesUs = new Map<Subject, Map<Request, number[]>>();
+  /** When the answer to the client was sent. Work can end while that answer is on its way. */
+  private readonly answeredUs = new Map<Request, number>();
+  private readonly model: Model;
   private readonly subjects: ReadonlyMap<Target, Subject>;
 
-  constructor(ledger: Ledger, subjects: ReadonlyMap<Target, Subject>) {
+  constructor(model: Model, ledger: Ledger, subjects: ReadonlyMap<Target, Subject>) {
+    this.model = model;
     this.ledger = ledger;
     this.subjects = subjects;
     for (const subject of subjects.values()) this.timesUs.set(subject, new Map());
@@ -61,6 +65,7 @@ export class Handled {
   private hear(message: Message): void {
     const request = message.status && isGood(message.status) ? this.ledger.servedBy(message) : undefined;
     if (!request) return;
+    if (message.to === this.model.nodes[request.source].id) this.answeredUs.set(request, message.sentAtUs);
     for (const [{ doers, onlyWrites }, times] of this.timesUs) {
       if (doers.includes(message.from) && (!onlyWrites || message.type === 'write'))
         times.set(request, [...(times.get(request) ?? []), message.sentAtUs]);
@@ -74,7 +79,10 @@ export class Handled {
     const isInside = (us = -1): boolean => us >= fromSec * US_PER_S && us <= toSec * US_PER_S;
     const meant = this.ledger.requests.filter(subject.isMeant);
     const [times, nth] = [this.timesUs.get(subject), target.of === 'twice' ? 1 : 0];
-    const done = meant.filter((request) => isInside(times?.get(request)?.at(nth))).length;
+    const done = meant.filter((request) => {
+      const us = times?.get(request)?.at(nth) ?? -1;
+      return isInside(us) && (!target.beforeAnswer || us <= (this.answeredUs.get(request) ?? 0));
+    }).length;
     // Work for requests from before the span makes up for what is still under way at its end.
     return Math.min(100, (100 * done) / Math.max(1, meant.filter(({ endedUs }) => isInside(endedUs)).length));
   }

@@ -1,8 +1,11 @@
 /** The words after a pass. They tell the means of the design that won, and give the lesson to the design that has it. */
-import { cardsOf } from '../drawing/cards';
+import { cardsOf, type DrawnCard } from '../drawing/cards';
 import { specOf, valuesOf, type Kinds } from '../drawing/kinds';
+import { drawnLinks, reached } from '../drawing/links';
 import { isListed, partOf } from '../drawing/palette';
+import { isRelevant } from '../kernel/params';
 import type { Scenario, ScenarioNode } from '../scenario/types';
+import { counted } from '../scenario/wording';
 import { allNodes, designOf } from './design';
 import type { Challenge } from './types';
 
@@ -16,7 +19,9 @@ function settingsOf(kinds: Kinds, { given }: Challenge, node: ScenarioNode): str
   const free = given[node.group ?? node.id] as Challenge['given'][string] | undefined;
   // The timeout of one link is the same means as that of all.
   const hasTimeout = Object.entries(node.callSettings ?? {}).some(([, { timeoutMs }]) => timeoutMs);
+  const neverRefuses = Number(own.bulkheadPermits) >= Number(own.workers);
   return Object.entries(specs)
+    .filter(([name, spec]) => isRelevant(spec, own) && !(neverRefuses && name.startsWith('bulkhead')))
     .filter(([name]) => isListed(free ? (free.free ?? []) : (part?.free ?? []), name))
     .filter(
       ([name, { type }]) =>
@@ -25,19 +30,44 @@ function settingsOf(kinds: Kinds, { given }: Challenge, node: ScenarioNode): str
     .map(([name, spec]) =>
       spec.type === 'choice'
         ? `${spec.title}: ${spec.options.find(({ value }) => value === own[name])?.title ?? ''}`
-        : spec.title,
+        : spec.title + (own[name] === false ? ': off' : ''),
     );
 }
 
-/** The added parts, and the changed settings. */
-function meansOf(kinds: Kinds, challenge: Challenge, scenario: Scenario): string[] {
-  const added = cardsOf(scenario).filter(({ name, part }) => !(name in challenge.given) && part?.family);
-  const titles = added.map(({ part }) => part?.title ?? '');
-  const parts = titles.map((title, i) => (titles.indexOf(title) < i ? `a second ${title}` : title));
-  return [...new Set([...parts, ...scenario.nodes.flatMap((node) => settingsOf(kinds, challenge, node))])];
+/** The cards that requests reach, and their autoscalers. A queue that nobody reads does no work. */
+function usedCards(kinds: Kinds, scenario: Scenario): DrawnCard[] {
+  const [cards, links] = [cardsOf(scenario), drawnLinks(kinds, scenario)];
+  const sources = cards.filter(({ front }) => specOf(kinds, front).isSource).map(({ name }) => name);
+  const used = reached(links, sources);
+  return cards.filter(({ name, front }) => {
+    const own = links.filter(({ from }) => from === name);
+    if (specOf(kinds, front).takes === 'events' && own.length === 0) return false;
+    return used.has(name) || own.some(({ type, to }) => type === 'members' && used.has(to));
+  });
 }
 
-const listed = (means: readonly string[]): string => means.map((one) => `“${one}”`).join(', ');
+/** The added parts and the changed settings, each with its number of servers. */
+function meansOf(kinds: Kinds, challenge: Challenge, scenario: Scenario): Map<string, number> {
+  const cards = usedCards(kinds, scenario);
+  const means = new Map<string, number>();
+  for (const { name, part, count } of cards)
+    if (!(name in challenge.given) && part?.family)
+      means.set(means.has(part.title) ? `a second ${part.title}` : part.title, count);
+  for (const node of cards.flatMap(({ nodes }) => nodes))
+    for (const title of [...settingsOf(kinds, challenge, node), ...callMeansOf(node)]) means.set(title, 1);
+  return means;
+}
+
+function callMeansOf({ callSettings = {} }: ScenarioNode): string[] {
+  return Object.entries(callSettings).flatMap(([to, { optional, attempts = 1, connections }]) => [
+    ...(optional ? [`Can do without ${to}`] : []),
+    ...(attempts > 1 ? [`${attempts} attempts at ${to}`] : []),
+    ...(connections ? [`${counted(connections, 'connection')} to ${to}`] : []),
+  ]);
+}
+
+const listed = (means: Iterable<[string, number]>): string =>
+  [...means].map(([title, count]) => `“${title}${count > 1 ? ` × ${count}` : ''}”`).join(', ');
 
 export interface ClosingWords {
   /** What the design has used, and what the reference uses beyond that. */
@@ -49,10 +79,10 @@ export function closingWords(kinds: Kinds, challenge: Challenge, design: Scenari
   const own = meansOf(kinds, challenge, design);
   const reference = challenge.reference && designOf(kinds, challenge, challenge.reference);
   // Clients can spread their requests themselves, so a balancer alone is no lesson.
-  const others = (reference?.ok ? meansOf(kinds, challenge, reference.value) : []).filter(
-    (one) => !own.includes(one) && one !== 'Load balancer',
+  const others = [...(reference?.ok ? meansOf(kinds, challenge, reference.value) : [])].filter(
+    ([title, count]) => (own.get(title) ?? 0) < Math.min(2, count) && title !== 'Load balancer',
   );
-  const means = own.length > 0 ? `Your design uses ${listed(own)}.` : 'Your design changes nothing.';
+  const means = own.size > 0 ? `Your design uses ${listed(own)}.` : 'Your design changes nothing.';
   const { lesson } = challenge;
   return others.length === 0
     ? { means, lesson }

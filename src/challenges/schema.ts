@@ -42,13 +42,18 @@ const target = v.strictObject({
   at: v.optional(idText),
   metric: v.optional(line(100)),
   over: v.optional(line(100)),
+  beforeAnswer: v.optional(v.boolean('must be true or false')),
   trial: v.optional(wholeBetween(0, MOST.trials - 1)),
   between: v.optional(v.strictTuple([second, second], 'must be two times in whole seconds')),
   atLeast: limit,
   atMost: limit,
 });
 
-const trial = v.strictObject({ title, inputs: v.optional(listOf(words, MOST.inputs, 'inputs'), []) });
+const trial = v.strictObject({
+  title,
+  inputs: v.optional(listOf(words, MOST.inputs, 'inputs'), []),
+  jitterMs: v.optional(wholeBetween(0, 10_000)),
+});
 
 interface Written extends Challenge {
   faultline?: string;

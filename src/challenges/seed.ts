@@ -6,6 +6,7 @@ import { RunStopped } from '../kernel/stopped';
 import { US_PER_S } from '../kernel/time';
 import { SLICE_EVENTS } from '../run/breaking/ground';
 import { Ledger } from '../run/breaking/ledger';
+import { takeCheckpoint } from '../run/history/checkpoints';
 import type { Steps } from '../run/judging/walk';
 import { viewOf } from '../run/measuring/view';
 import { buildModel } from '../scenario/build';
@@ -15,7 +16,7 @@ import { formatInput } from '../scenario/words';
 import { causeOf } from './cause';
 import { meets, spanOf, unstored, valueOf, wrongAtSec } from './figures';
 import { Handled, subjectsOf } from './handled';
-import { inputsOf, runsOf } from './trials';
+import { delayUsOf, inputsOf, runsOf } from './trials';
 import type { Challenge, Figure, TrialRun, Tried } from './types';
 
 /** Twenty times what the largest of our references takes. */
@@ -38,7 +39,7 @@ function* tryRun(
   run: TrialRun,
 ): Steps<Tried> {
   const { untilSec, targets, rules } = challenge;
-  const inputs = inputsOf(plain, run.inputs);
+  const inputs = inputsOf(plain, run.inputs, delayUsOf(challenge, run));
   const model = inputs.some(({ action }) => action === 'set')
     ? buildModel(catalogue, scenario, {}, run.seed, [], inputs)
     : plain;
@@ -52,11 +53,12 @@ function* tryRun(
     stopped: null,
   };
   try {
-    const sim = new Simulation(model, { seed: run.seed, without: ['hash', 'invariants'] });
+    const begin = () => new Simulation(model, { seed: run.seed, without: ['hash', 'invariants'] });
+    const sim = begin();
     sim.setInputs(inputs);
     const subjects = subjectsOf(model, targets);
     const ledger = subjects.size > 0 ? new Ledger(sim, MOST_EVENTS) : null;
-    const handled = ledger && new Handled(ledger, subjects);
+    const handled = ledger && new Handled(model, ledger, subjects);
     let paid = 0;
     for (let bill = 1; bill <= untilSec * BILLS; bill++) {
       for (let isBusy = true; isBusy && sim.world.events < MOST_EVENTS; ledger?.read())
@@ -65,13 +67,21 @@ function* tryRun(
       paid += sim.world.nodes.reduce((sum, { present }, i) => sum + (present ? prices[i] : 0), 0);
       yield;
     }
-    const done = { model, handled, view: viewOf({ model, sim, playheadUs: untilSec * US_PER_S }) };
+    const traced = () => ({
+      model,
+      sim,
+      recorder: null,
+      branch: { inputs },
+      marks: [],
+      kept: [takeCheckpoint(begin().world)],
+    });
+    const done = { model, traced, handled, view: viewOf({ model, sim, playheadUs: untilSec * US_PER_S }) };
     const figures = targets.flatMap((one, target): Figure[] => {
       if ((one.trial ?? run.trial) !== run.trial) return [];
       const span = spanOf(done, one);
       const value = valueOf(done, one, span);
       if (meets(one, value)) return [{ target, value, miss: null }];
-      const cause = ['count', 'twice', 'stale'].includes(one.of) ? '' : causeOf(done, scenario, inputs, span);
+      const cause = causeOf(done, scenario, inputs, one);
       return [{ target, value, miss: { opensAtSec: Math.max(0, wrongAtSec(done, one) - 1), cause } }];
     });
     const cost = Math.round(paid / untilSec / BILLS);
@@ -82,16 +92,22 @@ function* tryRun(
   }
 }
 
-/** The function that runs a seed. What the seeds share is made once. */
-export function trierOf(catalogue: Catalogue, plan: TrialPlan): (seed: number) => Steps<Tried[]> {
+/**
+ * The function that runs a seed. What the seeds share is made once.
+ * @param isEnough ends the seed after a run. A design that is far too dear may have a hundred parts to take away
+ */
+export function trierOf(
+  catalogue: Catalogue,
+  plan: TrialPlan,
+  isEnough = ({ cost }: Tried): boolean => cost > 2 * plan.challenge.budget,
+): (seed: number) => Steps<Tried[]> {
   const model = buildModel(catalogue, plan.scenario);
   return function* (seed) {
     const all: Tried[] = [];
     for (const run of runsOf(plan.challenge, plan.scenario, seed)) {
       const tried = yield* tryRun(catalogue, plan, model, run);
       all.push(tried);
-      // A design that is far too dear may have a hundred parts to take away.
-      if (tried.stopped !== null || tried.cost > 2 * plan.challenge.budget) break;
+      if (tried.stopped !== null || isEnough(tried)) break;
     }
     return all;
   };

@@ -4,6 +4,7 @@ import { isHelper, partOf } from '../drawing/palette';
 import type { Input } from '../kernel/input';
 import type { Model } from '../kernel/model';
 import { namesIn } from '../kernel/params';
+import { US_PER_MS } from '../kernel/time';
 import { ScenarioProblem } from '../scenario/build';
 import { readInput, readValue } from '../scenario/typed-input';
 import type { Scenario, ScenarioNode } from '../scenario/types';
@@ -91,12 +92,21 @@ export function runsOf({ trials, zones = [] }: Challenge, { nodes }: Scenario, s
   });
 }
 
+/** Its multiples spread evenly between two whole numbers, however few of them are taken. */
+const GOLDEN = 0.618034;
+
+/** A fault at a fixed moment would meet probes and leases at the same point in every seed. The first seed is on time. */
+export function delayUsOf({ trials }: Challenge, { trial, seed }: TrialRun): number {
+  return US_PER_MS * Math.floor((((seed - 1) * GOLDEN) % 1) * (trials[trial].jitterMs ?? 0));
+}
+
 /** @throws ScenarioProblem for an input that names what is not there */
-export function inputsOf(model: Model, texts: readonly string[]): Input[] {
+export function inputsOf(model: Model, texts: readonly string[], delayUs = 0): Input[] {
   const inputs = texts.map((text, i) => {
     const read = readInput(model, text, `i${i + 1}`, (target, word) => readValue(model, target, word));
     if (!read.ok) throw new ScenarioProblem(`A trial of the challenge is wrong. ${read.problem}`);
-    return read.value;
+    const { atUs, untilUs } = read.value;
+    return { ...read.value, atUs: atUs + delayUs, untilUs: untilUs === null ? null : untilUs + delayUs };
   });
   return onNodes(model, inputs);
 }

@@ -1,13 +1,15 @@
 /** Each challenge can be won with a margin, and only with its lesson. `npm run test:long` takes 100 seeds. */
 import { describe, expect, it } from 'vitest';
 import { costOf } from '../drawing/cost';
+import { isLong } from '../kernel/testing/effort';
 import { checkChallenge, writeChallenge } from './file';
 import { CHALLENGES } from './list/index';
 import { drawn, judged } from './testing/judged';
 import { TEMPTING } from './testing/tempting';
+import { sketched, TEXTBOOK } from './testing/textbook';
 import type { Challenge, Piece, Sketch } from './types';
 
-const SEEDS = process.env.FAULTLINE_LONG ? 100 : 6;
+const SEEDS = isLong ? 100 : 6;
 
 /** The plain designs that are the lesson, or another form of it. */
 const RIGHT: Readonly<Partial<Record<string, readonly string[]>>> = {
@@ -58,6 +60,11 @@ describe.each(CHALLENGES)('$id', { timeout: 600_000 }, (challenge) => {
       else if (of === 'count' && !over) expect(0.9 * value, says).toBeGreaterThanOrEqual(atLeast);
       else expect(100 - value, says).toBeLessThanOrEqual(0.9 * (100 - atLeast));
     }
+  });
+
+  it.each(TEXTBOOK[challenge.id])('the textbook wins: %s', async (steps) => {
+    const verdict = await judged(challenge, sketched(challenge, steps), isLong ? undefined : 2);
+    expect(verdict).toMatchObject(isLong ? { passes: true } : { held: 2 });
   });
 
   it.each(Object.entries(TEMPTING[challenge.id]))('"%s" is allowed, and fails early', async (_, sketch) => {

@@ -47,6 +47,8 @@ export interface Target {
   /** For `count` and `twice`: a counter, and another one of which it is a percentage. */
   metric?: string;
   over?: string;
+  /** Work counts only when it is done before its client has the answer. */
+  beforeAnswer?: boolean;
   /** The index of the only trial in which it must hold. */
   trial?: number;
   between?: readonly [fromSec: number, toSec: number];
@@ -64,7 +66,8 @@ export interface Challenge {
   offers: readonly string[];
   rules: readonly Rule[];
   zones?: readonly string[];
-  trials: readonly { title: string; inputs: readonly string[] }[];
+  /** With `jitterMs`, each seed delays all inputs of the trial by another time, up to this one. */
+  trials: readonly { title: string; inputs: readonly string[]; jitterMs?: number }[];
   targets: readonly Target[];
   budget: number;
   untilSec: number;

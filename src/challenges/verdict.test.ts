@@ -158,6 +158,7 @@ describe('an own challenge', () => {
     [{ targets: [] }, 'must not be empty'],
     [{ targets: [{ says: 'a', of: 'p95' }] }, 'needs atLeast or atMost'],
     [{ targets: [{ says: 'a', of: 'p95', atMost: 1, at: 'db' }] }, 'must name given clients'],
+    [{ title: ' ' }, 'must not be empty.'],
     [{ offers: ['redis'] }, 'must be one of'],
     [{ trials: [{ title: 'a', inputs: ['1s crash @redis'] }] }, 'names @redis'],
     [{ trials: [{ title: 'a', inputs: ['1s crash dbb'] }] }, 'dbb'],

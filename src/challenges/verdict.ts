@@ -15,6 +15,9 @@ import {
 
 export const unitOf = ({ of, over }: Target): string => (over ? '%' : UNITS[of]);
 
+export const holdsIn = ({ budget }: Challenge, { figures, cost, unstored, stopped }: Tried): boolean =>
+  !unstored && !stopped && cost <= budget && figures.every(({ miss }) => !miss);
+
 function targetVerdict(target: Target, index: number, runs: readonly Tried[]): TargetVerdict {
   const { says, atLeast = -Infinity, atMost = Infinity } = target;
   const room = ({ value }: Figure): number =>
@@ -50,9 +53,9 @@ export class Jury {
   }
 
   private holds(runs: readonly Tried[]): boolean {
-    const isGood = ({ figures, cost, unstored, stopped }: Tried): boolean =>
-      !unstored && !stopped && cost <= this.challenge.budget && figures.every(({ miss }) => !miss);
-    return Object.keys(this.admitted.broken).length === 0 && runs.every(isGood);
+    return (
+      Object.keys(this.admitted.broken).length === 0 && runs.every((run) => holdsIn(this.challenge, run))
+    );
   }
 
   private isLost(seeds: readonly (readonly Tried[])[]): boolean {

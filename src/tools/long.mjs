@@ -57,7 +57,7 @@ run('src/labs/gauges.test.ts');
 run('src/run/breaking');
 run('steps.test', 'votes.test', 'src/labs/meddling-law.test.ts', 'src/labs/beats.test.ts');
 run('src/labs/recovery-law.test.ts');
-run('src/challenges/twenty.test.ts');
+run('src/challenges/twenty.test.ts', 'src/challenges/search.test.ts');
 run('src/exercises/course.test.ts', 'src/exercises/planted.test.ts');
 // By themselves: what other tests leave behind would count too.
 run('src/worker/memory.test.ts', 'src/cli/memory.test.ts');

@@ -73,7 +73,11 @@ export const BASIC: readonly Challenge[] = [
     offers: WITH_ALL_STORES,
     rules: ['stored', 'served'],
     trials: [
-      { title: 'One machine dies at 5 s. This is tried once for each part', inputs: ['5s crash @each'] },
+      {
+        title: 'One machine dies at 5 s. This is tried once for each part',
+        inputs: ['5s crash @each'],
+        jitterMs: 1000,
+      },
     ],
     targets: [{ says: '97 % answered', of: 'answered', atLeast: 97, between: [5, 15] }],
     budget: 670,
@@ -102,7 +106,14 @@ export const BASIC: readonly Challenge[] = [
     given: { clients: { part: 'clients', params: { ratePerSec: 60 } }, partner: { part: 'partner' } },
     offers: WITH_DATABASES,
     rules: [],
-    trials: [{ title: 'The partner hangs from 10 s on', inputs: ['10s..25s slow partner 1000'] }],
+    trials: [
+      {
+        title: 'The partner hangs from 10 s on',
+        // With a full queue it would refuse at once, and so do the work of a breaker.
+        inputs: ['10s..25s slow partner 1000', '10s set partner.queueCapacity 10000'],
+        jitterMs: 1000,
+      },
+    ],
     targets: [
       { says: '98 % with ratings before the trouble', of: 'answered', atLeast: 98, between: [3, 10] },
       {
@@ -110,11 +121,12 @@ export const BASIC: readonly Challenge[] = [
         of: 'count',
         metric: 'partner.requests.completed',
         over: 'requests.completed',
+        beforeAnswer: true,
         between: [3, 10],
         atLeast: 95,
       },
-      { says: '98 % get a page while it hangs', of: 'any-answer', atLeast: 98, between: [12, 25] },
-      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400, between: [12, 25] },
+      { says: '98 % get a page while it hangs', of: 'any-answer', atLeast: 98, between: [16, 25] },
+      { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400, between: [16, 25] },
     ],
     budget: 150,
     untilSec: 25,
@@ -161,7 +173,7 @@ export const BASIC: readonly Challenge[] = [
     },
     offers: [],
     rules: [],
-    trials: [{ title: 'api pauses from 4 to 9 s', inputs: ['4s..9s pause api'] }],
+    trials: [{ title: 'api pauses from 4 to 9 s', inputs: ['4s..9s pause api'], jitterMs: 1000 }],
     targets: [{ says: '95 % answered afterwards', of: 'answered', atLeast: 95, between: [15, 30] }],
     budget: 40,
     untilSec: 30,

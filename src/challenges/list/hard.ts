@@ -57,7 +57,13 @@ export const HARD: readonly Challenge[] = [
     given: { clients: { part: 'clients', params: { ratePerSec: 100 } }, db: { part: 'database' } },
     offers: COMMON,
     rules: ['stored', 'served'],
-    trials: [{ title: 'One server of each service is slow from 5 s on', inputs: ['5s slow @service 20'] }],
+    trials: [
+      {
+        title: 'One server of each service is slow from 5 s on',
+        inputs: ['5s slow @service 20'],
+        jitterMs: 1000,
+      },
+    ],
     targets: [
       { says: '98 % answered', of: 'answered', atLeast: 98, between: [7, 20] },
       { says: '95 % of answers within 400 ms', of: 'p95', atMost: 400, between: [7, 20] },
@@ -98,6 +104,7 @@ export const HARD: readonly Challenge[] = [
         of: 'count',
         metric: 'partner.requests.completed',
         over: 'requests.completed',
+        beforeAnswer: true,
         between: [3, 15],
         atLeast: 95,
       },
@@ -152,8 +159,8 @@ export const HARD: readonly Challenge[] = [
     offers: COMMON,
     rules: ['stored', 'served'],
     trials: [
-      { title: 'The primary is down from 8 to 14 s', inputs: ['8s..14s crash copy1'] },
-      { title: 'A copy dies at 8 s', inputs: ['8s crash copy3'] },
+      { title: 'The primary is down from 7 to 13 s', inputs: ['7s..13s crash copy1'], jitterMs: 1000 },
+      { title: 'A copy dies at 8 s', inputs: ['8s crash copy3'], jitterMs: 1000 },
     ],
     targets: [
       { says: 'No confirmed write is lost', of: 'count', metric: 'lostWrites', atMost: 0 },
@@ -223,13 +230,16 @@ export const HARD: readonly Challenge[] = [
     rules: ['served'],
     trials: [
       {
-        title: 'Eight times the votes from 5 to 10 s, and queues restart at 11 s',
+        title: 'Eight times the votes from 5 to 10 s. Then queues, workers and db restart',
         inputs: [
           '5s..10s spike clients 8',
           '11s..12s crash @queue',
           '11s..12s crash @topic',
+          '13s..14s crash @worker',
+          '20s..21s crash db',
           '26s spike clients 0',
         ],
+        jitterMs: 1000,
       },
     ],
     targets: [
@@ -239,12 +249,12 @@ export const HARD: readonly Challenge[] = [
         of: 'count',
         metric: 'db.writes',
         over: 'requests.completed',
-        between: [0, 35],
+        between: [0, 40],
         atLeast: 100,
       },
     ],
     budget: 470,
-    untilSec: 35,
+    untilSec: 40,
     hints: [
       'Must a vote be counted before the voter gets an answer?',
       'Where are the votes while they wait?',

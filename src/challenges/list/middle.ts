@@ -42,13 +42,16 @@ export const MIDDLE: readonly Challenge[] = [
     },
     offers: SERVING,
     rules: ['stored', 'served'],
-    trials: [{ title: 'Four times the load from 10 to 30 s', inputs: ['10s..30s spike clients 4'] }],
+    trials: [
+      { title: 'Four times the load from 10 to 30 s', inputs: ['10s..30s spike clients 4'], jitterMs: 1000 },
+    ],
     targets: [
-      { says: '90 % answered', of: 'answered', atLeast: 90 },
-      { says: '95 % of answers within 250 ms', of: 'p95', atMost: 250, between: [18, 30] },
+      { says: '85 % answered', of: 'answered', atLeast: 85 },
+      { says: '95 % of answers within 250 ms', of: 'p95', atMost: 250, between: [26, 30] },
+      { says: '99.5 % answered late in the flood', of: 'answered', atLeast: 99.5, between: [26, 30] },
     ],
     budget: 280,
-    untilSec: 70,
+    untilSec: 80,
     hints: [
       'Who could look at how busy the servers are?',
       'Link an Autoscaler to one server behind a balancer. Let it measure every 500 ms, with an average and a cool-down of 1,500 ms.',
@@ -138,7 +141,11 @@ export const MIDDLE: readonly Challenge[] = [
     offers: [],
     rules: ['stored'],
     trials: [
-      { title: 'The network splits from 6 to 12 s', inputs: ['6s..12s partition db1,db2 | db3,db4,db5'] },
+      {
+        title: 'The network splits from 6 to 12 s',
+        inputs: ['6s..12s partition db1,db2 | db3,db4,db5'],
+        jitterMs: 1000,
+      },
     ],
     targets: [
       { says: 'No read is stale', of: 'stale', atMost: 0 },
@@ -156,7 +163,7 @@ export const MIDDLE: readonly Challenge[] = [
   },
   {
     id: 'region',
-    title: 'A region is gone',
+    title: 'A zone is gone',
     brief: 'A flash sale, and in the middle of it one of your three zones loses its power.',
     task: 'Build a shop that can lose any zone. The servers of each part are spread over east, west and north, unless you place them.',
     given: {
@@ -169,6 +176,7 @@ export const MIDDLE: readonly Challenge[] = [
       {
         title: '2.5 times the load from 5 s on, and a zone dies at 7 s',
         inputs: ['5s..17s spike clients 2.5', '7s crash @zone'],
+        jitterMs: 1000,
       },
     ],
     targets: [{ says: '95 % answered', of: 'answered', atLeast: 95, between: [10, 17] }],
@@ -176,14 +184,14 @@ export const MIDDLE: readonly Challenge[] = [
     untilSec: 17,
     hints: [
       'What is left must do all the work.',
-      'Which store still has a majority? How long does a service wait for its dead node?',
-      'Take 2 balancers, 8 servers with a call timeout of 50 ms, and a Key-value store of 3.',
+      'Which store still has a majority?',
+      'Take 2 balancers, 6 servers and a Key-value store of 3.',
     ],
     reference: {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', count: 2, params: { servers: 'api' } },
-      api: { part: 'service', count: 8, params: { data: 'db', downstreamTimeoutMs: 50 } },
-      db: { part: 'key-value', count: 3, params: { replicaTimeoutMs: 40 } },
+      api: { part: 'service', count: 6, params: { data: 'db' } },
+      db: { part: 'key-value', count: 3 },
     },
     lesson: 'Plan for the peak with one zone gone. With three zones, a store keeps its majority.',
     next: 'What would you do with only two zones?',
@@ -200,7 +208,11 @@ export const MIDDLE: readonly Challenge[] = [
     offers: COMMON,
     rules: ['stored', 'served'],
     trials: [
-      { title: 'One server of each cache and CDN dies at 8 s', inputs: ['8s crash @cache', '8s crash @cdn'] },
+      {
+        title: 'One server of each cache and CDN dies at 8 s',
+        inputs: ['8s crash @cache', '8s crash @cdn'],
+        jitterMs: 1000,
+      },
     ],
     targets: [{ says: '97 % answered', of: 'answered', atLeast: 97, between: [8, 18] }],
     budget: 600,
@@ -234,12 +246,12 @@ export const MIDDLE: readonly Challenge[] = [
     },
     offers: COMMON,
     rules: ['stored', 'served'],
-    trials: [{ title: 'The bank hangs from 15 s on', inputs: ['15s..25s slow bank 1000'] }],
+    trials: [{ title: 'The bank hangs from 15 s on', inputs: ['15s..25s slow bank 1000'], jitterMs: 1000 }],
     targets: [
       {
-        says: '95 % of the buyers answered before the trouble',
+        says: '90 % of the buyers answered before the trouble',
         of: 'answered',
-        atLeast: 95,
+        atLeast: 90,
         at: 'buyers',
         between: [3, 15],
       },
@@ -248,6 +260,7 @@ export const MIDDLE: readonly Challenge[] = [
         of: 'count',
         metric: 'bank.requests.completed',
         over: 'buyers.requests.completed',
+        beforeAnswer: true,
         between: [3, 15],
         atLeast: 95,
       },

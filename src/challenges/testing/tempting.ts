@@ -1,6 +1,14 @@
 /** Designs that look right and are not, by challenge. */
 import type { Sketch } from '../types';
 
+const ASKS_LATER = {
+  'a queue answers, and a worker asks the partner later': {
+    clients: { params: { to: 'jobs' } },
+    jobs: { part: 'queue' },
+    worker: { part: 'worker', params: { takesFrom: 'jobs', calls: 'partner', breaker: true } },
+  },
+};
+
 export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>> = {
   hundred: {
     'one server': { clients: { params: { to: 'api' } }, api: { part: 'service', params: { data: 'db' } } },
@@ -48,6 +56,7 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
     },
   },
   'slow-friend': {
+    ...ASKS_LATER,
     'a second of patience': {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
@@ -112,6 +121,11 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
     },
   },
   tide: {
+    'always two, which drop what has waited': {
+      clients: { params: { to: 'lb' } },
+      lb: { part: 'balancer', params: { servers: 'api' } },
+      api: { part: 'service', count: 2, params: { data: 'db', patienceMs: 400 } },
+    },
     'always three': {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
@@ -233,6 +247,7 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
     },
   },
   flaky: {
+    ...ASKS_LATER,
     'no second attempt': {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
@@ -292,6 +307,12 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
       api: { part: 'service', count: 7, params: { data: 'db' } },
+    },
+    'a queue that hands each vote out only once': {
+      clients: { params: { to: 'api' } },
+      api: { part: 'service', count: 5, params: { events: 'votes' } },
+      votes: { part: 'queue', params: { delivery: 'atMostOnce' } },
+      counter: { part: 'worker', params: { takesFrom: 'votes', data: 'db' } },
     },
     'a queue in memory': {
       clients: { params: { to: 'lb' } },

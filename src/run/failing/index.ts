@@ -47,6 +47,20 @@ export function whyFailing(traced: Traced, nowUs: number): ToldPart[] | null {
   return null;
 }
 
+/** The cause alone, for the requests that some sources send in a stretch. Undefined when none of them fails. */
+export function whyFailed(
+  traced: Traced,
+  sources: readonly string[],
+  fromUs: number,
+  toUs: number,
+): string | undefined {
+  const scan = scanRun(traced, fromUs, toUs);
+  const failed = [...scan.requests.values()].filter(
+    (one) => hasFailed(one) && sources.includes(one.start.node),
+  );
+  return failed.length > 0 ? usualCause(scan, failed).replace(/[{}]/g, '') : undefined;
+}
+
 function usualCause(scan: Scan, failed: readonly Followed[]): string {
   const evidence = new Evidence(scan);
   const every = Math.ceil(failed.length / SAMPLE);

@@ -92,6 +92,11 @@ function ownReason(evidence: Evidence, node: ModelNode, isRefused: boolean): str
       (name) => 'workers' in params && Number(params[name]) > 0,
     );
     if (ratio !== undefined) return `{me} answers with errors, as its ${ratio} says`;
+    if (
+      Number(params.patienceMs) > 0 &&
+      ['dropped', 'timedOut'].some((end) => evidence.hasCounted(node, `requests.${end}`))
+    )
+      return COUNTED.droppedLate;
     const { operations = {} }: ServiceTables = tables ?? {};
     const ways = Object.values(operations).flat();
     return `{me} answers with errors${ways.some(({ fails }) => fails) ? ', as its operations say' : ''}`;
