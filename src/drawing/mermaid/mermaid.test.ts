@@ -218,6 +218,15 @@ describe('guesses', () => {
     }
   });
 
+  it.each(['APIGateway', 'API Gateway<br/>Service'])('%s is an API gateway', (label) => {
+    expect(chart(`a[${label}] --> api`).scenario.nodes[1].part).toBe('api-gateway');
+  });
+
+  it('a rate limiter behind a topic lets its messages pass', () => {
+    const { scenario } = chart('Kafka --> limiter --> api');
+    expect(runSystem(scenario, 12).mean('Kafka.waiting', 8, 12)).toBeLessThan(5);
+  });
+
   it('a choice overrules words and comments', () => {
     const text = 'graph LR; users --> api --> Redis & db; api -.-> Grafana\n%% faultline: Redis is queue';
     const choices = new Map([

@@ -68,7 +68,9 @@ export function guessOf(box: Box, written: Choices, chosen: Choices, isTitled: b
   const [byUser, byComment, byTitle] = [chosen.get(box.id)?.is, written.get(box.id)?.is, titledPart(box)];
   const said = byUser ?? byComment ?? (isTitled ? byTitle : undefined);
   const how = byUser ? 'You chose it.' : byComment ? 'A comment says so.' : 'Its second line says so.';
-  const named = said ?? byTitle;
+  // People write "Service" below a gateway too.
+  const named =
+    said ?? (byTitle === 'service' && partOfBox(box)?.part === 'api-gateway' ? undefined : byTitle);
   const { part = '', because } = (named ? { part: named, because: how } : partOfBox(box)) ?? {};
   const titledCount = isTitled && !byUser ? (countOfBox(box)?.count ?? 1) : undefined;
   return {

@@ -62,6 +62,7 @@ const STEP =
 export const plainWords = (text: string): string =>
   text
     .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .replace(/([A-Z]{2})([A-Z][a-z]{2})/g, '$1 $2')
     .replace(/[\s_/-]+/g, ' ')
     .toLowerCase();
 
