@@ -132,6 +132,11 @@ function whyUnserved(
     deathOf(run, scenario, inputs, full !== undefined) ??
     (full || target.of === 'p95' ? slownessOf(run, inputs, span) : undefined);
   if (fault) return fault;
+  // Behind a rate limiter, a busy part need not be the one that refuses.
+  const isLimited =
+    target.of !== 'p95' && run.model.nodes.some(({ id }) => countIn(run, `${id}.refused`, span) > 0);
+  const refusal = isLimited && failureOf(run, sourcesOf(run, target.at), span);
+  if (refusal) return refusal;
   if (full) return `${full} is full: its workers are busy nearly all the time.`;
   if (target.of === 'p95' && valueOf(run, target, span) !== null) return whySlow(run, target, span);
   if (target.of === 'answered' && meets(target, valueOf(run, { ...target, of: 'any-answer' }, span)))
@@ -153,7 +158,7 @@ export function causeOf(run: Finished, scenario: Scenario, inputs: readonly Inpu
   if (!WORK.test(metric) || sourcesOf(run, part).length > 0)
     return whyUnserved(run, scenario, inputs, target) ?? '';
   return (
-    (target.beforeAnswer ? undefined : whyUndone(run, target)) ??
+    (target.beforeAnswer ? undefined : whyUndone(run, inputs, target)) ??
     fallbackOf(run, spanOf(run, target)) ??
     (over && countIn(run, over, spanOf(run, target)) > 0
       ? `Requests are answered without waiting for ${part}.`

@@ -1,4 +1,5 @@
 /** Why a target about data was missed: stale reads, lost writes, and work that was done never or too often. */
+import { takesDown, type Input } from '../kernel/input';
 import type { ModelNode } from '../kernel/model';
 import { counted } from '../scenario/wording';
 import { countIn, type Finished } from './figures';
@@ -16,7 +17,7 @@ function mostOf(run: Finished, counter: string, nodes: readonly ModelNode[] = ru
       0,
     );
   return nodes
-    .map(({ group, params }) => ({ group, params, sum: sumOf(group) }))
+    .map(({ group }) => ({ group, sum: sumOf(group) }))
     .sort((a, b) => b.sum - a.sum)
     .find(({ sum }) => sum > 0);
 }
@@ -78,15 +79,23 @@ export function whyRepeated(run: Finished): string | undefined {
 const BACKLOG = 5;
 
 /** For work that a part should have done, and that has not got there. */
-export function whyUndone(run: Finished, { metric = '' }: Target): string | undefined {
+export function whyUndone(
+  run: Finished,
+  inputs: readonly Input[],
+  { metric = '' }: Target,
+): string | undefined {
   const { view, model } = run;
   const [queues, topics] = [ofKind(run, 'queue'), ofKind(run, 'broker')];
   const doers = model.nodes.filter(({ id, group }) => [id, group].includes(metric.split('.')[0]));
   if (doers.length > 0 && !mostOf(run, 'requests.arrived', doers))
     return `No request reaches ${doers[0].group}.`;
+  const wiped = queues.find(
+    ({ id, params }) =>
+      params.memoryOnly && inputs.some(({ action, target }) => takesDown(action) && target === id),
+  );
+  if (wiped) return `${wiped.group} loses its messages when it stops: it keeps them only in memory.`;
   const [lost, dead] = [mostOf(run, 'losses', queues), mostOf(run, 'deaths', queues)];
-  if (lost)
-    return `${lost.group} loses ${counted(lost.sum, 'message')}: it ${lost.params.memoryOnly ? 'keeps them only in memory' : 'hands each out only once'}.`;
+  if (lost) return `${lost.group} hands each message out only once, so it is lost when its worker fails.`;
   if (dead)
     return `${dead.group} gives up on ${counted(dead.sum, 'message')}, because all attempts of its workers fail.`;
   const dropped = mostOf(run, 'lost', topics);

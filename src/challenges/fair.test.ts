@@ -97,13 +97,13 @@ describe('the closing words', () => {
     const steps =
       'cdn service*2 cache queue clients>cdn cdn>api api>db api>jobs api.bulkhead api.retryAttempts=5';
     expect(closingWords(builtIn, byId('hot'), sketched(byId('hot'), steps)).means).toBe(
-      'Your design uses “CDN”, “Service × 2”. It passes without “Cache”, which the reference uses.',
+      'This design uses “CDN”, “Service × 2”. It passes without “Cache”, which the reference uses.',
     );
   });
 
   it.each(CHALLENGES)('give the reference of $id its lesson', (challenge) => {
     const { means, lesson } = closingWords(builtIn, challenge, drawn(challenge));
-    expect(means).toMatch(/^Your design uses “[^.]+”\.$/);
+    expect(means).toMatch(/^This design uses “[^.]+”\.$/);
     expect(lesson).toBe(challenge.lesson);
   });
 

@@ -82,7 +82,7 @@ export function closingWords(kinds: Kinds, challenge: Challenge, design: Scenari
   const others = [...(reference?.ok ? meansOf(kinds, challenge, reference.value) : [])].filter(
     ([title, count]) => (own.get(title) ?? 0) < Math.min(2, count) && title !== 'Load balancer',
   );
-  const means = own.size > 0 ? `Your design uses ${listed(own)}.` : 'Your design changes nothing.';
+  const means = own.size > 0 ? `This design uses ${listed(own)}.` : 'This design changes nothing.';
   const { lesson } = challenge;
   return others.length === 0
     ? { means, lesson }

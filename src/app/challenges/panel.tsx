@@ -194,7 +194,7 @@ function Afterwards({ challenge, verdict, home }: { challenge: Challenge; verdic
           The reference costs {euros(cost)}.{verdict.cost < cost && ' This design is cheaper.'}
         </p>
       )}
-      <p>{means}</p>
+      <p>{means.replaceAll(' × ', '\u00a0×\u00a0')}</p>
       {lesson && (
         <p>
           <b>{lesson}</b>

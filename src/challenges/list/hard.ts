@@ -95,7 +95,11 @@ export const HARD: readonly Challenge[] = [
     offers: WITH_DATABASES,
     rules: [],
     trials: [
-      { title: 'All calls to the partner fail from 15 s on', inputs: ['15s set partner.failureRatio 1'] },
+      {
+        title: 'All calls to the partner fail from 15 s on, and most visitors leave',
+        // Under the full load, a server that its own retries overload would send few calls.
+        inputs: ['15s set partner.failureRatio 1', '15s spike clients 0.25'],
+      },
     ],
     targets: [
       { says: '99 % answered before the trouble', of: 'answered', atLeast: 99, between: [3, 15] },
@@ -113,12 +117,12 @@ export const HARD: readonly Challenge[] = [
         of: 'count',
         metric: 'partner.requests.arrived',
         over: 'clients.requests.arrived',
-        between: [15, 25],
+        between: [20, 35],
         atMost: 150,
       },
     ],
     budget: 190,
-    untilSec: 25,
+    untilSec: 35,
     hints: [
       'A second attempt cures a rare failure. What does it do to a partner that is down?',
       'Give 3 servers retries with a short delay, and a retry budget of 0.2.',

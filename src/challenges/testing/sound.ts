@@ -84,7 +84,9 @@ const NEEDS: Readonly<Record<string, Need>> = {
       callTo('bank').connections !== undefined ||
       has('service', (api) => api.breaker || (api.bulkhead && api.bulkheadPermits < api.workers))),
   'buyers-first': ({ has, count }) => has('service', (api) => api.sheds) || count('cdn limiter') > 0,
+  // A slow server without a queue refuses most requests, and they go to another.
   limping: ({ has }) =>
+    has('service', (api) => api.queueCapacity === 0) ||
     has('balancer', (lb) => lb.ejection || !['roundRobin', 'random'].includes(String(lb.strategy))),
   flaky: ({ has, callTo, waitsFor }) =>
     waitsFor('partner') &&

@@ -248,6 +248,10 @@ export const TEMPTING: Readonly<Record<string, Readonly<Record<string, Sketch>>>
   },
   flaky: {
     ...ASKS_LATER,
+    'one server that its retries overload': {
+      clients: { params: { to: 'api' } },
+      api: { part: 'service', params: { calls: 'partner', retry: true, retryBaseMs: 40 } },
+    },
     'no second attempt': {
       clients: { params: { to: 'lb' } },
       lb: { part: 'balancer', params: { servers: 'api' } },
