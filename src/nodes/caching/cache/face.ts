@@ -5,7 +5,7 @@ import { dirtyCount, unflushed } from '../../../patterns/caching-strategies/inde
 import { waitingCount } from '../../serving/station';
 import type { cacheParams } from './params';
 import type { CacheNodeState } from './state';
-import { roleChip } from '../../serving/traits/standby';
+import { roleChip, standbyHeadline } from '../../serving/traits/standby';
 
 type CacheParams = ParamsOf<typeof cacheParams>;
 
@@ -18,7 +18,7 @@ function filling(state: CacheNodeState, { capacity }: CacheParams): string {
 
 export function face(state: CacheNodeState, params: CacheParams): Face {
   return {
-    headline: {
+    headline: standbyHeadline(state, sizeOf(state.cache)) ?? {
       value: { metric: 'hits', stat: 'ratio', over: 'lookups', times: 100 },
       unit: '% hits',
       help: 'share of lookups that found their key',

@@ -20,7 +20,7 @@ import { within } from './timeout';
 
 type Member = Omit<Context, 'params'> & { readonly params: ParamsOf<typeof standbyParams> };
 /** The context of a kind, which knows only the messages of its own room. */
-type Own = Pick<Member, 'params' | 'id' | 'nowUs' | 'members'>;
+type Own = Pick<Member, 'params' | 'id' | 'nowUs' | 'members' | 'kindOf'>;
 const asMember = (ctx: Own) => ctx as Member;
 
 /** The data of a copy: so many changes of the primary of this term. */
@@ -88,8 +88,15 @@ export function roleChip({ standby }: Copying): Face['chip'] {
   return standby ? { text: standby.isPrimary ? 'primary' : 'standby', tone: 'muted' } : undefined;
 }
 
+export function standbyHeadline(state: Copying, held: number): Face['headline'] | undefined {
+  return standsBy(state)
+    ? { value: held, unit: 'on standby', help: 'what it has copied from the primary' }
+    : undefined;
+}
+
 export function tellCopies(ctx: Own, type: string, body: Plain): void {
-  for (const id of ctx.members(ctx.params.copies)) if (id !== ctx.id) asMember(ctx).send(id, type, body);
+  for (const id of ctx.members(ctx.params.copies))
+    if (id !== ctx.id && ctx.kindOf(id) === ctx.kindOf(ctx.id)) asMember(ctx).send(id, type, body);
 }
 
 /** Sends a change to the standbys. Without one, they fetch all data after the next heartbeat. */

@@ -1,7 +1,7 @@
 /** The card of a queue. */
 import type { Face } from '../../../kernel/index';
 import { tally } from '../../../patterns/work-queue/index';
-import { roleChip } from '../../serving/traits/standby';
+import { roleChip, standbyHeadline } from '../../serving/traits/standby';
 import { booksOf, type QueueContext, type QueueState } from './state';
 
 /** Places of the queue drawn on its card. */
@@ -12,7 +12,11 @@ export function face(state: QueueState, params: QueueContext['params']): Face {
   const taken = Math.min(waiting, PLACES_DRAWN);
   const crowded = waiting > PLACES_DRAWN;
   return {
-    headline: { value: waiting, unit: 'waiting', help: 'messages ready for delivery' },
+    headline: standbyHeadline(state, waiting) ?? {
+      value: waiting,
+      unit: 'waiting',
+      help: 'messages ready for delivery',
+    },
     chip: roleChip(state) ?? chipOf(dead, lost, params),
     meters: [
       { label: 'in flight', text: String(out) },
