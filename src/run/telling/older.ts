@@ -29,7 +29,8 @@ export function olderHarm(facts: Facts): Said | null {
   const said = harmWords(older, isAlone ? say` because ${alsoWords([oldest])}` : []);
   if (!said) return null;
   const there = facts.there();
-  if (there && (losesMore(look, there) || !isSameNews(older, olderIn(there)))) return null;
+  if (there && (losesMore(look, there) || !isSameNews(older, olderIn(there))))
+    return olderOutage(older, facts);
   const harmsMore = there !== null && addsHarm(look, there);
   // Failed requests come first, whatever else the deed does.
   if (harmsMore && said.rule === 'harm') return null;
@@ -38,6 +39,14 @@ export function olderHarm(facts: Facts): Said | null {
   const open = alsoWords(look.deed.alsoOpen);
   const addition = there ? say`it would be so without this ${deedNoun(look.deed)} too: ${open}` : open;
   return { ...(harmWords(older, []) ?? said), addition };
+}
+
+/** An outage that began before the newest deed is counted from its beginning, also when that deed adds to it. */
+function olderOutage(older: Facts, { look, fate }: Facts): Said | null {
+  const down = older.look.atUs < look.atUs && !fate.wasCalm ? outage(older) : null;
+  const hit = older.fate.from.length > 0 ? older.fate.from : sourcesOf(look);
+  const isUnbroken = hit.every(({ id }) => look.count(`${id}.requests.completed`, look.atUs) === 0);
+  return down && isUnbroken ? { ...down, addition: alsoWords(look.deed.alsoOpen) } : null;
 }
 
 /** The work that nobody does without the newest victim. */

@@ -98,7 +98,9 @@ function startOf(columns: readonly Column[], us: number): number {
 function fateOf(look: Look, sources: readonly SimNode[], from: readonly SimNode[]): Fate {
   const { atUs, nowUs, dueUs, patienceUs, deed } = look;
   const columns = sources.flatMap((source) => columnsOf(look, look.metrics, source));
-  const lately = stretch(look, columns, Math.max(deed.healedUs ?? atUs, dueUs - JUDGED_US), dueUs);
+  // In a window that is not due yet, only the quick ends would count.
+  const judgedUs = startOf(columns, dueUs);
+  const lately = stretch(look, columns, Math.max(deed.healedUs ?? atUs, judgedUs - JUDGED_US), judgedUs);
   const underWayUs = startOf(columns, atUs - patienceUs);
   const usual = stretch(look, columns, look.usualFromUs, underWayUs);
   const longAgo = stretch(look, columns, atUs - patienceUs, nowUs - STUCK_AFTER * patienceUs);
@@ -144,6 +146,8 @@ export function fateOfRequests(look: Look): Fate {
   const whole = fateOf(look, sources, []);
   if (sources.length < 2 || whole.since.without === 0) return whole;
   const fates = sources.map((source) => fateOf(look, [source], [source]));
+  // Clients that only wait so far do not fare well either.
+  if (whole.silent && fates.every(({ since }) => since.without > 0)) return whole;
   const hit = sources.filter((_, i) => fates[i].since[whole.since.givenUp > 0 ? 'givenUp' : 'without'] > 0);
   // Others fare well only when enough of their requests can be judged.
   const isSure = fates.every(({ since }) => since.without > 0 || since.due >= FEWEST_JUDGED);

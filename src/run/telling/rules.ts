@@ -92,10 +92,12 @@ function acted(facts: Facts): Said | null {
     : null;
 }
 
-function crashedSource({ look }: Facts): Said | null {
+function crashedSource(facts: Facts): Said | null {
+  const { look } = facts;
   const { victim } = look;
   if (!victim || !takesDown(look.deed.input.action) || look.kindOf(victim).isSource !== true) return null;
   const areOthers = sourcesOf(look).some((one) => one.up && one.pauses === 0 && one !== victim);
+  if (areOthers && look.deed.alsoOpen.length > 0 && outage(facts)) return null;
   const parts = areOthers ? say`only the other clients still ask` : say`nobody asks any more`;
   return { rule: 'source', tone: 'calm', parts };
 }
