@@ -97,7 +97,7 @@ const sharedCounters: Rule = (node, _own, wires) => {
     return [];
   if (!wires.some(({ from }) => from !== node && from.group === group)) return [];
   return [
-    'Each member of {me} counts alone, so the limit is multiplied. Name a counter-store in {me}.store.',
+    'Each member of {me} counts alone, so the limit is multiplied. {me}.scope is shared, but nothing holds the counts. Name a counter-store in {me}.store.',
   ];
 };
 

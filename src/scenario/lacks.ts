@@ -3,6 +3,7 @@ import { parseParamTarget, type Input } from '../kernel/input';
 import type { Model, ModelNode } from '../kernel/model';
 import { conditionsOf, isRelevant, namesIn } from '../kernel/params';
 import { companionLacks } from './companions';
+import { idleDrain, idleSettings } from './idle-settings';
 import { NEEDS, ROUTERS, TAKE_NO_REQUESTS } from './needs';
 import { isCall, names, wiresOf, type Wire } from './wiring';
 import { idleTables } from './table-checks';
@@ -19,6 +20,9 @@ export function lacksOf(
   const sets = inputs.filter(({ action }) => action === 'set');
   const turned = sets.map(({ target }) => parseParamTarget(target)?.param ?? '');
   const later = sets.flatMap(({ args }) => namesIn({ many: true }, args[0]));
+  const drained = inputs
+    .filter(({ action, args }) => action === 'do' && args[0] === 'drain')
+    .map(({ target }) => target);
   const found = new Map(
     model.nodes.map((node): [ModelNode, string[]] => {
       const own = wires.filter(({ from }) => from === node);
@@ -28,6 +32,8 @@ export function lacksOf(
         ...own.flatMap((wire) => wrongWire(wire, own) ?? []),
         ...companionLacks(node, own, wires),
         ...idleParams(node, turned),
+        ...idleSettings({ node, model, wires }, turned),
+        ...(drained.includes(node.id) ? idleDrain({ node, model, wires }) : []),
         ...idleTables(node, [...own.map(({ name }) => name), ...later], model.nodes),
         ...(isNamedLater ? [] : unused(node, own, wires)),
       ];

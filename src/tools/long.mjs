@@ -45,6 +45,8 @@ run(
   'src/labs/random-scenarios.test.ts',
   'src/drawing/random.test.ts',
   'src/drawing/laws.test.ts',
+  'src/drawing/idle-settings.test.ts',
+  'src/run/telling/laws.test.ts',
   'src/drawing/standby.test.ts',
   'src/labs/real-programs.test.ts',
   'src/drawing/mermaid/laws.test.ts',

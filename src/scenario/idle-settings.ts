@@ -1,0 +1,232 @@
+/** Settings that do nothing because of a number, or of another part. A spec's `when` has the simpler cases. */
+import type { Model, ModelNode } from '../kernel/model';
+import { isRelevant, type ParamValue } from '../kernel/params';
+import { calleesOf } from '../nodes/serving/operations';
+import { NEEDS } from './needs';
+import { isCall, type Wire } from './wiring';
+
+interface Around {
+  node: ModelNode;
+  model: Model;
+  wires: readonly Wire[];
+}
+
+/** What follows *has no effect*; false when the setting has one. `{me}` stands for the node. */
+type Why = (around: Around) => string | false;
+
+const whileIs =
+  (param: string, ...values: ParamValue[]): Why =>
+  ({ node: { params } }) =>
+    values.includes(params[param]) && ` while {me}.${param} is ${String(params[param]) || 'empty'}`;
+
+const all =
+  (...whys: Why[]): Why =>
+  (around) => {
+    const reasons = whys.map((why) => why(around));
+    return reasons.every(Boolean) && reasons.join('').replace(/(?<=\S) while/g, ' and');
+  };
+
+/** The kinds of the labs ask for things that the general ones do not, so beside them nothing is said. */
+const amongGeneral =
+  (why: (around: Around, clients: readonly ModelNode[]) => string | false): Why =>
+  (around) => {
+    const { nodes } = around.model;
+    const clients = nodes.filter(({ kind }) => kind.isSource);
+    return clients.length > 0 && nodes.every(({ kind }) => NEEDS[kind.kind]) && why(around, clients);
+  };
+
+/** @param never what the other end never does @param kind the kind that does it */
+const otherEnd = (never: string, kind: string, ref?: string): Why =>
+  amongGeneral(({ node, wires }) => {
+    const other = wires.find((wire) => wire.to.includes(node) && (ref ? wire.param === ref : isCall(wire)));
+    return (
+      other !== undefined &&
+      `: ${other.from.group} ${never}. Only the kind ${kind} ${ref ? 'can choose' : 'does'}`
+    );
+  });
+
+const onePriority = amongGeneral(
+  (_around, [first, ...rest]) =>
+    rest.every(({ params }) => params.priority === first.params.priority) &&
+    ` while all requests have one priority. Add clients with another one than ${first.group}.priority`,
+);
+
+const singleKeys = amongGeneral(
+  (_around, clients) =>
+    clients.every(({ params }) => params.keysAtOnce === 1) && ` while ${clients[0].group}.keysAtOnce is 1`,
+);
+
+const askedByKey = amongGeneral(({ node, wires }) => {
+  const calls = wires.filter((wire) => isCall(wire) && wire.to.includes(node));
+  return (
+    calls.length > 0 &&
+    calls.every(({ param }) => ['data', 'database', 'next'].includes(param)) &&
+    `: ${calls[0].from.group} reads one key at a time`
+  );
+});
+
+const noMissingKeys = amongGeneral(({ model: { nodes } }) => {
+  const stores = nodes.filter(({ params }) => 'missingKeys' in params);
+  return (
+    stores.length > 0 &&
+    stores.every(({ params }) => params.missingKeys === 0) &&
+    ` while ${stores[0].group}.missingKeys is 0`
+  );
+});
+
+const noBandwidth: Why = ({ model }) =>
+  model.links.every(({ bytesPerSec }) => bytesPerSec === Infinity) && ' while no link has bytesPerSec';
+
+const oneServer: Why = ({ node, wires }) => {
+  const own = wires.filter((wire) => wire.from === node && isCall(wire));
+  return (
+    own.length === 1 &&
+    own[0].to.length === 1 &&
+    node.params.atOnce === 0 &&
+    `: ${own[0].name} is only one server`
+  );
+};
+
+const onlyFed: Why = ({ node, wires }) =>
+  node.params.takesFrom !== '' &&
+  !wires.some((wire) => wire.to.includes(node) && (isCall(wire) || !wire.need)) &&
+  `: {me} only takes the messages of ${String(node.params.takesFrom)}, and refuses none`;
+
+const nothingShared: Why = ({ node, model, wires }) => {
+  const feeds = wires.filter(({ from, param }) => from === node && param === 'takesFrom');
+  if (feeds.length === 0) return false;
+  if (feeds.every(({ to }) => to[0].kind.kind === 'queue'))
+    return `: ${feeds[0].name} is a queue, whose workers always share its messages`;
+  return (
+    model.groups.get(node.group)?.length === 1 &&
+    `: {me} is only one server, so it gets all messages of ${feeds[0].name}`
+  );
+};
+
+const noLevelBehind: Why = ({ node, model }) =>
+  model.nodes.every(({ kind, group }) => kind !== node.kind || group === node.group) &&
+  node.params.next !== '' &&
+  `: the answers of ${String(node.params.next)} have no age`;
+
+/** A call has one attempt, with a timeout, and waits for nothing else. */
+const singleAttempts: Why = (around) => {
+  const { params, tables = {} } = around.node;
+  const isPlain =
+    calleesOf(tables).length === 0 &&
+    Object.values(tables.callSettings ?? {}).every(
+      ({ attempts = 1, timeoutMs = 1 }) =>
+        attempts === 1 && timeoutMs > 0 && timeoutMs <= Number(params.deadlineAfterMs),
+    );
+  const waits = params.limiter || params.bulkhead || !params.downstreamTimeout || !params.downstreamTimeoutMs;
+  return isPlain && !waits && whileIs('retry', false)(around);
+};
+
+const earlierTimeout: Why = ({ node: { params } }) =>
+  !params.retry &&
+  !params.limiter &&
+  params.timeoutMs !== 0 &&
+  ' while {me}.retry is false: {me}.timeoutMs ends a request first';
+
+const IDLE: Readonly<Partial<Record<string, readonly (readonly [params: string, why: Why])[]>>> = {
+  'traffic-source': [
+    ['requestKb answerKb', noBandwidth],
+    ['deadline', earlierTimeout],
+    ['deadlineInherits', () => ': requests begin at {me}, so only {me}.deadlineAfterMs counts'],
+    ['deadlineRestarts', whileIs('retry', false)],
+  ],
+  balancer: [
+    ['strategy redispatch', oneServer],
+    ['queueCapacity', whileIs('atOnce', 0)],
+    [
+      'loadSource',
+      all(
+        whileIs(
+          'strategy',
+          'roundRobin',
+          'weightedInterleaved',
+          'weightedSmooth',
+          'random',
+          'consistentHash',
+        ),
+        whileIs('atOnce', 0),
+      ),
+    ],
+  ],
+  'cache-level': [
+    [
+      'peers',
+      (around) => around.node.params.peers !== around.node.group && whileIs('copiesToPeers', false)(around),
+    ],
+    ['forgetsNews', whileIs('onNews', 'ignore')],
+    ['agesAnew', noLevelBehind],
+  ],
+  gateway: [['readsThenWrites storeTimeoutMs storeDown', whileIs('store', '')]],
+  'api-gateway': [
+    ['burst limitFields', all(whileIs('addressLimit', false), whileIs('userLimit', false))],
+    ['order', whileIs('tokens', 'none')],
+    ['largestBody', otherEnd('sends no HTTP bodies', 'token-client')],
+    ['keysByUser', otherEnd('sends no tokens', 'token-client')],
+  ],
+  service: [
+    ['failsFast', whileIs('failureRatio', 0)],
+    ['hangMs', whileIs('hangRatio', 0)],
+    ['memoryMb', whileIs('requestMb', 0)],
+    ['dropsContext', whileIs('exportsTo', '')],
+    [
+      'connectionWaitMs connectionsLeak',
+      (around) =>
+        !Object.values(around.node.tables?.callSettings ?? {}).some((one) => one.connections) &&
+        whileIs('connections', 0)(around),
+    ],
+    ['deadlineAfterMs', singleAttempts],
+    ['sharesTopics', nothingShared],
+    ['optional', all(whileIs('fallback', false), whileIs('feature', true), whileIs('breaker', false))],
+    ['sheds adaptive', onlyFed],
+    ['sheds shedsBlindly', onePriority],
+  ],
+  database: [
+    ['answerKb', noBandwidth],
+    ['rowTimeMs', askedByKey],
+    ['rowTimeMs', singleKeys],
+    ['ignoresVersions', otherEnd('sends no versions with its writes', 'updaters')],
+  ],
+  cache: [
+    ['queueCapacity', whileIs('workers', 0)],
+    ['flushIntervalMs flushBatch coalesce', otherEnd('does not write behind', 'application')],
+    ['refreshAtRatio', otherEnd('does not refresh ahead', 'application')],
+    ['singleFlight earlyRefresh missingTtlMs forgetsMissing', amongGeneral(whileIs('database', ''))],
+    ['missingTtlMs forgetsMissing', noMissingKeys],
+  ],
+  broker: [
+    [
+      'buffer overflow history filtersHere',
+      otherEnd('always has a durable subscription to all messages', 'subscriber', 'takesFrom'),
+    ],
+  ],
+};
+
+/** @param turned parameters that an input sets later: nothing is said where one of them is the reason */
+export function idleSettings(around: Around, turned: readonly string[]): string[] {
+  const { kind, params } = around.node;
+  const found = new Map<string, string>();
+  for (const [names, why] of IDLE[kind.kind] ?? [])
+    for (const name of names.split(' ')) {
+      const spec = kind.params[name];
+      const reason =
+        !found.has(name) && params[name] !== spec.default && isRelevant(spec, params) && why(around);
+      if (reason && !turned.some((param) => reason.includes(`.${param}`))) found.set(name, reason);
+    }
+  return [...found].map(([name, reason]) => `{me}.${name} has no effect${reason}.`);
+}
+
+/** A server only announces that it drains. Callers that do not ask go on sending. */
+export function idleDrain({ node, wires }: Around): string[] {
+  const { takesFrom, registersAt, controlPlane } = node.params;
+  const naming = wires.filter(({ to }) => to.includes(node));
+  const isHeard =
+    takesFrom || registersAt || controlPlane || naming.some(({ from, need }) => !need || from.params.probes);
+  const caller = naming.find(isCall)?.from.group;
+  return isHeard || !caller || node.kind.kind !== 'service'
+    ? []
+    : [`Draining {me} has no effect on ${caller}. It needs a balancer with probes.`];
+}
