@@ -1,7 +1,7 @@
 /** Settings that do nothing because of a number, or of another part. A spec's `when` has the simpler cases. */
 import type { Model, ModelNode } from '../kernel/model';
 import { isRelevant, type ParamValue } from '../kernel/params';
-import { calleesOf } from '../nodes/serving/operations';
+import { calleesOf, type ServiceTables } from '../nodes/serving/operations';
 import { NEEDS } from './needs';
 import { isCall, type Wire } from './wiring';
 
@@ -13,6 +13,8 @@ interface Around {
 
 /** What follows *has no effect*; false when the setting has one. `{me}` stands for the node. */
 type Why = (around: Around) => string | false;
+
+const linkSettings = ({ callSettings = {} }: ServiceTables = {}) => Object.values(callSettings);
 
 const whileIs =
   (param: string, ...values: ParamValue[]): Why =>
@@ -113,7 +115,7 @@ const singleAttempts: Why = (around) => {
   const { params, tables = {} } = around.node;
   const isPlain =
     calleesOf(tables).length === 0 &&
-    Object.values(tables.callSettings ?? {}).every(
+    linkSettings(tables).every(
       ({ attempts = 1, timeoutMs = 1 }) =>
         attempts === 1 && timeoutMs > 0 && timeoutMs <= Number(params.deadlineAfterMs),
     );
@@ -175,8 +177,7 @@ const IDLE: Readonly<Partial<Record<string, readonly (readonly [params: string, 
     [
       'connectionWaitMs connectionsLeak',
       (around) =>
-        !Object.values(around.node.tables?.callSettings ?? {}).some((one) => one.connections) &&
-        whileIs('connections', 0)(around),
+        !linkSettings(around.node.tables).some((one) => one.connections) && whileIs('connections', 0)(around),
     ],
     ['deadlineAfterMs', singleAttempts],
     ['sharesTopics', nothingShared],

@@ -97,7 +97,7 @@ function OfCard({ card }: { card: DrawnCard }) {
         <section>
           <TextField title="Name" value={name} set={setName} />
           <NumberField
-            spec={{ ...COUNT, title: many[0].toUpperCase() + many.slice(1) }}
+            spec={{ ...COUNT, title: many.charAt(0).toUpperCase() + many.slice(1) }}
             value={count}
             set={(to) => apply(setCount(kinds, scenario, name, to))}
           />
