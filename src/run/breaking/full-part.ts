@@ -20,20 +20,27 @@ const ALWAYS = 0.95;
 const partAt = (parts: readonly Part[], id: string): Part | undefined =>
   parts.find(({ nodes }) => nodes.includes(id));
 
+const deepestOf = (parts: readonly Part[]): Part | undefined =>
+  parts.toSorted((a, b) => a.calls.length - b.calls.length).at(0);
+
 /** Requests wait or are refused somewhere, so less load may help. */
 export const isPressed = ({ strains }: Tried): boolean =>
   strains.some(({ queued, refused }) => queued >= 0.5 || refused > TOO_MUCH / 2);
 
 /** A part that few requests need, such as the primary for writes, can be full while nearly all are answered. */
-export const hasFullPart = ({ tried, calm }: Compared): boolean =>
-  tried.strains.some(({ queued, refused }, index) => {
+export const fullNodes = ({ tried, calm }: Compared): Strain[] =>
+  tried.strains.filter(({ queued, refused }, index) => {
     const usual = calm.strains[index];
     return refused - usual.refused > TOO_MUCH || (queued > ALWAYS && usual.queued <= ALWAYS);
   });
 
 export function fullPartOf(compared: Compared, parts: readonly Part[]): Full | null {
   const { backlog, strains } = compared.tried;
-  const part = backlog ? behindPartOf(backlog, strains, parts) : pressedPartOf(compared, parts);
+  const unnoticed = compared.added > TOO_MUCH ? [] : fullNodes(compared);
+  const part = backlog
+    ? behindPartOf(backlog, strains, parts)
+    : (deepestOf(unnoticed.flatMap(({ node }) => partAt(parts, node) ?? [])) ??
+      pressedPartOf(compared, parts));
   if (!part) return null;
   const { name } = part;
   const isIdle = strains.some(({ node, busy }) => node === backlog?.taker && busy < BUSY);
@@ -57,7 +64,7 @@ function behindPartOf(
       busy >= BUSY || refused > TOO_MUCH / 2 ? (partAt(parts, node) ?? []) : [],
     )
     .filter(({ name }) => workers?.calls.includes(name));
-  return full.sort((a, b) => a.calls.length - b.calls.length).at(0) ?? workers;
+  return deepestOf(full) ?? workers;
 }
 
 /** Callers of a full part fill up too, so it is the deepest one that shows the clearest sign. */

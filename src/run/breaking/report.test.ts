@@ -158,6 +158,8 @@ describe('other systems', BUSY, () => {
       p99Us: 1,
       eventsPerSec: 50_000,
       scalingUs: null,
+      fillingUs: 0,
+      growth: [],
     };
     expect(sizeOf(survey, 10, 1e6, 2e6).cuts.join(' ')).toMatch(
       /3 s instead of 30 s.*Two tries.*\(p5, p6\)\.$/,

@@ -1,5 +1,6 @@
 /** One calm run: which parts there are, which requests reach them, and how much work a run is. */
 import { cardOf } from '../../drawing/cards';
+import { growthWords } from '../../drawing/growth';
 import { drawnLinks, isCall, reached } from '../../drawing/links';
 import { unaffectedBy } from '../../kernel/contract';
 import type { Message } from '../../kernel/message';
@@ -8,7 +9,6 @@ import type { ParamSpec } from '../../kernel/params';
 import { US_PER_S } from '../../kernel/time';
 import { ENTRY } from '../../kernel/trace';
 import type { Ground } from './ground';
-import { growthWords } from './growth';
 import type { JobOf, Part, Sliced, Survey } from './jobs';
 import { Ledger, type Request } from './ledger';
 import { scalingUs } from './scaling';

@@ -2,7 +2,7 @@
 import { US_PER_S } from '../../kernel/time';
 import { alsoOf, rangeOf, shareOf, TOO_MUCH, type Compared, type Run } from './comparing';
 import type { Load, Report } from './findings';
-import { fullPartOf, hasFullPart, isPressed } from './full-part';
+import { fullNodes, fullPartOf, isPressed } from './full-part';
 import type { Part, Survey, Tried } from './jobs';
 
 const FACTOR = { least: 1 / 32, most: 128 };
@@ -59,7 +59,7 @@ async function edgeAbove(run: Spike): Promise<Edge> {
     if (loaded.added > TOO_MUCH || loaded.tried.backlog?.isFailing) edge.tipped = loaded;
     // Workers that are behind do all that they can, so one such run tells their limit.
     else if (loaded.tried.backlog) return { ...edge, tipped: loaded };
-    else if (hasFullPart(loaded)) edge.tipped = loaded;
+    else if (fullNodes(loaded).length > 0) edge.tipped = loaded;
     else if (loaded.run.toUs - loaded.run.fromUs >= LEAST_US) edge.held = loaded;
     else return { ...edge, isCut: true };
     // Users who wait for their answers cannot send more.

@@ -1,17 +1,13 @@
 /** The parts of a drawing at which one more server makes more work for others. */
-import { cardOf, cardsOf } from '../../drawing/cards';
-import { valuesOf, type Kinds } from '../../drawing/kinds';
-import { drawnLinks } from '../../drawing/links';
-import type { Scenario } from '../../scenario/types';
-import { listed } from './verdict';
+import { cardOf, cardsOf } from './cards';
+import { valuesOf, type Kinds } from './kinds';
+import { drawnLinks } from './links';
+import type { Scenario } from '../scenario/types';
 
 export function growthWords(kinds: Kinds, scenario: Scenario): string[] {
   const links = drawnLinks(kinds, scenario).filter(({ type }) => type !== 'own');
   return cardsOf(scenario).flatMap(({ name, count, front }) => {
-    const behind = listed(
-      links.filter(({ from }) => from === name).map(({ to }) => to),
-      'and',
-    );
+    const behind = links.flatMap(({ from, to }) => (from === name ? to : [])).join(' and ');
     if (count === 1 || behind === '') return [];
     const topic = links.find(
       ({ from, to }) => to === name && cardOf(scenario, from)?.front.kind === 'broker',
