@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path/posix';
 import react from '@vitejs/plugin-react';
-import { normalizePath, runnerImport, type Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { canvasWithoutGliding } from './src/build/canvas.ts';
 import { kindsAsData } from './src/build/kinds.ts';
 import { labsToRead } from './src/build/reading.ts';
 import { besideLibrary } from './src/build/library.ts';
+import { loadCatalogue } from './src/build/load-catalogue.ts';
 import { notices } from './src/build/notices.ts';
 import { site } from './src/build/site.ts';
 import { ADD_STYLES, stylesInTwo } from './src/build/styles.ts';
-import type { Lab } from './src/scenario/types';
 
 const POLICY = [
   "default-src 'none'",
@@ -67,22 +67,18 @@ const below = (folder: string): string[] =>
  * For each lab the modules that it names: the kinds of its nodes, and its promises.
  * @throws Error when one has no file
  */
-function namedByLabs(): Promise<string[][]> {
+async function namedByLabs(): Promise<string[][]> {
   const rooms = below('nodes');
-  const labs = below('labs').filter((file) => basename(file) === 'lab.ts');
-  return Promise.all(
-    labs.map(async (file) => {
-      const { scenario, invariants } = (await runnerImport<{ lab: Lab }>(src(`labs/${file}`))).module.lab;
-      const module = (end: string): string => {
-        const path = rooms.find((one) => one.endsWith(end) && one.split('/').length === 3);
-        if (path === undefined)
-          throw new Error(`labs/${file} names nodes/*${end}, and there is no such file.`);
-        return src(`nodes/${path}`);
-      };
-      const kinds = scenario.nodes.map(({ kind }) => module(`/${kind}/index.ts`));
-      return [...kinds, ...invariants.map((id) => module(`/promises/${id}.ts`))];
-    }),
-  );
+  return (await loadCatalogue()).labs.map(({ card, lab: { scenario, invariants } }) => {
+    const module = (end: string): string => {
+      const path = rooms.find((one) => one.endsWith(end) && one.split('/').length === 3);
+      if (path === undefined)
+        throw new Error(`labs/${card.id}/lab.ts names nodes/*${end}, and there is no such file.`);
+      return src(`nodes/${path}`);
+    };
+    const kinds = scenario.nodes.map(({ kind }) => module(`/${kind}/index.ts`));
+    return [...kinds, ...invariants.map((id) => module(`/promises/${id}.ts`))];
+  });
 }
 
 /** Files of the worker that some labs need are called by this word and the numbers of the labs while it is built. */

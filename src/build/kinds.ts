@@ -1,6 +1,6 @@
 /** The module `virtual:kind-specs`: what the builder knows of node kinds, as plain data. */
-import { join } from 'node:path';
-import { runnerImport, type Plugin } from 'vite';
+import type { Plugin } from 'vite';
+import { loadCatalogue } from './load-catalogue.ts';
 
 export function kindsAsData(): Plugin {
   return {
@@ -9,8 +9,8 @@ export function kindsAsData(): Plugin {
     load: {
       filter: { id: /virtual:kind-specs$/ },
       async handler() {
-        const { module } = await runnerImport<{ specs: unknown }>(join(import.meta.dirname, 'kind-specs.ts'));
-        return `export default JSON.parse(${JSON.stringify(JSON.stringify(module.specs))});`;
+        const { specs } = await loadCatalogue();
+        return `export default JSON.parse(${JSON.stringify(JSON.stringify(specs))});`;
       },
     },
   };

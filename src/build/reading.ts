@@ -7,29 +7,34 @@ import { join } from 'node:path/posix';
 import { normalizePath, runnerImport, type Plugin } from 'vite';
 import type { CodeFile, Story } from '../scenario/story';
 import type { Lab } from '../scenario/types';
+import { coloured } from './coloured.ts';
+import { loadCatalogue } from './load-catalogue.ts';
 
 const HERE = normalizePath(import.meta.dirname);
 
 // Loaded only when there is a text, because most modules have none.
 const importStory = () => runnerImport<typeof import('./story')>(join(HERE, 'story.ts'));
-const importCode = () => runnerImport<typeof import('./code')>(join(HERE, 'code.ts'));
 let story: ReturnType<typeof importStory> | undefined;
-let code: ReturnType<typeof importCode> | undefined;
 
 async function storyIn(file: string): Promise<Story> {
   const { storyOf } = (await (story ??= importStory())).module;
   return storyOf(await readFile(file, 'utf8'));
 }
 
+/** The development server reads a lab anew, since it may have been edited. */
+async function labIn(file: string, isBuild: boolean): Promise<Lab> {
+  const labs = isBuild ? (await loadCatalogue()).labs : [];
+  const known = labs.find(({ card }) => file.endsWith(`/${card.id}/lab.ts`));
+  return (known ?? (await runnerImport<{ lab: Lab }>(file)).module).lab;
+}
+
 /** The source files that a lab names. `watch` is called for each. */
-async function codeNamedIn(file: string, watch: (file: string) => void): Promise<CodeFile[]> {
-  const { codeLinesOf } = (await (code ??= importCode())).module;
-  const { lab } = (await runnerImport<{ lab: Lab }>(file)).module;
+function codeNamedIn(lab: Lab, watch: (file: string) => void): Promise<CodeFile[]> {
   return Promise.all(
     lab.code.map(async (one) => {
       const path = join(HERE, '..', one.file);
       watch(path);
-      return { ...one, lines: await codeLinesOf((await readFile(path, 'utf8')).trimEnd()) };
+      return { ...one, lines: await coloured((await readFile(path, 'utf8')).trimEnd()) };
     }),
   );
 }
@@ -44,7 +49,9 @@ export function labsToRead(): Plugin {
         const watch = (path: string): void => {
           this.addWatchFile(path);
         };
-        const value = await (query === 'story' ? storyIn(file) : codeNamedIn(file, watch));
+        const value = await (query === 'story'
+          ? storyIn(file)
+          : codeNamedIn(await labIn(file, this.environment.mode === 'build'), watch));
         return { code: `export default ${JSON.stringify(value)};`, moduleType: 'js' };
       },
     },

@@ -5,9 +5,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
-import { runnerImport, type Plugin } from 'vite';
-import type { LabCard } from '../scenario/types';
+import { transformWithOxc, type Plugin } from 'vite';
+import { loadCatalogue } from './load-catalogue.ts';
 
 const SRC = join(import.meta.dirname, '..');
 const PUBLIC = join(SRC, '..', 'public');
@@ -51,28 +50,18 @@ ${preview.join('')}    <link rel="icon" href="${base}mark.svg" type="image/svg+x
 `;
 }
 
-async function labCards(): Promise<[id: string, card: LabCard][]> {
-  const ids = readdirSync(join(SRC, 'labs'), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && entry.name !== 'testing')
-    .map(({ name }) => name);
-  return Promise.all(
-    ids.map(async (id): Promise<[string, LabCard]> => {
-      const { module } = await runnerImport<{ card: LabCard }>(join(SRC, 'labs', id, 'card.ts'));
-      return [id, module.card];
-    }),
-  );
-}
-
 /** The service worker as a script, with the files of this version. */
-function serviceWorker(files: readonly string[], labs: readonly string[], version: string): string {
+async function serviceWorker(
+  files: readonly string[],
+  labs: readonly string[],
+  version: string,
+): Promise<string> {
   const source = readFileSync(join(SRC, 'offline', 'service-worker.ts'), 'utf8');
-  const { outputText } = ts.transpileModule(source, {
-    compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext, removeComments: true },
-  });
+  const { code } = await transformWithOxc(source, 'service-worker.ts', { target: 'es2022' });
   const own = Object.entries({ VERSION: version, FILES: files, LABS: labs }).map(
     ([name, value]) => `const ${name} = ${JSON.stringify(value)};\n`,
   );
-  return own.join('') + outputText.replace(/^export \{\};?$/m, '');
+  return own.join('') + code.replace(/^export \{\};?$/m, '');
 }
 
 /** @param site the address of the page, which previews of links need for their picture */
@@ -91,19 +80,19 @@ export function site(site: string | null): Plugin {
         // Names of built files contain a hash of their content. The page itself is identified by its first scripts.
         const hash = createHash('sha256').update(files.join('\n'));
         for (const name of plain) hash.update(readFileSync(join(PUBLIC, name)));
-        const cards = await labCards();
+        const cards = (await loadCatalogue()).labs.map(({ card }) => card);
         const emit = (fileName: string, source: string): void => {
           this.emitFile({ type: 'asset', fileName, source });
         };
         emit(
           'service-worker.js',
-          serviceWorker(
+          await serviceWorker(
             [...files, ...plain],
-            cards.map(([id]) => id),
+            cards.map(({ id }) => id),
             hash.digest('hex').slice(0, 12),
           ),
         );
-        for (const [id, { title, summary }] of cards)
+        for (const { id, title, summary } of cards)
           emit(`${id}/index.html`, forwardPage(title, summary, `../#/${id}`, '../', site));
         const root = site ?? '/';
         const lost = 'There is no page at this address. The playground is at its beginning.';

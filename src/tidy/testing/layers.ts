@@ -77,7 +77,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   tools: [],
   tidy: [],
   // Plugins of the build.
-  build: ['nodes/index', 'types:drawing', 'scenario/story', 'types:scenario'],
+  build: ['nodes/index', 'labs/index', 'types:drawing', 'scenario/story', 'types:scenario'],
   // The service worker.
   offline: [],
   ui: ['types:protocol'],
