@@ -52,7 +52,9 @@ export function capacitiesOf(
       return isFeed(to) ? Number(sort === 'writes') : isStore(to) ? missesAll : 1;
     };
     const ownMs = numberOf(card, sort === 'writes' ? 'writeTimeMs' : '', 'serviceTimeMs', 'lookupTimeMs');
-    const routerMs = card.nodes.length > card.members.length ? TRIP_MS : 0;
+    // A router, or the server that asks a quorum, makes one more trip.
+    const isIndirect = card.nodes.length > card.members.length || card.part?.id === 'key-value';
+    const routerMs = isIndirect ? TRIP_MS : 0;
     const ms = next.reduce((sum, to) => sum + (shareOf(to) > 0 ? call(to, shareOf(to)) : 0), ownMs);
     const sums = held.get(card.name) ?? { reads: 0, writes: 0 };
     held.set(card.name, { ...sums, [sort]: sums[sort] + (perSec * ms) / 1000 });
