@@ -66,3 +66,14 @@ export function formatPercent(share: number, decimals = 0): string {
 export function cssPercent(part: number, whole = 1): string {
   return `${((100 * part) / whole).toFixed(3)}%`;
 }
+
+/** Words that begin with a verb, a preposition or a measure: no noun in them is what the number counts. */
+const NOT_COUNTED = /^(avoids|believes|keeps|leads|in|of|on|per|to|m?s)\b|^\W/;
+
+/** The words after a number. After 1 their first plural becomes a singular: `1 restart`, `1 lost update`. */
+export function afterNumber(reading: string, words: string): string {
+  if (reading !== '1' || NOT_COUNTED.test(words)) return words;
+  return words.replace(/\b[a-z]{2,}[^su\W]s\b/, (word) =>
+    word.replace(/ies$/, 'y').replace(/(?<=ch|sh|ss)es$|s$/, ''),
+  );
+}

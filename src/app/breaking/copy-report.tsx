@@ -12,7 +12,7 @@ import { LINK_CHARS } from '../share/link';
 import { useCopy } from '../share/use-copy';
 import styles from './breaking.module.css';
 import { useLastMends } from './last-mends';
-import type { Subject } from './subject';
+import type { Subject } from './opened';
 
 /** A link to the system as it was tried; null when it would be too long. */
 async function linkLine({ plan: { scenario, knobs }, isDrawing }: Subject): Promise<string | null> {

@@ -10,7 +10,8 @@ import { afterRun } from '../own/after-run';
 import { changeScenario, openSystem, runSystem, useOwn } from '../own/store';
 import { notify } from '../run/store';
 import { sayOfRun } from './on-screen';
-import { inputsOf, startOf, type Subject } from './subject';
+import { inputsOf, startOf } from './subject';
+import type { Subject } from './opened';
 
 /** Shows the changed drawing in the builder, where it is a step that can be undone. A lab gives a copy. */
 export function applyMend(

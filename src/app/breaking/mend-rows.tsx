@@ -10,7 +10,7 @@ import { kinds } from '../builder/kinds';
 import styles from './breaking.module.css';
 import { useLastMends } from './last-mends';
 import { applyMend, watchMend } from './mend-acts';
-import type { Subject } from './subject';
+import type { Subject } from './opened';
 import { useWork, type Work } from './use-work';
 import { Progress } from './working';
 

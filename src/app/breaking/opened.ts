@@ -1,7 +1,19 @@
 /** The run that a report or a rescue has put on screen, and what is said about it. */
 import { create } from 'zustand';
 import type { RunSpec } from '../../protocol/messages';
-import type { Subject } from './subject';
+import type { BreakingPlan } from '../../run/breaking/jobs';
+import type { RunFrom } from '../own/store';
+
+/** The system that a report is about. */
+export interface Subject {
+  plan: BreakingPlan;
+  /** It is the drawing of an own system, and not the scenario of the run on screen. */
+  isDrawing: boolean;
+  /** The page from which the run is a visit. */
+  visit: Pick<RunFrom, 'back' | 'challenge'>;
+  /** Null for an own system. */
+  lab: { id: string; path: string } | null;
+}
 
 /** A mend that is being watched. */
 export interface WatchedMend {

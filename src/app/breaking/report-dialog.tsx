@@ -11,7 +11,8 @@ import styles from './breaking.module.css';
 import { CopyReport } from './copy-report';
 import { MendRows } from './mend-rows';
 import { ReportRows } from './report-rows';
-import { openSample, subjectNow, type Subject } from './subject';
+import { openSample, subjectNow } from './subject';
+import type { Subject } from './opened';
 import { useWork, type Work } from './use-work';
 import { Working } from './working';
 

@@ -2,27 +2,17 @@
 import { US_PER_S } from '../../kernel/time';
 import type { RunSpec } from '../../protocol/messages';
 import type { Sample } from '../../run/breaking/findings';
-import type { BreakingPlan } from '../../run/breaking/jobs';
 import { createLog } from '../../run/history/log';
 import { labAround } from '../../run/history/made-with';
 import { OWN_LAB } from '../../scenario/types';
 import { parseInput } from '../../scenario/words';
 import { prefersStillness } from '../canvas/stillness';
-import { runSystem, useOwn, type RunFrom } from '../own/store';
+import { runSystem, useOwn } from '../own/store';
 import { controller } from '../run/controller';
 import { knobsNow, partsOf, useLab, type LabState } from '../run/store';
 import { pathOf } from '../share/address';
 import { mendOnScreen, sayOfRun } from './on-screen';
-
-export interface Subject {
-  plan: BreakingPlan;
-  /** It is the drawing of an own system, and not the scenario of the run on screen. */
-  isDrawing: boolean;
-  /** The page from which the run is a visit. */
-  visit: Pick<RunFrom, 'back' | 'challenge'>;
-  /** Null for an own system. */
-  lab: { id: string; path: string } | null;
-}
+import type { Subject } from './opened';
 
 /** Also the settings that are no knobs of the lab. */
 function settingsOf(state: LabState): RunSpec['knobs'] {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ShownFace } from '../../protocol/messages';
-import { afterNumber, fitsState, manyOverdue, placeOfSlots, readingOf, stateOf, tipOf } from './card-words';
+import { afterNumber } from '../format';
+import { fitsState, manyOverdue, placeOfSlots, readingOf, stateOf, tipOf } from './card-words';
 
 const server: ShownFace = {
   id: 's1',

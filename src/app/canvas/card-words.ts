@@ -1,6 +1,6 @@
 /** What a card says in the room that it has. Words that do not fit are left out whole, and its tip tells them. Pure. */
 import type { ShownFace, Tone } from '../../protocol/messages';
-import { formatGlance, formatNumber } from '../format';
+import { afterNumber, formatGlance, formatNumber } from '../format';
 import { nameWidth } from '../picture/sizes';
 import type { Card } from '../picture/types';
 import { downWord } from '../down-words';
@@ -22,17 +22,6 @@ const numberWidth = (text: string): number => Math.max(nameWidth(text), nameWidt
 export function readingOf(value: number | string, unit: string): string {
   if (typeof value === 'string') return value;
   return formatGlance(Number(value.toFixed(unit.startsWith('%') ? 0 : 1)));
-}
-
-/** Words that begin with a verb, a preposition or a measure: no noun in them is what the number counts. */
-const NOT_COUNTED = /^(avoids|believes|keeps|leads|in|of|on|per|to|m?s)\b|^\W/;
-
-/** The words after a number. After 1 their first plural becomes a singular: `1 restart`, `1 lost update`. */
-export function afterNumber(reading: string, words: string): string {
-  if (reading !== '1' || NOT_COUNTED.test(words)) return words;
-  return words.replace(/\b[a-z]{2,}[^su\W]s\b/, (word) =>
-    word.replace(/ies$/, 'y').replace(/(?<=ch|sh|ss)es$|s$/, ''),
-  );
 }
 
 /** The large number of a card with its unit, in full. */

@@ -7,7 +7,7 @@ import { GlyphMark } from '../../ui/glyph';
 import { Slots } from '../../ui/meter';
 import { Tip } from '../../ui/tip';
 import { useBeatAbout, useBeatTrouble } from '../beats/about';
-import { formatNumber } from '../format';
+import { afterNumber, formatNumber } from '../format';
 import { CanOpen, toggleCard } from '../inside/open-cards';
 import { CardInside } from '../inside/parts';
 import { useIsPointed } from '../line/pointed';
@@ -26,7 +26,6 @@ import {
   readingOf,
   stateOf,
   tipOf,
-  afterNumber,
   type CardRoom,
 } from './card-words';
 import styles from './node-card.module.css';

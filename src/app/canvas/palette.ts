@@ -1,5 +1,10 @@
 /** Colours of the theme for the canvas layer, which cannot use CSS variables. */
-import type { Ink } from '../instruments/marks';
+
+/** The names of the colours in `theme/tokens.css`. */
+export type Ink =
+  | ('ground' | 'panel' | 'raised' | 'hover' | 'line' | 'line2' | 'link' | 'ink' | 'ink2' | 'ink3' | 'on-acc')
+  | ('acc' | 'acc2' | 'ok' | 'ok2' | 'warn' | 'warn2' | 'bad' | 'bad2' | 'you' | 'youbg')
+  | `r${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8}`;
 
 export interface Palette {
   ground: string;

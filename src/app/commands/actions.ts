@@ -7,7 +7,7 @@ import { isSource } from '../run/nodes';
 import { healRefusal, openFaults } from '../run/open-clips';
 import { meddle } from '../run/steps';
 import { useLab } from '../run/store';
-import { openPart } from '../share/parts';
+import { useShare } from '../share/state';
 import { act, type Action, type ActionGroup } from './action';
 
 const US_PER_S = 1_000_000;
@@ -108,7 +108,7 @@ function partActions(id: string): Action[] {
       id: `part ${id} ${part.lab}`,
       title: `Open in “${labEntries.find((entry) => entry.id === part.lab)?.title ?? part.lab}”`,
       help: 'That lab starts with the settings of this part. A button leads back.',
-      run: () => void openPart(part),
+      run: () => void useShare.getState().openPart?.(part),
     }));
 }
 

@@ -3,12 +3,9 @@
  * CSS pixels.
  */
 import type { Box, Point } from '../canvas/geometry';
+import type { Ink } from '../canvas/palette';
 
-/** The names of the colours in `theme/tokens.css`. */
-export type Ink =
-  | ('ground' | 'panel' | 'raised' | 'hover' | 'line' | 'line2' | 'link' | 'ink' | 'ink2' | 'ink3' | 'on-acc')
-  | ('acc' | 'acc2' | 'ok' | 'ok2' | 'warn' | 'warn2' | 'bad' | 'bad2' | 'you' | 'youbg')
-  | `r${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8}`;
+export type { Ink };
 
 export interface Paint {
   fill?: Ink;

@@ -1,8 +1,7 @@
 /** The room that words take, without a browser. Words that do not fit are left out whole, and never cut. */
 import type { Said, Stress } from '../../protocol/messages';
-import { afterNumber } from '../canvas/card-words';
 import type { Box, Point } from '../canvas/geometry';
-import { formatNumber } from '../format';
+import { afterNumber, formatNumber } from '../format';
 import { text, type Ink, type Text, type Type } from './marks';
 
 /** A space at which no line breaks. */

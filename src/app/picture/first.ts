@@ -1,9 +1,11 @@
 /** The picture of a run, as its lab and the user want it. The page, a film and the tests all ask here. */
 import type { Opened } from '../../protocol/messages';
 import type { Lab, OpenedCard, Opening } from '../../scenario/types';
-import { forPrograms } from '../programs/load';
+import { alsoForPrograms } from '../programs/load';
 import { placePicture } from './place';
 import type { Picture, PictureNode, Room } from './types';
+
+const forPrograms = alsoForPrograms(() => import('./for-programs'));
 
 export interface Wish {
   /** Ids of the nodes and groups that the picture is limited to; null for all. */

@@ -4,8 +4,6 @@ import { releasedRevision } from '../../labs/index';
 import { createLog, currentBranch } from '../../run/history/log';
 import { experimentSetup } from '../../scenario/experiment';
 import type { Experiment, Lab } from '../../scenario/types';
-import { useGuide } from '../guide/store';
-import { withGuides } from '../guide/with-guides';
 import { useShare } from '../share/state';
 import { controller } from './controller';
 import { notify, useLab, type LabState, type RunPlace, type Trial } from './store';
@@ -58,13 +56,6 @@ export async function takeUp({ lab, speed, trial, aside }: RunPlace): Promise<vo
   useLab.setState({ lab, trial: null, aside: null });
   controller.setSpeed(speed);
   if (trial) await follow(lab, trial, aside);
-}
-
-/** Starts again from the beginning: a guide or an experiment with all its parts, any other run with the current knobs. */
-export async function startOver(): Promise<void> {
-  if (useGuide.getState().guide) return withGuides((code) => code.restartGuide());
-  const { trial } = useLab.getState();
-  await (trial ? startExperiment(trial.experiment) : controller.restart());
 }
 
 async function startBeside(

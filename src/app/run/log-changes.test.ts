@@ -81,7 +81,8 @@ describe('what was changed', () => {
   it('can be undone after an experiment was started and left, and the experiment is taken up again', async () => {
     const { controller, state, done, hash } = await openPage();
     const { redo, undo } = await import('./log-changes');
-    const { leaveExperiment, startExperiment, startOver } = await import('./experiments');
+    const { leaveExperiment, startExperiment } = await import('./experiments');
+    const { startOver } = await import('../timeline/start-over');
     await animate(30);
     await done(controller.act({ action: 'crash', target: 'back', args: [] }));
     await animate(30);
@@ -109,7 +110,8 @@ describe('what was changed', () => {
 
   it('in an experiment is told with its verdict', async () => {
     const { state, controller, done, notices } = await openPage();
-    const { skipToVerdict, startExperiment, startOver } = await import('./experiments');
+    const { skipToVerdict, startExperiment } = await import('./experiments');
+    const { startOver } = await import('../timeline/start-over');
     await done(startExperiment(experiment));
     await done(skipToVerdict());
     expect(state().trial?.verdict).toEqual({ held: true, says: 'nobody was served.' });

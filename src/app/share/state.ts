@@ -1,6 +1,7 @@
 /** The state for sharing and drafts: the original lab, and the offer shown in a line. */
 import { create } from 'zustand';
 import type { Moment } from '../../scenario/moment';
+import type { LabPart } from '../../scenario/types';
 import type { Draft, Kept } from './drafts';
 import type { Home } from './start';
 
@@ -34,6 +35,8 @@ interface Share {
   shared: Shared | null;
   /** The system whose part is open as its own lab, at the moment at which the user left it. */
   whole: { title: string; part: string; moment: Moment } | null;
+  /** Opens a part of the system as its own lab. The page of a lab hands it in. */
+  openPart?: (part: LabPart) => Promise<void>;
   /** Simulated time up to which a long run is being replayed. */
   replayingUs: number | null;
 }

@@ -13,6 +13,7 @@ import { keepDrafts } from './keep';
 import { offerRun } from './kept';
 import { linkOf } from './link';
 import { enterLab, followAddress, type Entry } from './open';
+import { openPart } from './parts';
 import { useShare } from './state';
 import { momentAt } from './take';
 
@@ -26,6 +27,7 @@ import { momentAt } from './take';
 export function useArrival(labId: string, keepsRuns: boolean, loadOwn?: () => Promise<Entry>): string | null {
   const [problem, setProblem] = useState<string | null>(null);
   useEffect(() => {
+    useShare.setState({ openPart });
     let ended = false;
     const alive = (): boolean => !ended;
     let endDrafts = (): void => undefined;

@@ -11,6 +11,7 @@ import { ToolContent } from '../panels/tool-panel';
 import { LOW } from '../story-chart/layout';
 import { Transport } from '../timeline/transport';
 import { TOOL_TITLES } from '../tools';
+import { ExportMenu } from '../export/export-menu';
 import { ViewArea } from '../views/view-area';
 import { ReplayPlace } from '../why/replay-places';
 import { ClientsRow } from './clients-row';
@@ -51,7 +52,7 @@ export function Phone({ line }: { line?: ReactNode }) {
         style={{ ['--effect' as string]: `${effectPx + chartPx}px` }}
       >
         <div ref={picture} className={styles.picture}>
-          <ViewArea />
+          <ViewArea tools={<ExportMenu />} />
         </div>
         <div
           className={styles.below}

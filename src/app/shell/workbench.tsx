@@ -5,6 +5,7 @@ import { ToolPanel } from '../panels/tool-panel';
 import { usePrefs } from '../prefs';
 import { useLab } from '../run/store';
 import { isInLab } from '../share/title';
+import { ExportMenu } from '../export/export-menu';
 import { ViewArea } from '../views/view-area';
 import { usePanelSizes } from './panel-sizes';
 import styles from './shell.module.css';
@@ -18,7 +19,7 @@ export function RunColumn({ line }: { line?: ReactNode }) {
   return (
     <div className={styles.middle}>
       <Guard what="The system">
-        <ViewArea />
+        <ViewArea tools={<ExportMenu />} />
       </Guard>
       {line ? (
         <div className={styles.verdictSheet}>

@@ -1,7 +1,6 @@
 import type { ChartSpec } from '../../scenario/types';
 import { numberAt, written } from '../beats/line';
-import { afterNumber } from '../canvas/card-words';
-import { formatNumber } from '../format';
+import { afterNumber, formatNumber } from '../format';
 import { answeredPerSec } from './columns';
 import { hurts, laneAt, RESPONSE_TIME, type Lane, type LanePoint } from './lanes';
 import { laneBox } from './layout';

@@ -15,9 +15,9 @@ import { Plot } from './plot';
 import { useStoryChart } from './shot';
 import styles from './story-chart.module.css';
 import { subjectOf } from './subject';
-import { WholeRun } from './whole-run';
+import { WholeRun, type WholeRunProps } from './whole-run';
 
-interface StoryChartProps {
+interface StoryChartProps extends Pick<WholeRunProps, 'Flags'> {
   /** The clock and its buttons: they stand at the left, above the numbers. Not shown where there is little room. */
   children?: ReactNode;
   /** Only the requests are shown, from the start of the run, and nothing can be dragged. */
@@ -33,7 +33,7 @@ const NARROW = 480;
  * The requests of the run at the time they were asked, with what the user did and how the system felt. It is the
  * timeline, too.
  */
-export function StoryChart({ children, isBare = false, isSlim = false }: StoryChartProps) {
+export function StoryChart({ children, isBare = false, isSlim = false, Flags }: StoryChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const width = size?.width ?? 0;
@@ -102,7 +102,7 @@ export function StoryChart({ children, isBare = false, isSlim = false }: StoryCh
           <div style={{ height: heights.all }} />
         )}
         <div ref={box}>{picture && <Plot picture={picture} />}</div>
-        {picture && <WholeRun axis={picture.axis} isInBeat={staged !== null} />}
+        {picture && <WholeRun axis={picture.axis} isInBeat={staged !== null} Flags={Flags} />}
       </div>
     </div>
   );

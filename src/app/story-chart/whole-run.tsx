@@ -1,15 +1,21 @@
-import type { PointerEvent } from 'react';
+import type { ComponentType, PointerEvent } from 'react';
 import { cssPercent } from '../format';
 import { controller } from '../run/controller';
 import { useLab } from '../run/store';
-import { BookmarkFlags } from '../timeline/bookmarks';
 import { thinMarks } from '../timeline/range';
 import { timelineRange } from '../timeline/timeline-range';
 import type { Axis } from './axis';
 import styles from './story-chart.module.css';
 
+export interface WholeRunProps {
+  axis: Axis;
+  isInBeat: boolean;
+  /** Draws the bookmarks on the line. */
+  Flags?: ComponentType<{ rangeUs: number }>;
+}
+
 /** The whole run in one line: where the chart stands in it, what happened, and the bookmarks. A click jumps. */
-export function WholeRun({ axis, isInBeat }: { axis: Axis; isInBeat: boolean }) {
+export function WholeRun({ axis, isInBeat, Flags }: WholeRunProps) {
   const rangeUs = useLab(timelineRange);
   const headUs = useLab((state) => state.headUs);
   const marks = useLab((state) => state.marks);
@@ -51,7 +57,7 @@ export function WholeRun({ axis, isInBeat }: { axis: Axis; isInBeat: boolean }) 
           style={{ left: cssPercent(atUs, rangeUs) }}
         />
       ))}
-      <BookmarkFlags rangeUs={rangeUs} />
+      {Flags && <Flags rangeUs={rangeUs} />}
     </div>
   );
 }

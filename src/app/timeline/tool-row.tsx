@@ -3,7 +3,7 @@ import { Button, IconButton } from '../../ui/button';
 import { shortcutOf } from '../commands/keys';
 import { controller } from '../run/controller';
 import { takeStep } from '../run/steps';
-import { startOver } from '../run/experiments';
+import { startOver } from './start-over';
 import { useHistory } from '../run/history';
 import { redo, undo } from '../run/log-changes';
 import { useLab } from '../run/store';

@@ -6,6 +6,7 @@ import { controller } from '../run/controller';
 import { hasProtocol, takeStep } from '../run/steps';
 import { useLab } from '../run/store';
 import { StoryChart } from '../story-chart/story-chart';
+import { BookmarkFlags } from './bookmarks';
 import { speedWords } from './speed';
 import { TimeTools, ToolsButton } from './time-tools';
 import styles from './transport.module.css';
@@ -14,7 +15,7 @@ import styles from './transport.module.css';
 export function Transport({ isSlim = false }) {
   return (
     <footer className={styles.transport} aria-label="Time">
-      <StoryChart isSlim={isSlim}>
+      <StoryChart isSlim={isSlim} Flags={BookmarkFlags}>
         <Clockwork isSlim={isSlim} />
       </StoryChart>
       <TimeTools />

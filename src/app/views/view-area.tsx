@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import type { Opening } from '../../scenario/types';
 import { classes } from '../../ui/classes';
 import { Group, Panel, Separator } from '../../ui/panels';
@@ -8,7 +8,6 @@ import { ChosenMessage } from '../canvas/letter';
 import { Legend } from '../canvas/legend';
 import { QuietButtons } from '../canvas/quiet-buttons';
 import { Upcoming } from '../canvas/upcoming';
-import { ExportMenu } from '../export/export-menu';
 import { Guard } from '../loading/guard';
 import { Missing } from '../loading/missing';
 import { part } from '../loading/part';
@@ -31,7 +30,7 @@ const RunCaption = part(
 );
 
 /** The canvas, and at most one more view beside it. */
-export function ViewArea() {
+export function ViewArea({ tools }: { tools: ReactNode }) {
   const missing = useLab((state) => state.missing);
   const awaitsGuide = useShare((share) => share.awaitsGuide);
   const wide = useMedia(WIDE);
@@ -80,7 +79,7 @@ export function ViewArea() {
         <QuietButtons />
         <Upcoming />
         <ViewButtons {...views} />
-        <ExportMenu />
+        {tools}
         <Legend />
       </div>
       <ActionMenu />

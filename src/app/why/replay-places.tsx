@@ -1,14 +1,10 @@
-/** The two places of a replay on the page. Their code is loaded with the first replay. */
+/** The panel of a replay. Its code is loaded with the first replay. */
 import { useEffect } from 'react';
-import type { LetterProps } from '../canvas/letter/props';
 import { part } from '../loading/part';
 import { controller } from '../run/controller';
 import { useWhy } from './why-store';
 
 const Panel = part('The replay', async () => (await import('./replay/panel')).Panel, { waiting: null });
-const Overlay = part('The captions', async () => (await import('./replay/overlay')).Overlay, {
-  waiting: null,
-});
 
 /** During a replay, its panel takes the place of the other children of its parent. */
 export function ReplayPlace() {
@@ -21,9 +17,4 @@ export function ReplayPlace() {
     };
   }, []);
   return replay && <Panel replay={replay} />;
-}
-
-export function ReplayOnPicture(props: LetterProps) {
-  const replay = useWhy((state) => state.replay);
-  return replay && <Overlay replay={replay} {...props} />;
 }

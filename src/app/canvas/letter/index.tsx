@@ -1,5 +1,5 @@
 import { useLab } from '../../run/store';
-import { ReplayOnPicture } from '../../why/replay-places';
+import { ReplayOnPicture } from '../../why/replay-on-picture';
 import { useChosen } from './choose';
 import { MessageBar, OnWire } from './parts';
 import type { LetterProps } from './props';

@@ -4,7 +4,8 @@ import type { Position, Replay, ReplayAsk, WhyAsk } from '../../../protocol/mess
 import { numberAt } from '../../beats/line';
 import { controller } from '../../run/controller';
 import { notify, select, useLab, type Selection } from '../../run/store';
-import { useStoryChart } from '../../story-chart/shot';
+import { beatOn, useBeats } from '../../beats/store';
+import { beatsOf, countedOf } from '../../../scenario/beats';
 import { leaveWhy, showChain, useWhy } from '../why-store';
 import { HOLD_MS, moveMs, timeAt } from './pace';
 
@@ -83,8 +84,10 @@ async function leave(): Promise<Left> {
 
 /** The harm of the beat on screen. */
 function harmAt(us: number): ReplayAsk['harm'] {
-  const { counted, staged } = useStoryChart.getState().shot?.subject ?? {};
-  if (!counted || !staged) return undefined;
+  const [staged, { beats }] = [beatOn(useLab.getState()), useBeats.getState()];
+  const beat = staged && beats && beatsOf(beats)[staged.index];
+  const counted = beat && countedOf(beats, beat.id, beat.now.figure);
+  if (!counted) return undefined;
   return { metric: counted.metric, says: counted.says, total: numberAt(staged, staged.now, 'total', us) };
 }
 

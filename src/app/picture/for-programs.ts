@@ -1,0 +1,2 @@
+export { placeCrowd } from './crowd';
+export { placeFacing } from './facing';
